@@ -15,13 +15,13 @@
 import { assert, equalBytes, present, reasonOf } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
-  activeElections,
   checkTransaction,
   type ElectionRecord,
   electionRecord,
   encodeTransaction,
   type FlatRows,
   findingSubject,
+  listActiveElections,
   mixingPieces,
   outcomeRoot,
   type Reviewed,
@@ -101,7 +101,7 @@ export class CountReviewer {
   /** Sends the transactions that are due, and starts the next job. Call it after each block. */
   advanceReviews(): void {
     const { chain, clock } = this.#dependencies
-    for (const { record } of activeElections(chain.state()))
+    for (const { record } of listActiveElections(chain.state()))
       if (record.review !== undefined && !this.#counts.has(record.draft.uuid))
         this.#counts.set(record.draft.uuid, { verified: 0, rows: [], latest: undefined })
     if (!this.#isAllowed || this.#abort.signal.aborted || this.#counts.size === 0) return

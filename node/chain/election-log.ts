@@ -1,8 +1,8 @@
 /** Logs each change of an election's status and of the network's members, so that an operator can follow both. */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
-  changedElections,
   electionRecord,
+  findChangedElections,
   type Genesis,
   genesisAt,
   type Party,
@@ -30,7 +30,7 @@ export function logChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Log
 }
 
 function logElections(before: State, after: State, logger: Logger): void {
-  for (const { uuid, isCourseChanged } of changedElections(before, after)) {
+  for (const { uuid, isCourseChanged } of findChangedElections(before, after)) {
     if (!isCourseChanged) continue
     const [old, record] = [electionRecord(before, uuid), electionRecord(after, uuid)]
     const status = record && statusOf(record)

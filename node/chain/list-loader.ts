@@ -13,7 +13,7 @@ import {
   type ElectionRecord,
   type ElectionState,
   electionRecord,
-  listBytesOf,
+  estimateListBytes,
   loadLists,
   type State,
 } from '../../core/ledger/index.ts'
@@ -79,7 +79,7 @@ export class ListLoader {
       const waiter = { uuid, host, settle }
       this.#waiters.add(waiter)
 
-      const size = listBytesOf(requireRecord(state, uuid)) <= SMALL_LIST_BYTES ? 'small' : 'large'
+      const size = estimateListBytes(requireRecord(state, uuid)) <= SMALL_LIST_BYTES ? 'small' : 'large'
       void this.#lanes[size].run(host, () => this.#serveWaiter(waiter, state))
     })
   }

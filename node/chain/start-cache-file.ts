@@ -3,12 +3,12 @@
  * saves time, so errors are ignored, and backups leave the file out.
  */
 import {
+  buildStartCache,
   decodeStartCache,
   encodeStartCache,
   MAX_START_CACHE_BYTES,
   type StartCacheItem,
   type State,
-  startCacheOf,
 } from '../../core/ledger/index.ts'
 import type { DurableFiles } from '../../storage/index.ts'
 import { MIN_UNCACHED_ELECTIONS } from './limits.ts'
@@ -32,7 +32,7 @@ export function createStartCacheFile(
       return [...saved]
     },
     update: async (state) => {
-      const items = startCacheOf(state)
+      const items = buildStartCache(state)
       if (items.filter((item) => !saved.has(item)).length < MIN_UNCACHED_ELECTIONS) return
       saved = new Set(items)
       await files.replace(path, encodeStartCache(items)).catch(() => undefined)

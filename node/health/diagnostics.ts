@@ -10,12 +10,12 @@ import {
   type CountAwaits,
   convictionOf,
   type ElectionStatus,
-  electionBriefs,
   electionCeremony,
   governance,
   type LifetimeUsage,
   lastChance,
   lifetimeUsage,
+  listElectionBriefs,
   liveElections,
   type Measure,
   type Phase,
@@ -322,7 +322,7 @@ function summariseElections(
 ): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
   const phases = { ...NO_ELECTIONS }
   const statuses = { ...NO_STATUSES }
-  for (const { phase, status } of electionBriefs(state)) {
+  for (const { phase, status } of listElectionBriefs(state)) {
     phases[phase]++
     statuses[status]++
   }

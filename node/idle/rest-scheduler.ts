@@ -5,7 +5,7 @@
  *
  * The network stays awake for a minute's worth of blocks after a block with transactions, after a decision
  * of the validators takes effect, and after a *call*. Afterwards it rests, or else its heartbeat is as slow
- * as the ledger allows (`heartbeatAfter`). If a slow heartbeat is allowed, ballots ask for no such minute.
+ * as the ledger allows (`computeHeartbeatMs`). If a slow heartbeat is allowed, ballots ask for no such minute.
  *
  * A validator calls if it holds a transaction, has just started, must pass some heights before it may vote,
  * or finds that its clock was set. The call is a pulse that names a height, so all nodes begin the next rest
@@ -14,7 +14,7 @@
  * A faulty validator can keep the network awake, which costs what a network without rests costs.
  */
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { heartbeatAfter, isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
+import { computeHeartbeatMs, isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
 import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
@@ -144,7 +144,7 @@ export class RestScheduler {
     const { chain, clock, mempool, wal } = this.#dependencies
     const now = clock.monotonic()
     this.#restEndsAt = restsUntil(chain.state())
-    this.#slowdownMs = heartbeatAfter(chain.state()) - this.#usualHeartbeatMs()
+    this.#slowdownMs = computeHeartbeatMs(chain.state()) - this.#usualHeartbeatMs()
 
     this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
     if (this.#restEndsAt !== undefined && chain.height() >= this.#awakeUntil) this.#idleSpan = { from: now }

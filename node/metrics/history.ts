@@ -4,7 +4,7 @@
  */
 import type { Registry } from 'prom-client'
 import { memoize, present } from '../../core/base/index.ts'
-import { electionBriefs, type State } from '../../core/ledger/index.ts'
+import { listElectionBriefs, type State } from '../../core/ledger/index.ts'
 import type { RunningNode } from '../node.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../operator-api/limits.ts'
 import { jsonResponse, type OperatorEndpoint } from '../operator-api/server.ts'
@@ -56,7 +56,7 @@ export function startHistory(sources: Sources): RunningHistory {
 }
 
 /** A resting node keeps its state, so it need not visit all elections for each sample. */
-const countAllBallots = memoize((state: State) => countBallots(electionBriefs(state)))
+const countAllBallots = memoize((state: State) => countBallots(listElectionBriefs(state)))
 
 async function readSample({
   node,

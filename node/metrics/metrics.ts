@@ -6,7 +6,7 @@
 import { prometheusMetrics } from '@libp2p/prometheus-metrics'
 import { collectDefaultMetrics, Registry } from 'prom-client'
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { electionBriefs } from '../../core/ledger/index.ts'
+import { listElectionBriefs } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
 import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { HomeFacts } from '../health/operator-tasks.ts'
@@ -79,7 +79,7 @@ export function createMetrics(): Metrics {
             report: node.diagnostics(),
             vitals: node.vitals(),
             queues: node.queues(),
-            elections: electionBriefs(node.chain.state()),
+            elections: listElectionBriefs(node.chain.state()),
             // A restored validator's last-signed record reports `MAX_HEIGHT` while it is locked
             // (`../repair/signing-recovery.ts`). The real height is then unknown.
             signedHeight: signedHeight === MAX_HEIGHT ? undefined : signedHeight,

@@ -16,12 +16,12 @@ import {
   blockId,
   decodeBlock,
   decodeWholeBlock,
-  electionBriefs,
   type Genesis,
   genesisAt,
   genesisState,
   innerBallotIds,
   isEvicted,
+  listElectionBriefs,
   loadLists,
   loadLiveState,
   type StartCacheItem,
@@ -134,7 +134,7 @@ async function checkEndedLists(
   unchanged: ComparedHistory['unchanged'],
   tryCheck: TryCheck,
 ): Promise<void> {
-  for (const [index, { uuid }] of electionBriefs(state).entries()) {
+  for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
     if (coversLists(unchanged, index) || !isEvicted(state, uuid)) continue
     await tryCheck(async () => {
       const lists = await loadLists(state, uuid, (range) => store.stateEntries(range))

@@ -27,7 +27,7 @@
 import { MAX_ROUND } from '../../consensus/index.ts'
 import { assert, listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
-import { type Genesis, heartbeatAfter } from '../../core/ledger/index.ts'
+import { computeHeartbeatMs, type Genesis } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 import type { SigningSlot } from '../../storage/index.ts'
@@ -450,7 +450,7 @@ export class DoubleSignGate {
     }
 
     const { heartbeatMs, roundTimeoutMs } = this.#options.validatorSets.genesis().parameters
-    const blockMs = Math.max(heartbeatMs + roundTimeoutMs, heartbeatAfter(chain.state()))
+    const blockMs = Math.max(heartbeatMs + roundTimeoutMs, computeHeartbeatMs(chain.state()))
     return now - this.#standstill.since >= blockMs + roundTimeoutMs
   }
 

@@ -6,9 +6,9 @@
 import { createHash } from 'node:crypto'
 import { assert } from '../../core/base/index.ts'
 import {
-  electionBriefs,
-  electionOfListKey,
-  evictedUuids,
+  electionIndexOfKey,
+  listElectionBriefs,
+  listEvictedUuids,
   listRanges,
   type State,
 } from '../../core/ledger/index.ts'
@@ -38,7 +38,7 @@ export async function compareHistory(
     present.height,
   ])
   assert(earlierBlocks !== undefined && presentBlocks !== undefined, 'each height has a digest')
-  const lists = await digestState(database, listRanges(0, present.elections), electionOfListKey)
+  const lists = await digestState(database, listRanges(0, present.elections), electionIndexOfKey)
 
   const hashHistory = (extent: HistoryExtent, blocksDigest: string): string => {
     // The extent is hashed too, so that a damaged note cannot cover more than was verified.
@@ -62,7 +62,7 @@ export function coversLists(history: HistoryExtent | undefined, index: number): 
 }
 
 function extentOf(state: State): HistoryExtent {
-  const [briefs, ended] = [electionBriefs(state), new Set(evictedUuids(state))]
+  const [briefs, ended] = [listElectionBriefs(state), new Set(listEvictedUuids(state))]
   const changing = briefs.flatMap(({ uuid }, index) => (ended.has(uuid) ? [] : index))
   return {
     height: state.head.height,

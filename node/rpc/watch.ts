@@ -3,7 +3,7 @@
  * Thousands of requests wait at once. They are indexed by subject, so a block touches only those that it
  * answers. The node answers a few at a time. Requests that ask for a voter's proofs go first.
  */
-import { changedElections, type State } from '../../core/ledger/index.ts'
+import { findChangedElections, type State } from '../../core/ledger/index.ts'
 import {
   decodeWatchRequest,
   encodeChanges,
@@ -41,7 +41,7 @@ export function createWatchHandler({ chain, clock, loadVoterProofs }: WatchDepen
     state = chain.state()
 
     const due = new Set<Waiter>()
-    for (const { uuid, isCourseChanged } of changedElections(previousState, state)) {
+    for (const { uuid, isCourseChanged } of findChangedElections(previousState, state)) {
       for (const waiter of scopes.record.recordChange(uuid, state.head.height)) due.add(waiter)
       if (!isCourseChanged) continue
       for (const waiter of scopes.course.recordChange(uuid, state.head.height)) due.add(waiter)

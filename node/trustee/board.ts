@@ -7,7 +7,6 @@ import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../
 import { ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
-  activeElections,
   decodeTransaction,
   type ElectionRecord,
   type ElectionStatus,
@@ -15,8 +14,9 @@ import {
   electionRecord,
   flatRows,
   hasEnded,
-  hasLeft,
+  hasLeftOffice,
   isLastCounting,
+  listActiveElections,
   liveElections,
   rowsToShuffle,
   statusOf,
@@ -106,7 +106,7 @@ export function createChainBoard({
 }): TrusteeBoard {
   const areProofsVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const listByStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
-    activeElections(chain.state())
+    listActiveElections(chain.state())
       .filter(({ record }) => statuses.includes(statusOf(record)))
       .map(({ record, ceremony }) => ({ record, ceremony }))
 
@@ -121,7 +121,7 @@ export function createChainBoard({
     batches: async () => {
       const state = chain.state()
       if (!areProofsVerified()) return []
-      return activeElections(state).flatMap(({ record: election }) =>
+      return listActiveElections(state).flatMap(({ record: election }) =>
         (election.tickets?.open ?? []).flatMap((batch) => {
           const uuid = exchangeUuid(election.draft.uuid, batch.exchange)
           const [record, ceremony] = [electionRecord(state, uuid), electionCeremony(state, uuid)]
@@ -162,6 +162,6 @@ export function createChainBoard({
     },
     submit: (bytes) => mempool.add(bytes, undefined, true),
     isWaiting: (id) => mempool.get(id) !== undefined,
-    hasLeft: async (publicKey) => hasLeft(chain.state(), 'trustee', publicKey, chain.height() + 1),
+    hasLeft: async (publicKey) => hasLeftOffice(chain.state(), 'trustee', publicKey, chain.height() + 1),
   }
 }

@@ -16,14 +16,14 @@ import { hasBit } from '../state/bit-set.ts'
 import {
   asLoaded,
   boardPosition,
-  countingBallot,
   type ElectionState,
+  findCountingBallot,
   isStruckOff,
   withBallots,
   withRecord,
 } from '../state/election-state.ts'
 import { boardEntries, boardKey } from '../state/image.ts'
-import { withRecent } from '../state/recent-ballots.ts'
+import { withRecentBallots } from '../state/recent-ballots.ts'
 import { voterOf, weightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
 import type {
@@ -99,11 +99,11 @@ function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }:
   const verified = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved
   if (verified.ok) return ok(undefined)
   const { code, detail, place } = verified.error
-  return refuse('ballot-invalid', `${code}: ${detail}${locationText(place)}`)
+  return refuse('ballot-invalid', `${code}: ${detail}${formatLocation(place)}`)
 }
 
 /** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
-export function locationText({ question, choice, proof }: Place): string {
+export function formatLocation({ question, choice, proof }: Place): string {
   const words = [
     question === undefined ? '' : `question ${question + 1}`,
     choice === undefined ? '' : `choice ${choice + 1}`,
@@ -143,7 +143,7 @@ function castBallot(
 
 function replacedBallot(election: ElectionState, { ballot }: TransactionOf<'ballot'>): readonly Uint8Array[] {
   const place = election.roll && voterOf(election.roll, ballot)
-  const id = place === undefined ? undefined : countingBallot(election, place)
+  const id = place === undefined ? undefined : findCountingBallot(election, place)
   // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
   // a proposer could make validators read many ballots from disk needlessly.
   return id === undefined || boardPosition(election, ballotId(ballot)) !== undefined ? [] : [id]
@@ -172,11 +172,11 @@ export function applyBallots(
   const { time } = moment
   const kept = applies('replacements', record) ? undefined : counts
   const since = periodOf(record, time).from
-  const recent = withRecent(election.recent, kept, election.ballots.length, { time, since })
+  const recent = withRecentBallots(election.recent, kept, election.ballots.length, { time, since })
   const next = withBallotNumbers(copyWith(election, { recent }), last, log)
   for (const [place, { ballot, accelerator }] of last) {
     const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, place)
-    const replaced = countingBallot(election, place)
+    const replaced = findCountingBallot(election, place)
     if (replaced === undefined) {
       voted += 1
       votedWeight += weight

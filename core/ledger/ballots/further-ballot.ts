@@ -20,9 +20,9 @@ import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../elec
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
-import { boardPosition, countingBallot, type ElectionState } from '../state/election-state.ts'
-import { furtherBallotsOf } from '../state/further-ballots.ts'
-import { isSince, MINUTE_MS, recentBallotsOf } from '../state/recent-ballots.ts'
+import { boardPosition, type ElectionState, findCountingBallot } from '../state/election-state.ts'
+import { countFurtherBallots } from '../state/further-ballots.ts'
+import { countRecentBallots, isInPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
 import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -47,17 +47,17 @@ export function checkFurtherBallot(
   const further = election.further.total + (cast?.further ?? 0)
   if (!applies('replacements', election.record)) {
     const room = applies('auditableBoards', at) ? checkRoom(further, roomOf(election)) : PASSED
-    return room.ok ? checkMinute(inBlock + recentBallotsOf(election.recent, rollIndex, at.time)) : room
+    return room.ok ? checkMinute(inBlock + countRecentBallots(election.recent, rollIndex, at.time)) : room
   }
   if (inBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
-  const counting = countingBallot(election, rollIndex)!
+  const counting = findCountingBallot(election, rollIndex)!
   if (replacement === undefined || !equalBytes(replacement.replaced, counting))
     return refuse(
       'other-ballot',
       `ballot ${tracker(counting)} counts for this credential, and the new ballot does not name it. To ` +
         'replace it, vote again; if that fails, reload the page or install a newer psephos',
     )
-  if (1 + furtherBallotsOf(election.further, rollIndex) < FREE_BALLOTS)
+  if (1 + countFurtherBallots(election.further, rollIndex) < FREE_BALLOTS)
     return checkRoom(further, roomOf(election))
   const room = checkRoom(further, roomOf(election) / 2)
   return room.ok ? checkPeriod(election, counting, at.time) : room
@@ -87,7 +87,7 @@ function checkMinute(recent: number): Checked {
 
 function checkPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
   const { from, to } = periodOf(election.record, time)
-  if (!isSince(election.recent, boardPosition(election, counting)!, from)) return PASSED
+  if (!isInPeriod(election.recent, boardPosition(election, counting)!, from)) return PASSED
   const next = to < closingOf(election.record) ? `from ${isoTime(to)} on` : 'only if the closing is moved'
   return refuse(
     'slowed-down',

@@ -24,7 +24,7 @@ export interface BlockRoom {
 /**
  * Returns the room in an empty block that follows `state`. The rules of that block's protocol version apply.
  */
-export function roomAfter(state: State): BlockRoom {
+export function createNextBlockRoom(state: State): BlockRoom {
   return blockRoom(applies('ceremonyCosts', nextBlock(state)) ? state : undefined)
 }
 
@@ -83,7 +83,7 @@ export function checkArrangement(
   state: State,
   transactions: readonly Decoded[],
 ): Result<void, BlockRejection> {
-  const room = roomAfter(state)
+  const room = createNextBlockRoom(state)
   for (const [i, next] of transactions.entries()) {
     if (!room.takes(next.transaction, next.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)

@@ -36,15 +36,15 @@ import {
 import {
   type ChangeLog,
   ceremonyKey,
-  changeLog,
+  createChangeLog,
   headCodec,
   headKey,
   recordKey,
   turnoutKey,
 } from '../state/image.ts'
 import {
+  createElectionFinder,
   findEntry,
-  finderIn,
   nextRules,
   type State,
   stateRoot,
@@ -59,8 +59,8 @@ import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
 import { checkArrangement } from './capacity.ts'
-import { advanceTime, momentOf } from './clock.ts'
-import { type WholeBlock, withDecoded } from './whole-block.ts'
+import { advanceTime, computeMoment } from './clock.ts'
+import { decodeTransactions, type WholeBlock } from './whole-block.ts'
 
 export interface Execution {
   readonly state: State
@@ -80,8 +80,8 @@ export interface BlockWorkspace extends ApplyContext {
 
 /** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
 export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
-  const log = changeLog()
-  const moment = momentOf(state, time)
+  const log = createChangeLog()
+  const moment = computeMoment(state, time)
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withKeysAt(beginGovernance(state, log), state.head.height + 2)
@@ -218,7 +218,7 @@ export function executeBlock(
   block: Block,
   inputs: ExecutionInputs,
 ): Result<Execution, BlockRejection> {
-  const whole = withDecoded(block)
+  const whole = decodeTransactions(block)
   return whole.ok ? executeWholeBlock(state, whole.value, inputs) : whole
 }
 
@@ -254,7 +254,7 @@ export function executeWholeBlock(
  */
 export function neededBallots(state: State, transactions: readonly Transaction[]): readonly Uint8Array[] {
   const needed = new Map<string, Uint8Array>()
-  const find = finderIn(state)
+  const find = createElectionFinder(state)
   for (const transaction of transactions) {
     for (const id of withdrawnBy(transaction, find)) needed.set(toHex(id), id)
   }

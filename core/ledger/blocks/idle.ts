@@ -16,10 +16,22 @@ import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
-import { asLive, type ElectionEntry, type ElectionState, recordsIn } from '../state/election-state.ts'
+import {
+  asLive,
+  createRecordFinder,
+  type ElectionEntry,
+  type ElectionState,
+} from '../state/election-state.ts'
 import { nextTurnOf } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
-import { activeElections, agendaOf, finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
+import {
+  agendaOf,
+  createElectionFinder,
+  governance,
+  listActiveElections,
+  nextBlock,
+  nextRules,
+} from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
@@ -37,7 +49,7 @@ export function restsUntil(state: State): number | undefined {
 
   // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
   let until = Math.min(head.time + times.restMs, quiet.turnAt - times.restMs)
-  for (const election of activeElections(state).map(asLive)) {
+  for (const election of listActiveElections(state).map(asLive)) {
     if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
   }
@@ -48,7 +60,7 @@ export function restsUntil(state: State): number | undefined {
  * Returns the milliseconds after which an empty block is due if the network does not rest. A slow heartbeat
  * is so much shorter than a standstill that it hides none.
  */
-export function heartbeatAfter(state: State): number {
+export function computeHeartbeatMs(state: State): number {
   const { head } = state
   const { parameters } = genesisAt(state, head.height + 1)
   const times = restTimesOf(state)
@@ -57,7 +69,7 @@ export function heartbeatAfter(state: State): number {
   const soon = head.time + times.quietMs
   const isUrgent = (election: ElectionEntry): boolean =>
     nextDeadlineOf(election) <= soon || isBusy(election, head.time)
-  const isAnyUrgent = agendaOf(state).turnAt <= soon || activeElections(state).some(isUrgent)
+  const isAnyUrgent = agendaOf(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
   const isQuick = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
   return isQuick ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
 }
@@ -81,8 +93,11 @@ export function isGoverning(state: State): boolean {
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
 export function hasOutdatedWait(state: State): boolean {
-  const waitOf = waitsIn(recordsIn(finderIn(state)), { time: state.head.time, stalledMs: 0 })
-  return activeElections(state).some(
+  const waitOf = waitsIn(createRecordFinder(createElectionFinder(state)), {
+    time: state.head.time,
+    stalledMs: 0,
+  })
+  return listActiveElections(state).some(
     ({ record }) => statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits,
   )
 }

@@ -10,7 +10,7 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
-import { hashPair, lengthChunk, parents, ROOT_BYTES } from '../trees/merkle.ts'
+import { encodeLength, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
@@ -20,9 +20,9 @@ assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'bot
 export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
   assert(transactions.length <= MAX_BLOCK_TRANSACTIONS, 'a block holds so many transactions')
   let nodes = rootsOf(transactions)
-  for (let level = 0; level < LIST_DEPTH; level++) nodes = parents(nodes, level)
+  for (let level = 0; level < LIST_DEPTH; level++) nodes = hashLevel(nodes, level)
   const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
-  return hashPair(root, lengthChunk(transactions.length))
+  return hashPair(root, encodeLength(transactions.length))
 }
 
 /**
@@ -69,7 +69,7 @@ function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8
     hashInto(nodes.subarray(0, 2 * above), nodes.subarray(0, above))
   }
   for (let level = 0; level < TRANSACTION_DEPTH; level++) rise(zeroHash(level))
-  rise(lengthChunk(length))
+  rise(encodeLength(length))
   return nodes.subarray(0, rows * ROOT_BYTES)
 }
 

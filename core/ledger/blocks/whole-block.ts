@@ -33,7 +33,7 @@ export function wholeBlock(
   if (content > MAX_BLOCK_BYTES) return tooLarge(content)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
-  const block = uncheckedWholeBlock(header, transactions)
+  const block = assembleUncheckedBlock(header, transactions)
   return block.bytes.length > MAX_BLOCK_BYTES ? tooLarge(block.bytes.length) : ok(block)
 }
 
@@ -51,7 +51,7 @@ function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection
  * Builds a block without checking that the transactions match the header. The caller must ensure that they
  * do.
  */
-export function uncheckedWholeBlock(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
+export function assembleUncheckedBlock(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
   const bytes = encodeBlock({ header, transactions: transactions.map((one) => one.bytes) })
   return { id: toHex(blockId(header)), header, transactions, bytes }
 }
@@ -72,10 +72,10 @@ export function decodeWholeBlock(
   decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
   const block = decodeBlock(bytes)
-  return block.ok ? withDecoded(block.value, electionBy, decode) : block
+  return block.ok ? decodeTransactions(block.value, electionBy, decode) : block
 }
 
-export function withDecoded(
+export function decodeTransactions(
   block: Block,
   electionBy?: FindBelenios,
   decode: typeof decodeWithId = decodeWithId,

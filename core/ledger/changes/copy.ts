@@ -15,7 +15,7 @@ import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
 import { electoratesOf, INCOMPLETE_POLL, originOf } from '../record/group.ts'
 import { isVoided, statusOf } from '../record/status.ts'
-import { type ElectionState, type FindElection, recordsIn } from '../state/election-state.ts'
+import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -37,7 +37,7 @@ export function copyError(copy: WithCompanion, find: FindElection): string | und
     return `election ${corrects} must be cancelled before a copy corrects it`
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
-  const electorates = electoratesOf(original, recordsIn(find))
+  const electorates = electoratesOf(original, createRecordFinder(find))
   if (electorates.some((one) => statusOf(one) === 'declared'))
     return 'the result of this poll is declared, so no electorate can vote again'
   return electorates.length === 0 || askedText(copy) === askedText(original)
@@ -64,7 +64,7 @@ export function pollCopyError(copy: WithCompanion, find: FindElection): string |
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
-  const origin = originOf(original, recordsIn(find))
+  const origin = originOf(original, createRecordFinder(find))
   if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
     ? undefined
@@ -102,7 +102,7 @@ export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyConte
   const original = corrects === undefined ? undefined : find(corrects)
   if (original === undefined) return copy
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
-  const lists = electoratesOf(original.record, recordsIn(find)).map(withdrawalsOf)
+  const lists = electoratesOf(original.record, createRecordFinder(find)).map(withdrawalsOf)
   const withdrawals = lists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withCourse(original, { successor: copy.record.draft.uuid }))
   if (lists.length === 0) return copy

@@ -3,8 +3,14 @@ import * as limits from '../limits.ts'
 import { causeOf } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
 import { asLive, type ElectionEntry } from '../state/election-state.ts'
-import { cancelled, failed, opened, resumed } from '../state/lifecycle.ts'
-import { revised, withChanges, withCourse, withoutRequests, withoutRolls } from '../state/update.ts'
+import { cancelElection, endCountWait, failElection, openElection } from '../state/lifecycle.ts'
+import {
+  voidRequestSignatures,
+  withChanges,
+  withCourse,
+  withNewRevision,
+  withoutRolls,
+} from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
 import { givingUpFrom, isVoterChange } from './allowed.ts'
@@ -25,7 +31,7 @@ export function withMade(
     weight: isVoterChange(request.change) ? weightOf(asLive(election), request.change) : 0n,
     hadBallot: next.record.voted < election.record.voted,
   }
-  return withChanges(revised(next), ({ made }) => ({ made: [...made, entry] }))
+  return withChanges(withNewRevision(next), ({ made }) => ({ made: [...made, entry] }))
 }
 
 const CLOSINGS = ['close', 'move'] as const
@@ -39,16 +45,19 @@ function withEffect(
   switch (change.kind) {
     case 'cancel':
       return givingUpFrom(election.record) === undefined
-        ? cancelled(withoutRolls(election, log), reason, time)
-        : failed(election, causeOf('countGivenUp', { reason }))
+        ? cancelElection(withoutRolls(election, log), reason, time)
+        : failElection(election, causeOf('countGivenUp', { reason }))
     case 'open':
-      return withCourse(opened(asLive(election)), { awaitsOpening: undefined, openedAt: time })
+      return withCourse(openElection(asLive(election)), { awaitsOpening: undefined, openedAt: time })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withCourse(withoutRequests(asLive(election), CLOSINGS), { closesAt, reopenUntil: undefined })
+      return withCourse(voidRequestSignatures(asLive(election), CLOSINGS), {
+        closesAt,
+        reopenUntil: undefined,
+      })
     }
     case 'move':
-      return withCourse(withoutRequests(resumed(asLive(election)), CLOSINGS), {
+      return withCourse(voidRequestSignatures(endCountWait(asLive(election)), CLOSINGS), {
         reopenUntil: undefined,
         closesAt: change.to,
       })

@@ -17,9 +17,9 @@ import { originOf } from '../record/group.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
-import { type ElectionState, type FindElection, recordsIn } from '../state/election-state.ts'
-import { resumed, waiting } from '../state/lifecycle.ts'
-import { withChanges, withCourse, withoutRequests } from '../state/update.ts'
+import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
+import { endCountWait, holdCount } from '../state/lifecycle.ts'
+import { voidRequestSignatures, withChanges, withCourse } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
 /** Returns the elections that are counted together with an election. */
@@ -35,20 +35,23 @@ export function withHold(
   const { record } = election
   if (time < closingOf(record)) return election
   const countable = countableFrom(record, siblingsOf)
-  return time < countable ? waiting(election, countable) : resumed(election)
+  return time < countable ? holdCount(election, countable) : endCountWait(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
 export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withChanges(withoutRequests(election, ['close']), ({ standstills, unlistedStandstills }) => {
-    const all = [...standstills, standstill]
-    if (all.length <= MAX_STANDSTILLS) return { standstills: all }
-    const shortest = all.reduce((one, other) => (other.to - other.from < one.to - one.from ? other : one))
-    return {
-      standstills: all.filter((one) => one !== shortest),
-      unlistedStandstills: unlistedStandstills + 1,
-    }
-  })
+  const noted = withChanges(
+    voidRequestSignatures(election, ['close']),
+    ({ standstills, unlistedStandstills }) => {
+      const all = [...standstills, standstill]
+      if (all.length <= MAX_STANDSTILLS) return { standstills: all }
+      const shortest = all.reduce((one, other) => (other.to - other.from < one.to - one.from ? other : one))
+      return {
+        standstills: all.filter((one) => one !== shortest),
+        unlistedStandstills: unlistedStandstills + 1,
+      }
+    },
+  )
   const { closing } = provisionsOf(election.record)
   if (closing === undefined || closing.reopenMs === 0) return noted
   return withCourse(noted, { reopenUntil: Math.min(closing.latest, standstill.to + closing.reopenMs) })
@@ -73,7 +76,7 @@ function endOf(record: ElectionRecord): number {
 export function siblingsIn(find: FindElection): FindSiblings {
   const known = new Map<string, readonly ElectionRecord[]>()
   return (asking) => {
-    const record = originOf(asking, recordsIn(find))
+    const record = originOf(asking, createRecordFinder(find))
     const { draft, administrator } = record
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
     if (!known.has(key)) {

@@ -15,11 +15,11 @@ import { hasFinalTally, leftOutCount } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { trusteesOf } from '../record/trustees.ts'
 import { type ElectionState, isLeftOut } from '../state/election-state.ts'
-import { rollTextLength, rollTexts } from '../state/roll.ts'
+import { formatRoll, measureRollText } from '../state/roll.ts'
 import { findElection, type State } from '../state/state.ts'
 import { voterAt } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
-import { listFrom, listRoot, valueAt, valuesOf, zeroList } from '../trees/list-tree.ts'
+import { buildList, listRoot, valueAt, valuesOf, zeroList } from '../trees/list-tree.ts'
 import type { ElectionRecord, ReviewedWork } from '../types.ts'
 import { sortedBallots } from './sorting.ts'
 
@@ -53,7 +53,7 @@ export function* leftOutBallots(
 }
 
 export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
-  return listRoot(listFrom(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
+  return listRoot(buildList(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
 }
 
 /**
@@ -171,7 +171,7 @@ function* setupEntries(
   yield data(election.json)
   yield data(trustees)
   const { hash, isWeighted } = record.roll
-  yield { kind: 'long', hash, length: rollTextLength(roll, isWeighted), texts: rollTexts(roll, isWeighted) }
+  yield { kind: 'long', hash, length: measureRollText(roll, isWeighted), texts: formatRoll(roll, isWeighted) }
   const setup = belenios.setupJson(election.hash, belenios.payloadHash(trustees), record.roll.hash)
   yield data(setup)
   yield chain.event('Setup', belenios.payloadHash(setup))

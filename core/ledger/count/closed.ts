@@ -20,7 +20,7 @@ import { isMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
 import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { waiting } from '../state/lifecycle.ts'
+import { holdCount } from '../state/lifecycle.ts'
 import { withEnding } from '../state/update.ts'
 import { undecidedStrikes } from '../tickets/tickets.ts'
 import type { CountAwaits, ElectionRecord, Standstill } from '../types.ts'
@@ -148,7 +148,7 @@ export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): num
 
 /** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */
 export function withWait(election: ElectionState, { deadline, calmAt, awaits }: CountWait): ElectionState {
-  const closed = waiting(election, deadline)
+  const closed = holdCount(election, deadline)
   const { ending } = closed.record
   return ending?.awaits === awaits && ending?.calmAt === calmAt
     ? closed

@@ -10,7 +10,7 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
-import { locationText } from '../ballots/ballot.ts'
+import { formatLocation } from '../ballots/ballot.ts'
 import { NO_FACTOR_PROOF, withResult } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -95,7 +95,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
     const { code, detail, place: where } = verified.error
-    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${locationText(where)}`)
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatLocation(where)}`)
   }
   const { factorProof } = transaction
   const { factors } = decoded.value

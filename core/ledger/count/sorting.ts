@@ -14,7 +14,7 @@ import { countBegun } from '../mixing/mixing.ts'
 import { revocationOf } from '../record/course.ts'
 import { isVoided } from '../record/status.ts'
 import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
-import { rollEntry } from '../state/roll.ts'
+import { rollEntryAt } from '../state/roll.ts'
 import { withChanges } from '../state/update.ts'
 import { voterAt } from '../state/voter-indexes.ts'
 import { valueAt } from '../trees/list-tree.ts'
@@ -49,7 +49,7 @@ export function continueSorting(election: ElectionState, room: number, moment: B
     const rollIndex = voterAt(voters, position)
     if (isStruckOff(election, rollIndex)) {
       leftOut += 1
-      if (revocationOf(record, rollEntry(roll!, rollIndex).credential) !== undefined) revoked += 1
+      if (revocationOf(record, rollEntryAt(roll!, rollIndex).credential) !== undefined) revoked += 1
     } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
   }
   const noted =

@@ -52,7 +52,7 @@ import { type Cause, causeOf, causeSentence, joinedNames } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
-import { type ListTree, listBranch, listOf, listRoot } from '../trees/list-tree.ts'
+import { buildListBranch, type ListTree, listOf, listRoot } from '../trees/list-tree.ts'
 import type {
   BlockMoment,
   Ceremony,
@@ -317,5 +317,5 @@ export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
 
 /** Returns the Merkle branch from a member's share to {@link sharesRoot}. Members are numbered from 0. */
 export function proveShare(shares: readonly Uint8Array[], number: number): readonly Uint8Array[] {
-  return listBranch(sharesList(shares), number)
+  return buildListBranch(sharesList(shares), number)
 }

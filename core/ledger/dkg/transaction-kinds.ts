@@ -9,7 +9,7 @@ import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, trusteeName, trusteePlace } from '../record/trustees.ts'
 import { asLoaded, type ElectionState } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
-import { failed, frozen } from '../state/lifecycle.ts'
+import { failElection, freezeIfReady } from '../state/lifecycle.ts'
 import { withoutRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type {
@@ -210,7 +210,7 @@ function published(
 ): ApplyResult {
   const place = authorIndex(election, act)
   const ceremony = withPart(election.record.draft, election.ceremony, place, part, moment)
-  return ok(withGrace(frozen({ ...election, ceremony }), find, moment))
+  return ok(withGrace(freezeIfReady({ ...election, ceremony }), find, moment))
 }
 
 function applyCertificate(
@@ -266,5 +266,5 @@ export function afterAttempt(
   log: ChangeLog,
 ): ElectionState {
   const next = { ...election, ceremony }
-  return failure === undefined ? next : failed(withoutRolls(next, log), failure)
+  return failure === undefined ? next : failElection(withoutRolls(next, log), failure)
 }

@@ -14,7 +14,7 @@ import { lacksReturnKey } from '../record/preconditions.ts'
 import { presentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
-import { frozen } from '../state/lifecycle.ts'
+import { freezeIfReady } from '../state/lifecycle.ts'
 import type { KindRules } from '../transactions/kind.ts'
 import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
@@ -28,7 +28,7 @@ export const NEW_RETURN_KEY: KindRules<'returnKey'> = {
     verify: (act, known) => inElection(act.uuid, known, (election) => verifyReturnKey(election, act)),
     isLasting: true,
   },
-  apply: (election, { key }) => ok(frozen(withRecord(election, { returnKey: key }))),
+  apply: (election, { key }) => ok(freezeIfReady(withRecord(election, { returnKey: key }))),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
     return size === undefined ? 0 : cappedCost(size.threshold + 1 + polynomialsPoints(size))

@@ -18,7 +18,7 @@ import {
   awaitedSeat,
   encodeAmendments,
   genesisAt,
-  newcomers,
+  joiningValidatorsOf,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
@@ -65,7 +65,11 @@ export function withDecided(
   log: ChangeLog,
   replaced: readonly Amendment[],
 ): State {
-  const amendment = { measure, decided: state.head.height + 1, isAccepted: newcomers(measure).length === 0 }
+  const amendment = {
+    measure,
+    decided: state.head.height + 1,
+    isAccepted: joiningValidatorsOf(measure).length === 0,
+  }
   const others = state.inside.amendments.filter((one) => !replaced.includes(one))
   return withAmendments(state, movedForward(state, sorted([...others, amendment])), log)
 }

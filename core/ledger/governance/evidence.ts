@@ -15,10 +15,10 @@ import {
   type Conviction,
   type Equivocation,
   encodeConviction,
-  signedStatements,
+  encodeSignedStatements,
 } from '../state/evidence-ssz.ts'
 import { convictionKey } from '../state/image.ts'
-import { type State, withConvicted } from '../state/state.ts'
+import { type State, withConviction } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
@@ -54,7 +54,7 @@ function checkEvidence(state: State, { validator }: Equivocation): Checked {
 /** Verifies that the accused has signed both statements. */
 export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation): Checked {
   const { validator, first, second } = equivocation
-  const [one, other] = signedStatements(networkId, equivocation)
+  const [one, other] = encodeSignedStatements(networkId, equivocation)
   return verifySignature(one, first.signature, validator) &&
     verifySignature(other, second.signature, validator)
     ? ok(undefined)
@@ -69,5 +69,5 @@ function convict(
 ): State {
   const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: decoded.hash }
   log.put(convictionKey(convictions(state).length), encodeConviction(conviction))
-  return withConvicted(state, conviction)
+  return withConviction(state, conviction)
 }

@@ -10,7 +10,7 @@ import { seatOf } from '../record/registrars.ts'
 import { asLive, type ElectionEntry } from '../state/election-state.ts'
 import { phaseAt } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
-import { finderIn, nextRules } from '../state/state.ts'
+import { createElectionFinder, nextRules } from '../state/state.ts'
 import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
 import { checkNotRemoved, inElection, isRecordKind } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
@@ -29,7 +29,7 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
   }
   return checkIn(transaction, {
     state,
-    find: finderIn(state),
+    find: createElectionFinder(state),
     time,
     versionRules: nextRules(state),
     isPool: true,
@@ -98,7 +98,7 @@ function checkOffice(transaction: Transaction, { state }: CheckContext): Checked
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
 export function verifyTransaction(state: State, transaction: Transaction): Checked {
-  return verifyIn(transaction, { state, find: finderIn(state) })
+  return verifyIn(transaction, { state, find: createElectionFinder(state) })
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkIn}. */

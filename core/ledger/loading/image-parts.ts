@@ -17,12 +17,12 @@ export class DamagedImageError extends Error {
   override readonly name = 'Damage'
 }
 
-export function damaged(what: string): never {
+export function throwDamaged(what: string): never {
   throw new DamagedImageError(what)
 }
 
 export function unwrapOrDamaged<T>(what: string, decoded: Result<T, CodedError>): T {
-  return decoded.ok ? decoded.value : damaged(`${what}: ${decoded.error.detail}`)
+  return decoded.ok ? decoded.value : throwDamaged(`${what}: ${decoded.error.detail}`)
 }
 
 /** The stored entries of an election besides its lists. */
@@ -33,9 +33,10 @@ export interface EntryParts {
   ceremony?: Uint8Array | undefined
 }
 
-export function storedRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
-  const whole = unwrapOrDamaged('record', decodeRecord(record ?? damaged('no record')))
-  if (turnout !== undefined && whole.phase !== 'open') damaged('an election that is not open has a turnout')
+export function decodeStoredRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
+  const whole = unwrapOrDamaged('record', decodeRecord(record ?? throwDamaged('no record')))
+  if (turnout !== undefined && whole.phase !== 'open')
+    throwDamaged('an election that is not open has a turnout')
   const stored = turnout
     ? withTurnout(whole, unwrapOrDamaged('turnout', turnoutCodec.decode(turnout)))
     : whole
@@ -43,8 +44,8 @@ export function storedRecord({ record, turnout, companion }: EntryParts): Electi
   return companion === undefined ? stored : { ...stored, companion }
 }
 
-export function storedCeremony({ ceremony }: EntryParts): Ceremony {
-  return unwrapOrDamaged('the ceremony', decodeCeremony(ceremony ?? damaged('no ceremony')))
+export function decodeStoredCeremony({ ceremony }: EntryParts): Ceremony {
+  return unwrapOrDamaged('the ceremony', decodeCeremony(ceremony ?? throwDamaged('no ceremony')))
 }
 
 export interface ElectionParts extends EntryParts {
@@ -82,7 +83,8 @@ export class BoardParts {
 
   put(position: number, ballots: Uint8Array): void {
     const { length } = ballots
-    if (length === 0 || length % BOARD_ENTRY_BYTES !== 0) damaged(`ballots on a board of ${length} bytes`)
+    if (length === 0 || length % BOARD_ENTRY_BYTES !== 0)
+      throwDamaged(`ballots on a board of ${length} bytes`)
     for (let i = 0; i < length / BOARD_ENTRY_BYTES; i++)
       this.#put(position + i, ballots.subarray(i * BOARD_ENTRY_BYTES, (i + 1) * BOARD_ENTRY_BYTES))
   }
@@ -92,7 +94,7 @@ export class BoardParts {
     const page = this.#pages.get(number) ?? new Uint8Array(PAGE_SLOTS * SLOT_BYTES)
     this.#pages.set(number, page)
     const at = (position % PAGE_SLOTS) * SLOT_BYTES
-    if (page[at] === 1) damaged(`two ballots at position ${position} of a board`)
+    if (page[at] === 1) throwDamaged(`two ballots at position ${position} of a board`)
     this.#length += 1
     page[at] = 1
     page.set(ballot, at + 1)
@@ -122,14 +124,14 @@ export class ImageParts {
     const index = key.length < 5 ? -1 : view.getUint32(1)
     if (kind === 'h' && key.length === 1) {
       const decoded = headCodec.decode(value)
-      this.head = decoded.ok ? decoded.value : damaged(`the head is malformed: ${decoded.error.detail}`)
+      this.head = decoded.ok ? decoded.value : throwDamaged(`the head is malformed: ${decoded.error.detail}`)
     } else if (kind === 'g' && key.length === 1) this.governance = value
     else if (kind === 'a' && key.length === 1) this.amendments = value
     else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
     else if (kind === 'r' && key.length === 5) this.election(index).record = value
     else if (kind === 'u' && key.length === 5) this.election(index).turnout = value
     else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
-      this.election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
+      this.election(index).companion = fromUtf8(value) ?? throwDamaged('a companion is not UTF-8')
     else if (kind === 'k' && key.length === 5) this.election(index).ceremony = value
     else if (kind === 'b' && key.length === 9) this.election(index).board.put(view.getUint32(5), value)
     else if (
@@ -150,7 +152,7 @@ export class ImageParts {
       const registrar = toHex(key.subarray(5, 37))
       const ofRegistrar = chunks.get(registrar) ?? new Map<number, Uint8Array>()
       chunks.set(registrar, ofRegistrar.set(view.getUint32(37), value))
-    } else damaged(`an unknown key ${toHex(key)}`)
+    } else throwDamaged(`an unknown key ${toHex(key)}`)
   }
 
   /** Returns the parts of an election that have been read so far. */

@@ -17,18 +17,18 @@ import {
   STRUCK_OFF,
   updateRoots,
 } from '../state/election-state.ts'
-import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
+import { NO_FURTHER_BALLOTS, withFurtherBallots } from '../state/further-ballots.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
-import { loadRecent } from '../state/recent-ballots.ts'
+import { rebuildRecentBallots } from '../state/recent-ballots.ts'
 import {
   buildRoll,
   ENTRY_BYTES,
   type HashedChunk,
-  hashedChunk,
-  rollEntry,
+  hashChunk,
+  rollEntryAt,
   rollIndexOf,
   type StoredRoll,
-  weightIn,
+  unpackWeight,
 } from '../state/roll.ts'
 import {
   decodeNamedTicket,
@@ -37,12 +37,12 @@ import {
   type TicketBook,
   withTickets,
 } from '../state/ticket-book.ts'
-import { votersFrom } from '../state/voter-indexes.ts'
+import { buildVoterIndexes } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
-import { type BoardParts, damaged, type ElectionParts, unwrapOrDamaged } from './image-parts.ts'
-import { loadNumbers, withMixnet } from './load-mixnet.ts'
-import { hashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { type BoardParts, type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
+import { rebuildMixnet, rebuildNumbers } from './load-mixnet.ts'
+import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
 export function* rebuildLists(
@@ -57,16 +57,16 @@ export function* rebuildLists(
     record,
     ...rolls,
     ...(yield* loadBoard(rolls.roll, parts, record)),
-    ...(yield* loadNumbers(rolls.roll, parts)),
+    ...(yield* rebuildNumbers(rolls.roll, parts)),
     tickets: yield* loadTickets(parts),
     ...(tally && { tally: unwrapOrDamaged('the tally', decodeTally(draft.questions, tally)) }),
   })
-  if (record.tickets === undefined && parts.tickets.size > 0) damaged('tickets are named by nobody')
+  if (record.tickets === undefined && parts.tickets.size > 0) throwDamaged('tickets are named by nobody')
   // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison checks
   // them all.
   if (!equalBytes(hashRecord(record), hashRecord(updateRoots(loaded).record)))
-    damaged('the record does not follow from the lists')
-  return yield* withMixnet(loaded, parts)
+    throwDamaged('the record does not follow from the lists')
+  return yield* rebuildMixnet(loaded, parts)
 }
 
 function* loadRolls(
@@ -74,23 +74,23 @@ function* loadRolls(
   parts: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'rolls' | 'roll'>> {
   const expected = (record.roll === undefined ? 0 : 1) + record.rolls.length
-  if (parts.chunks.size !== expected) damaged(`${parts.chunks.size} rolls, not ${expected}`)
+  if (parts.chunks.size !== expected) throwDamaged(`${parts.chunks.size} rolls, not ${expected}`)
   const rolls = record.rolls.map((progress) => loadPending(progress, parts))
   if (record.roll === undefined) return { rolls }
   const { registrar, isWeighted } = record.roll
-  const chunks = parts.chunks.get(toHex(registrar)) ?? damaged('the roll is missing')
+  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamaged('the roll is missing')
   const ordered = Array.from(
     { length: chunks.size },
-    (_, i) => chunks.get(i) ?? damaged(`chunk ${i} of the roll is missing`),
+    (_, i) => chunks.get(i) ?? throwDamaged(`chunk ${i} of the roll is missing`),
   )
   const hashed: HashedChunk[] = []
   for (const [i, chunk] of ordered.entries()) {
     checkChunk(chunk, i, { count: ordered.length, isWeighted })
-    hashed.push(hashedChunk(chunk))
+    hashed.push(hashChunk(chunk))
     yield
   }
   const roll = buildRoll(hashed)
-  if (!equalBytes(roll.root, record.roll.root)) damaged('the roll has another root')
+  if (!equalBytes(roll.root, record.roll.root)) throwDamaged('the roll has another root')
   return { rolls, roll }
 }
 
@@ -107,17 +107,17 @@ function checkChunk(
   const full = CHUNK_ENTRIES * ENTRY_BYTES
   const isLast = index === count - 1 && length > 0 && length < full && length % ENTRY_BYTES === 0
   if (index >= count || !(length === full || isLast))
-    damaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
+    throwDamaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
   const max = isWeighted ? MAX_TOTAL_WEIGHT : 1n
   for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
-    const weight = weightIn(bytes, entry)
-    if (weight < 1n || weight > max) damaged(`a weight of ${weight} on a roll`)
+    const weight = unpackWeight(bytes, entry)
+    if (weight < 1n || weight > max) throwDamaged(`a weight of ${weight} on a roll`)
   }
 }
 
 function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll {
   const { registrar, hash, isWeighted, chunks: count, signers } = progress
-  const found = parts.chunks.get(toHex(registrar)) ?? damaged('a roll without chunks')
+  const found = parts.chunks.get(toHex(registrar)) ?? throwDamaged('a roll without chunks')
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
   for (const [index, bytes] of found) {
     checkChunk(bytes, index, { count, isWeighted })
@@ -142,9 +142,9 @@ function* loadBoard(
   const last = new Uint32Array(voters)
   const rollIndexes = new Uint32Array(board.length())
   const again: number[] = []
-  const ballots = yield* hashedList(BOARD_DEPTH, board.length(), (position) => {
-    const ballot = board.at(position) ?? damaged(`ballot ${position} is missing`)
-    if (ballot.place >= voters) damaged('a ballot is from nobody on the roll')
+  const ballots = yield* buildHashedList(BOARD_DEPTH, board.length(), (position) => {
+    const ballot = board.at(position) ?? throwDamaged(`ballot ${position} is missing`)
+    if (ballot.place >= voters) throwDamaged('a ballot is from nobody on the roll')
     if (last[ballot.place] !== 0) again.push(ballot.place)
     last[ballot.place] = position + 1
     rollIndexes[position] = ballot.place
@@ -152,9 +152,9 @@ function* loadBoard(
   })
   const idAt = (position: number): Uint8Array => board.at(position)!.id
   const seen = yield* loadSeen(board)
-  if (strikers.size > 0 && paper === undefined) damaged('voters are struck off by nobody')
-  for (const voter of strikers.keys()) if (voter >= voters) damaged('nobody on the roll is struck off')
-  const strikes = yield* hashedList(ROLL_DEPTH, voters, (voter) => {
+  if (strikers.size > 0 && paper === undefined) throwDamaged('voters are struck off by nobody')
+  for (const voter of strikers.keys()) if (voter >= voters) throwDamaged('nobody on the roll is struck off')
+  const strikes = yield* buildHashedList(ROLL_DEPTH, voters, (voter) => {
     const by = strikers.get(voter)
     return by && concat(by, new Uint8Array(32 - by.length))
   })
@@ -162,7 +162,7 @@ function* loadBoard(
   for (const place of roll ? markedIndexes(roll, record, strikers) : [])
     if (marked.add(place).size % SLICE_VALUES === 0) yield
   const lastOf = (voter: number) => (last[voter] === 0 ? undefined : idAt(last[voter]! - 1))
-  const counting = yield* hashedList(ROLL_DEPTH, voters, (voter) =>
+  const counting = yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
     marked.has(voter) ? STRUCK_OFF : lastOf(voter),
   )
   const voterAt = (position: number): number => rollIndexes[position]!
@@ -170,12 +170,17 @@ function* loadBoard(
     ballots,
     seen,
     counting,
-    voters: votersFrom(board.length(), voterAt),
-    recent: loadRecent(safeguards?.minute ?? 0, safeguards?.minuteFrom ?? 0, board.length(), voterAt),
+    voters: buildVoterIndexes(board.length(), voterAt),
+    recent: rebuildRecentBallots(
+      safeguards?.minute ?? 0,
+      safeguards?.minuteFrom ?? 0,
+      board.length(),
+      voterAt,
+    ),
     voted: withBits(EMPTY_BIT_SET, indexesIn(last)),
-    further: withFurther(NO_FURTHER_BALLOTS, again),
+    further: withFurtherBallots(NO_FURTHER_BALLOTS, again),
     strikes,
-    withdrawn: yield* hashedList(ROLL_DEPTH, voters, (voter) =>
+    withdrawn: yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
       marked.has(voter) ? lastOf(voter) : undefined,
     ),
   }
@@ -195,7 +200,7 @@ function* loadSeen(board: BoardParts): SlicedWork<IdTrie> {
     if (positions === undefined) continue
     for (const [i, position] of positions.entries()) {
       const { id } = board.at(position)!
-      if (positionOf(seen, id) !== undefined) damaged(`ballot ${position} is on the board twice`)
+      if (positionOf(seen, id) !== undefined) throwDamaged(`ballot ${position} is on the board twice`)
       seen = withId(seen, id, position)
       if (i % SLICE_VALUES === 0) yield
     }
@@ -211,12 +216,12 @@ function* markedIndexes(
   strikers: ReadonlyMap<number, Uint8Array>,
 ): Generator<number> {
   const place = (credential: Uint8Array | undefined): number =>
-    (credential && rollIndexOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
+    (credential && rollIndexOf(roll, credential)) ?? throwDamaged('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield place(request.change.credential)
   for (const [first, by] of strikers)
     if (strikersCount(strikeIn(by).seats) >= record.draft.registrarThreshold)
-      yield place(currentCredential(record, rollEntry(roll, first).credential))
+      yield place(currentCredential(record, rollEntryAt(roll, first).credential))
 }
 
 function* indexesIn(last: Uint32Array): Generator<number> {
@@ -229,10 +234,10 @@ function* loadTickets({ tickets }: ElectionParts): SlicedWork<TicketBook> {
   for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
-      const bytes = tickets.get(number) ?? damaged(`named ticket ${number} is missing`)
+      const bytes = tickets.get(number) ?? throwDamaged(`named ticket ${number} is missing`)
       const entry = unwrapOrDamaged(`named ticket ${number}`, decodeNamedTicket(bytes))
       const text = toHex(entry.ticket)
-      if (known.has(text)) damaged(`ticket ${number} is there twice`)
+      if (known.has(text)) throwDamaged(`ticket ${number} is there twice`)
       known.add(text)
       entries.push([number, entry])
     }
@@ -245,6 +250,6 @@ function* loadTickets({ tickets }: ElectionParts): SlicedWork<TicketBook> {
 function withBelenios(election: ElectionState): ElectionState {
   const { record, roll, ceremony } = election
   if (record.electionHash === undefined) return election
-  if (roll === undefined || ceremony.step !== 'done') damaged('frozen without all keys and the roll')
-  return { ...election, election: electionOf(record) ?? damaged('another election hash') }
+  if (roll === undefined || ceremony.step !== 'done') throwDamaged('frozen without all keys and the roll')
+  return { ...election, election: electionOf(record) ?? throwDamaged('another election hash') }
 }

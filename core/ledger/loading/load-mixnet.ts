@@ -15,23 +15,23 @@ import { mixedQuestions } from '../record/preconditions.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
-import { damaged, type ElectionParts, unwrapOrDamaged } from './image-parts.ts'
-import { hashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
+import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /**
  * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
-export function* loadNumbers(
+export function* rebuildNumbers(
   roll: StoredRoll | undefined,
   { numbers }: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
   for (const rollIndex of numbers.keys())
-    if (rollIndex >= voters) damaged('nobody on the roll has ranked anything')
+    if (rollIndex >= voters) throwDamaged('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
-  if (sizes.size > 1) damaged('the encrypted rankings differ in size')
-  const numbersHashes = yield* hashedList(ROLL_DEPTH, voters, (rollIndex) => {
+  if (sizes.size > 1) throwDamaged('the encrypted rankings differ in size')
+  const numbersHashes = yield* buildHashedList(ROLL_DEPTH, voters, (rollIndex) => {
     const bytes = numbers.get(rollIndex)
     return bytes === undefined ? undefined : sha256(bytes)
   })
@@ -45,7 +45,7 @@ export function* loadNumbers(
 }
 
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
-export function* withMixnet(
+export function* rebuildMixnet(
   election: ElectionState,
   { mixed, parts }: ElectionParts,
 ): SlicedWork<ElectionState> {
@@ -53,7 +53,7 @@ export function* withMixnet(
   const { mixing, draft, decryptions, voted } = record
   const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
   if (!isMixed || tally === undefined) {
-    if (mixed.size > 0 || parts.size > 0) damaged('there are shuffles of no mixnet')
+    if (mixed.size > 0 || parts.size > 0) throwDamaged('there are shuffles of no mixnet')
     return election
   }
   const rows = mixedQuestions(draft)
@@ -62,7 +62,7 @@ export function* withMixnet(
     const bytes = mixed.get(number)
     return bytes !== undefined && equalBytes(sha256(bytes), hash)
       ? bytes
-      : damaged(`shuffle or decryption ${number} is missing or changed`)
+      : throwDamaged(`shuffle or decryption ${number} is missing or changed`)
   }
   const shuffles: Shuffle[] = []
   for (const [i, { hash }] of mixing.shuffles.entries()) {
@@ -87,15 +87,18 @@ function loadParts(
   publications: NonNullable<ElectionState['record']['mixing']>['publications'],
   found: ElectionParts['parts'],
 ): ReadonlyMap<number, readonly Uint8Array[]> {
-  if (found.size !== publications.length) damaged('there are parts of no shuffle')
+  if (found.size !== publications.length) throwDamaged('there are parts of no shuffle')
   return new Map(
     publications.map(({ owner, parts, digest }) => {
       const ofTrustee = found.get(owner)
-      const all = Array.from({ length: parts }, (_, i) => ofTrustee?.get(i) ?? damaged('a part is missing'))
+      const all = Array.from(
+        { length: parts },
+        (_, i) => ofTrustee?.get(i) ?? throwDamaged('a part is missing'),
+      )
       const made = all.reduce<Uint8Array | undefined>((before, part) => nextDigest(before, part), undefined)
       return made !== undefined && equalBytes(made, digest) && ofTrustee?.size === parts
         ? [owner, all]
-        : damaged('the parts of a shuffle have another digest')
+        : throwDamaged('the parts of a shuffle have another digest')
     }),
   )
 }

@@ -16,21 +16,21 @@ import { isEvictable, withLists } from '../state/eviction.ts'
 import { decodeConviction } from '../state/evidence-ssz.ts'
 import { decodeGovernance } from '../state/governance-ssz.ts'
 import { headRange, type KeyRange, listRanges, rangesBesideLists } from '../state/image.ts'
-import { findEntry, type State, stateRoot, withConvicted, withElection, withKeysAt } from '../state/state.ts'
+import { findEntry, type State, stateRoot, withConviction, withElection, withKeysAt } from '../state/state.ts'
 import { elementsOf } from '../trees/vector.ts'
 import type { Genesis } from '../types.ts'
 import {
   DamagedImageError,
-  damaged,
+  decodeStoredCeremony,
+  decodeStoredRecord,
   type ElectionParts,
   ImageParts,
-  storedCeremony,
-  storedRecord,
+  throwDamaged,
   unwrapOrDamaged,
 } from './image-parts.ts'
 import { rebuildLists } from './load-lists.ts'
 import { runAtOnce, runInSlices } from './slices.ts'
-import { cachedEntry, type StartCacheItem } from './start-cache.ts'
+import { restoreCachedEntry, type StartCacheItem } from './start-cache.ts'
 
 type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
@@ -151,18 +151,18 @@ function load(
   let state = before
   if (head === undefined) {
     if (elections.size > 0 || convicted.size > 0 || governance !== undefined || amendments !== undefined)
-      damaged('there are elections, convictions or motions and no head')
+      throwDamaged('there are elections, convictions or motions and no head')
     return state
   }
   for (let index = 0; index < head.elections; index++) {
-    const parts = elections.get(index) ?? damaged(`election ${index} is missing`)
+    const parts = elections.get(index) ?? throwDamaged(`election ${index} is missing`)
     try {
       state = add(state, index, parts)
     } catch (error) {
       throw namingElection(index, error)
     }
   }
-  if (elections.size !== head.elections) damaged(`${elections.size} elections, not ${head.elections}`)
+  if (elections.size !== head.elections) throwDamaged(`${elections.size} elections, not ${head.elections}`)
   const { height, id, time } = head
   if (amendments !== undefined)
     state = withInside(state, { amendments: unwrapOrDamaged('amendments', decodeAmendments(amendments)) })
@@ -170,9 +170,9 @@ function load(
   // Motions and approvals are not checked again, because the state root covers them.
   if (governance !== undefined)
     state = withInside(state, { governance: unwrapOrDamaged('governance', decodeGovernance(governance)) })
-  if (height < 1 || time <= before.genesis.time) damaged('the head is not after the genesis')
+  if (height < 1 || time <= before.genesis.time) throwDamaged('the head is not after the genesis')
   if (!equalBytes(stateRoot(state), head.stateRoot))
-    damaged(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
+    throwDamaged(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
   return { ...state, head: { height, id, time } }
 }
 
@@ -185,22 +185,22 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
  * key may be in no amendment, because a decision can drop an accepted admission [M6].
  */
 function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
-  if (convicted.size > MAX_VALIDATORS) damaged(`there are ${convicted.size} convictions`)
+  if (convicted.size > MAX_VALIDATORS) throwDamaged(`there are ${convicted.size} convictions`)
   let next = state
   for (let index = 0; index < convicted.size; index++) {
-    const bytes = convicted.get(index) ?? damaged(`conviction ${index} is missing`)
+    const bytes = convicted.get(index) ?? throwDamaged(`conviction ${index} is missing`)
     const conviction = unwrapOrDamaged(`conviction ${index}`, decodeConviction(bytes))
     if (convictionOf(next, conviction.validator) !== undefined)
-      damaged(`conviction ${index} is of a key that is convicted already`)
-    next = withConvicted(next, conviction)
+      throwDamaged(`conviction ${index} is of a key that is convicted already`)
+    next = withConviction(next, conviction)
   }
   return next
 }
 
 /** Loads record and ceremony without verifying their content again, because the state root covers them. */
 function loadEntry(index: number, parts: ElectionParts): ElectionEntry {
-  const [record, ceremony] = [storedRecord(parts), storedCeremony(parts)]
-  if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)) damaged('the ceremony has another root')
+  const [record, ceremony] = [decodeStoredRecord(parts), decodeStoredCeremony(parts)]
+  if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)) throwDamaged('the ceremony has another root')
   return { index, record, ceremony, rolls: [] }
 }
 
@@ -215,7 +215,7 @@ function addingWithoutLists(cache: readonly StartCacheItem[]): AddElection {
   const items = new Map(cache.map((item) => [item.index, item]))
   return (state, index, parts) => {
     const item = items.get(index)
-    const entry = item && cachedEntry(item, parts)
+    const entry = item && restoreCachedEntry(item, parts)
     return item && entry
       ? withElection(state, entry, item.root)
       : withElection(state, loadEntry(index, parts))

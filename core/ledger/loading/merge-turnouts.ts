@@ -4,14 +4,14 @@
  */
 import { decodeRecord, encodeRecord } from '../record/record.ts'
 import { turnoutCodec, withTurnout } from '../record/turnout.ts'
-import { electionOfListKey, recordKey, turnoutKey, turnoutRange } from '../state/image.ts'
+import { electionIndexOfKey, recordKey, turnoutKey, turnoutRange } from '../state/image.ts'
 import type { Change } from '../types.ts'
 import type { ReadImage } from './load.ts'
 
 /** Yields for each stored turnout the changes that merge it, which must be stored together. Skips damage. */
 export async function* mergeTurnouts(read: ReadImage): AsyncIterable<readonly Change[]> {
   const turnouts = new Map<number, Uint8Array>()
-  for await (const [key, value] of read(turnoutRange())) turnouts.set(electionOfListKey(key), value)
+  for await (const [key, value] of read(turnoutRange())) turnouts.set(electionIndexOfKey(key), value)
   if (turnouts.size === 0) return
 
   const range = {
@@ -19,7 +19,7 @@ export async function* mergeTurnouts(read: ReadImage): AsyncIterable<readonly Ch
     to: recordKey(Math.max(...turnouts.keys()) + 1),
   }
   for await (const [key, record] of read(range)) {
-    const index = electionOfListKey(key)
+    const index = electionIndexOfKey(key)
     const turnout = turnouts.get(index)
     if (turnout === undefined) continue
 

@@ -24,8 +24,8 @@ export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<v
   }
 }
 
-/** Makes a list like `listFrom`, and hashes it as it grows. */
-export function* hashedList(
+/** Makes a list like `buildList`, and hashes it as it grows. */
+export function* buildHashedList(
   depth: number,
   length: number,
   value: (index: number) => Uint8Array | undefined,

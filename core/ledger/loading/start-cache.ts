@@ -12,13 +12,13 @@ import { sha256 } from '../../crypto/index.ts'
 import { MAX_ELECTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
-import { briefOf, type ElectionBrief, lazyEntry } from '../state/brief.ts'
+import { briefOf, createLazyEntry, type ElectionBrief } from '../state/brief.ts'
 import { type ElectionEntry, hasLists } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
 import { valueAt } from '../trees/list-tree.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../trees/merkle.ts'
 import { elementsOf } from '../trees/vector.ts'
-import { type EntryParts, storedCeremony, storedRecord } from './image-parts.ts'
+import { decodeStoredCeremony, decodeStoredRecord, type EntryParts } from './image-parts.ts'
 
 export interface StartCacheItem extends ElectionBrief {
   readonly index: number
@@ -77,7 +77,7 @@ function checksumOf(bytes: Uint8Array): Uint8Array {
 const items = new WeakMap<ElectionEntry, StartCacheItem>()
 
 /** Returns the item of each evicted election. An unchanged election always has the same object. */
-export function startCacheOf({ inside: { elections, records } }: State): readonly StartCacheItem[] {
+export function buildStartCache({ inside: { elections, records } }: State): readonly StartCacheItem[] {
   const newItem = (entry: ElectionEntry): StartCacheItem => {
     const { index, ceremony } = entry
     const { companion, ...stored } = entry.record
@@ -90,15 +90,15 @@ export function startCacheOf({ inside: { elections, records } }: State): readonl
 }
 
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
-export function cachedEntry(
+export function restoreCachedEntry(
   item: StartCacheItem,
   { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {
   const parts = { record, ceremony, companion }
   if (turnout !== undefined || !equalBytes(digestOf(parts), item.digest)) return undefined
-  const entry = lazyEntry(item.index, item, {
-    record: () => storedRecord(parts),
-    ceremony: () => storedCeremony(parts),
+  const entry = createLazyEntry(item.index, item, {
+    record: () => decodeStoredRecord(parts),
+    ceremony: () => decodeStoredCeremony(parts),
   })
   items.set(entry, item)
   return entry

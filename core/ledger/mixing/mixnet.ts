@@ -17,7 +17,7 @@ import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { mixedQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { allNumbers, withNumbersAt } from '../state/cast-numbers.ts'
+import { iterateNumbers, withNumbersAt } from '../state/cast-numbers.ts'
 import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, numbersKey } from '../state/image.ts'
 import { withValues } from '../trees/list-tree.ts'
@@ -92,7 +92,7 @@ export function unsortedRows(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
   const rows = Array.from({ length: mixedQuestions(draft) }, () => new Uint8Array(voted * CIPHERTEXT_BYTES))
   let count = 0
-  for (const [rollIndex, bytes] of allNumbers(election.numbers)) {
+  for (const [rollIndex, bytes] of iterateNumbers(election.numbers)) {
     if (isLeftOut(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())

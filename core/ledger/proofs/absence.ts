@@ -7,18 +7,18 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
-import { isOnRoll, rollBranch, rollEntry, rollLowerBound } from '../state/roll.ts'
+import { buildRollBranch, isOnRoll, rollEntryAt, rollLowerBound } from '../state/roll.ts'
 import {
+  buildUuidsBranch,
   findElection,
   findEntry,
+  hashUuid,
   STATE_DEPTH,
   type State,
   UUIDS_FIELD,
-  uuidKey,
-  uuidsBranch,
 } from '../state/state.ts'
-import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../trees/id-trie.ts'
-import { isUnder, type ProofResult, proofResult, ROOT_BYTES } from '../trees/merkle.ts'
+import { type AbsenceProof, computeAbsenceRoot, isAbsent, proveAbsence } from '../trees/id-trie.ts'
+import { checkProved, isValidBranch, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /**
@@ -47,7 +47,7 @@ export interface NotOnRollProof {
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
   if (findEntry(state, uuid) !== undefined) return undefined
   const { places } = state.inside
-  return { ...proveAbsence(places, uuidKey(uuid)), branch: uuidsBranch(state) }
+  return { ...proveAbsence(places, hashUuid(uuid)), branch: buildUuidsBranch(state) }
 }
 
 export function verifyNoElection(
@@ -55,9 +55,9 @@ export function verifyNoElection(
   uuid: string,
   { branch, ...path }: NoElectionProof,
 ): ProofResult {
-  const root = rootOfAbsence(path, uuidKey(uuid))
-  return proofResult(
-    root !== undefined && isUnder(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
+  const root = computeAbsenceRoot(path, hashUuid(uuid))
+  return checkProved(
+    root !== undefined && isValidBranch(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
     'the state root does not commit to the absence of this election',
   )
 }
@@ -85,7 +85,7 @@ export function verifyNotOnBoard(
   proof: AbsenceProof,
 ): ProofResult {
   const isProved = isAbsent(idsRoot, ballotId, proof)
-  return proofResult(isProved, 'the record does not commit to the absence of this ballot')
+  return checkProved(isProved, 'the record does not commit to the absence of this ballot')
 }
 
 export function proveNotOnRoll(
@@ -97,9 +97,12 @@ export function proveNotOnRoll(
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }
-  const entryAt = (at: number): RollEntryProof => ({ ...rollEntry(roll, at), branch: rollBranch(roll, at) })
+  const entryAt = (at: number): RollEntryProof => ({
+    ...rollEntryAt(roll, at),
+    branch: buildRollBranch(roll, at),
+  })
   const place = rollLowerBound(roll, credential)
-  if (place < roll.voters && equalBytes(rollEntry(roll, place).credential, credential)) return undefined
+  if (place < roll.voters && equalBytes(rollEntryAt(roll, place).credential, credential)) return undefined
   return {
     place,
     ...(place === 0 ? {} : { before: entryAt(place - 1) }),
@@ -117,7 +120,7 @@ export function verifyNotOnRoll(
   proof: NotOnRollProof,
 ): ProofResult {
   const { place, before, behind } = proof
-  return proofResult(
+  return checkProved(
     roll === undefined
       ? place === 0 && before === undefined && behind === undefined
       : isBetween(roll, credential, proof),

@@ -11,8 +11,8 @@ import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
 import { findElection, type State } from '../state/state.ts'
-import { listBranch, valueAt } from '../trees/list-tree.ts'
-import { isInList, lengthChunk, type ProofResult, rootOfBranch, ZERO_ROOT } from '../trees/merkle.ts'
+import { buildListBranch, valueAt } from '../trees/list-tree.ts'
+import { computeBranchRoot, encodeLength, isInList, type ProofResult, ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>
@@ -33,7 +33,7 @@ export function proveExtends(state: State, uuid: string, ballots: number): Growt
   const board = findElection(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
     return undefined
-  return { ballotId: valueAt(board, ballots), branch: listBranch(board, ballots) }
+  return { ballotId: valueAt(board, ballots), branch: buildListBranch(board, ballots) }
 }
 
 /**
@@ -53,8 +53,8 @@ export function verifyExtends(
   if (proof === undefined || !isInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch))
     return refuse('bad-proof', 'the record does not commit to what would follow the earlier board')
   const before = proof.branch.map((sibling, level) => {
-    if (level === BOARD_DEPTH) return lengthChunk(ballots)
+    if (level === BOARD_DEPTH) return encodeLength(ballots)
     return Math.floor(ballots / 2 ** level) % 2 === 1 ? sibling : zeroHash(level)
   })
-  return ok(equalBytes(rootOfBranch(ZERO_ROOT, ballots, before), earlier.ballotsRoot))
+  return ok(equalBytes(computeBranchRoot(ZERO_ROOT, ballots, before), earlier.ballotsRoot))
 }

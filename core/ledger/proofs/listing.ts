@@ -11,7 +11,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { lengthChunk, type ProofResult } from '../trees/merkle.ts'
+import { encodeLength, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
@@ -101,7 +101,7 @@ export function verifyListed(
   // this level. The branch has been verified, so the length can be trusted.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
-  return equalBytes(lengthChunk(length), chunk) && index < length
+  return equalBytes(encodeLength(length), chunk) && index < length
     ? ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
     : refuse('bad-proof', 'the list of elections has no such length')
 }

@@ -14,8 +14,8 @@ import { type AnnexedRecord, annexed } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { hashFields } from '../record/field-roots.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
-import { findEntry, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
-import { isBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
+import { buildRecordBranch, findEntry, isRecordIn, RECORD_BRANCH_LENGTH, type State } from '../state/state.ts'
+import { isWellFormedBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
@@ -114,7 +114,7 @@ export function proveOutline(
       ...ofDraft.map((name) => OF_DRAFT.get(name)!.encode(record.draft[name])),
     ],
     index,
-    branch: recordBranch(state, index),
+    branch: buildRecordBranch(state, index),
   }
 }
 
@@ -132,7 +132,7 @@ export function verifyOutline<F extends OutlineField>(
   const ofDraft = chosen(OF_DRAFT, fields)
   if (
     !isRecord(roots) ||
-    !isBranch(draftRoots, ofDraft.length === 0 ? 0 : OF_DRAFT.size) ||
+    !isWellFormedBranch(draftRoots, ofDraft.length === 0 ? 0 : OF_DRAFT.size) ||
     values.length !== ofRecord.length + ofDraft.length
   )
     return refuse('bad-proof', 'the outline has not the fields that were asked for')
@@ -153,7 +153,7 @@ export function verifyOutline<F extends OutlineField>(
  */
 function isRecord(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
-  const isFull = length >= MIN_FIELDS && length <= OF_RECORD.size && isBranch(roots, length)
+  const isFull = length >= MIN_FIELDS && length <= OF_RECORD.size && isWellFormedBranch(roots, length)
   return isFull && (length === MIN_FIELDS || !isZero(roots[length - 1]!))
 }
 

@@ -26,22 +26,22 @@ import {
   type Governance,
   governanceRoot,
 } from '../state/governance-ssz.ts'
-import { isOnRoll, rollBranch, rollEntry, rollIndexOf } from '../state/roll.ts'
+import { buildRollBranch, isOnRoll, rollEntryAt, rollIndexOf } from '../state/roll.ts'
 import {
+  buildConvictionsBranch,
+  buildGovernanceBranch,
+  buildRecordBranch,
   CONVICTIONS_FIELD,
-  convictionsBranch,
   findElection,
   findEntry,
   GOVERNANCE_NODE,
-  governanceBranch,
   isRecordIn,
-  recordBranch,
   STATE_DEPTH,
   type State,
   validatorsRoot,
 } from '../state/state.ts'
-import { listBranch, valueAt } from '../trees/list-tree.ts'
-import { hashPair, isInList, isUnder, isZero, type ProofResult, proofResult } from '../trees/merkle.ts'
+import { buildListBranch, valueAt } from '../trees/list-tree.ts'
+import { checkProved, hashPair, isInList, isValidBranch, isZero, type ProofResult } from '../trees/merkle.ts'
 import type {
   BlockHeader,
   BoardProof,
@@ -56,7 +56,7 @@ export function proveRecord(state: State, uuid: string): RecordProof | undefined
   const election = findEntry(state, uuid)
   if (election === undefined) return undefined
   const { index, record } = election
-  return { record: encodeRecord(record), index, branch: recordBranch(state, index) }
+  return { record: encodeRecord(record), index, branch: buildRecordBranch(state, index) }
 }
 
 export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
@@ -72,7 +72,7 @@ export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofRe
  * convicted.
  */
 export function proveConvictions(state: State): ConvictionsProof {
-  return { convictions: encodeConvictions(state.inside.convictions), branch: convictionsBranch(state) }
+  return { convictions: encodeConvictions(state.inside.convictions), branch: buildConvictionsBranch(state) }
 }
 
 export function verifyConvictions(
@@ -82,7 +82,7 @@ export function verifyConvictions(
   const convictions = decodeConvictions(bytes)
   if (!convictions.ok)
     return refuse('bad-proof', `the convictions are malformed: ${convictions.error.detail}`)
-  return isUnder(stateRoot, STATE_DEPTH, CONVICTIONS_FIELD, convictionsRoot(convictions.value), branch)
+  return isValidBranch(stateRoot, STATE_DEPTH, CONVICTIONS_FIELD, convictionsRoot(convictions.value), branch)
     ? convictions
     : refuse('bad-proof', 'the state root does not commit to these convictions')
 }
@@ -122,7 +122,7 @@ export function proveGovernance(state: State): GovernanceProof {
     keys: validatorsAt(state, state.head.height + 1),
     governance: encodeGovernance(state.inside.governance),
     amendments: encodeAmendments(state.inside.amendments),
-    branch: governanceBranch(state),
+    branch: buildGovernanceBranch(state),
   }
 }
 
@@ -143,7 +143,7 @@ export function verifyGovernance(
   const amendments = decodeAmendments(amended)
   if (!amendments.ok) return refuse('bad-proof', `amendments are malformed: ${amendments.error.detail}`)
   const node = hashPair(governanceRoot(governance.value), amendmentsRoot(amendments.value))
-  return isUnder(stateRoot, STATE_DEPTH - 1, GOVERNANCE_NODE, node, branch)
+  return isValidBranch(stateRoot, STATE_DEPTH - 1, GOVERNANCE_NODE, node, branch)
     ? ok({ keys, governance: governance.value, amendments: amendments.value })
     : refuse('bad-proof', 'the state root does not commit to this governance')
 }
@@ -173,7 +173,7 @@ export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): 
   const election = findElection(state, uuid)
   const position = election && boardPosition(election, ballotId)
   if (election === undefined || position === undefined) return undefined
-  return { ballotId, position, branch: listBranch(election.ballots, position) }
+  return { ballotId, position, branch: buildListBranch(election.ballots, position) }
 }
 
 /**
@@ -184,7 +184,7 @@ export function verifyOnBoard(
   proof: BoardProof,
 ): ProofResult {
   const { ballotId, position, branch } = proof
-  return proofResult(
+  return checkProved(
     position < record.ballots && isInList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
     'the record does not commit to this ballot at this position',
   )
@@ -199,11 +199,11 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
   const place = election?.roll === undefined ? undefined : rollIndexOf(election.roll, credential)
   if (election?.roll === undefined || place === undefined) return undefined
   return {
-    entry: rollEntry(election.roll, place),
+    entry: rollEntryAt(election.roll, place),
     place,
-    rollBranch: rollBranch(election.roll, place),
+    rollBranch: buildRollBranch(election.roll, place),
     ballotId: valueAt(election.counting, place),
-    countingBranch: listBranch(election.counting, place),
+    countingBranch: buildListBranch(election.counting, place),
   }
 }
 
@@ -221,7 +221,7 @@ export function verifyCounting(
     return refuse('bad-proof', 'the record has no such place on its roll')
   if (!isOnRoll(roll.root, entry, place, rollBranch))
     return refuse('bad-proof', 'the record does not commit to this entry of the roll')
-  return proofResult(
+  return checkProved(
     isInList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
     isZero(ballotId) ? 'some ballot may count for this voter' : 'this ballot does not count for this voter',
   )

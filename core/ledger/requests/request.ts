@@ -35,12 +35,12 @@ import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import {
   asLive,
-  countingBallots,
+  createRecordFinder,
   type ElectionEntry,
   type FindElection,
-  recordsIn,
+  findCountingBallots,
 } from '../state/election-state.ts'
-import { declared } from '../state/lifecycle.ts'
+import { declareResult } from '../state/lifecycle.ts'
 import { vacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
 import { changesOf, requestsOf, withChanges, withEnding, withRequests } from '../state/update.ts'
@@ -100,7 +100,7 @@ function withdrawnBallots(find: FindElection, { request }: Signature): readonly 
     const election = asLive(entry)
     if (act.kind === 'strike') return struckBallots(election, { credentials: act.voters })
     if (act.kind === 'unstrike') return act.voters.flatMap((one) => withdrawnBallot(election, one) ?? [])
-    return 'credential' in act ? countingBallots(election, [act.credential]) : []
+    return 'credential' in act ? findCountingBallots(election, [act.credential]) : []
   })
 }
 
@@ -183,7 +183,7 @@ const CODES: Partial<Record<Act['kind'], RejectionCode>> = {
 
 /** Checks that the act can be made in all named elections [R2]. */
 function checkPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
-  const misplaced = scopeError(request.parts, recordsIn(at.find))
+  const misplaced = scopeError(request.parts, createRecordFinder(at.find))
   if (misplaced !== undefined) return refuse('change-invalid', misplaced)
   for (const { election, act } of parts) {
     const { record } = election
@@ -290,7 +290,7 @@ function applyRequest(state: State, signature: Signature, block: ApplyContext, {
 function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: ApplyContext): void {
   const { record } = find(draft.uuid)!
   if (statusOf(record) !== 'cancelled') return
-  for (const other of countedWith(record, recordsIn(find)))
+  for (const other of countedWith(record, createRecordFinder(find)))
     if (statusOf(other) === 'closed') touch(withEnding(find(other.draft.uuid)!, { release: undefined }))
 }
 
@@ -369,7 +369,7 @@ function withEffect(election: ElectionEntry, made: WaitingRequest, block: ApplyC
       // The next block begins the count, if the other members of a poll or series are ready, too.
       return withEnding(election, { release: agreed })
     case 'declare':
-      return declared(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
+      return declareResult(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':
       return withSuccessor(election, act, agreed, block)
     default:

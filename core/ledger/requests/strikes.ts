@@ -9,7 +9,7 @@ import { madeStrikes } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { vacantSeats } from '../state/offices.ts'
-import { requestsOf, revised, withRequests } from '../state/update.ts'
+import { requestsOf, withNewRevision, withRequests } from '../state/update.ts'
 import { applyTickets, checkTickets } from '../tickets/tickets.ts'
 import type { ApplyContext, CheckContext } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
@@ -73,7 +73,7 @@ export function applyStrikes(
     return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
   // In protocol version 5, even a list that lacks signatures voids a release.
   const isMade = madeStrikes(next.record) > madeStrikes(election.record)
-  return isMade || !applies('reconciliation', next.record) ? revised(next) : next
+  return isMade || !applies('reconciliation', next.record) ? withNewRevision(next) : next
 }
 
 /**

@@ -19,7 +19,7 @@ import { allTrustees } from '../record/trustees.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
+import { decidedOffices, findReplacementTrustee, hasLeftOffice } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
@@ -29,7 +29,7 @@ function successorIn(network: Amended, { office, leaving, joining }: SuccessionA
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
   const possible =
     office === 'trustee'
-      ? [replacementOf(network, leaving) ?? []].flat()
+      ? [findReplacementTrustee(network, leaving) ?? []].flat()
       : holdersOf(decidedOffices(network), office)
   return possible.find(({ publicKey }) => equalBytes(publicKey, joining))
 }
@@ -41,7 +41,7 @@ export function successorError(
   act: SuccessionAct,
 ): string | undefined {
   const { office, leaving } = act
-  if (!hasLeft(network, office, leaving, Number.POSITIVE_INFINITY))
+  if (!hasLeftOffice(network, office, leaving, Number.POSITIVE_INFINITY))
     return `the validators have not removed the leaving ${office}`
   const successor = successorIn(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`

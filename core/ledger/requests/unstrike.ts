@@ -15,7 +15,7 @@ import { applies } from '../protocol-version.ts'
 import { firstCredential } from '../record/course.ts'
 import { isSameAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
-import { requestsOf, revised, withRequests, withSpent } from '../state/update.ts'
+import { requestsOf, withNewRevision, withRequests, withRequestsSpent } from '../state/update.ts'
 import { unstruckTicketError, withTicketsUnstruck } from '../tickets/tickets.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
@@ -78,9 +78,9 @@ export function withUnstruck(
   for (const credential of act.voters) next = withVoterUnstruck(next, credential, block)
   next = withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
   const names = new Set(namesIn(record, act))
-  next = withSpent(
+  next = withRequestsSpent(
     next,
     (other) => other.kind === 'unstrike' && namesIn(record, other).some((name) => names.has(name)), // [U3]
   )
-  return revised(withRecord(next, { unstrikes: [...(record.unstrikes ?? []), made] }))
+  return withNewRevision(withRecord(next, { unstrikes: [...(record.unstrikes ?? []), made] }))
 }

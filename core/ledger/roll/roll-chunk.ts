@@ -11,7 +11,7 @@ import { mixedQuestions } from '../record/preconditions.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { chunkKey } from '../state/image.ts'
 import { checkChunk, checkNextChunk, newPendingRoll, withChunk } from '../state/pending-roll.ts'
-import { flatEntries } from '../state/roll.ts'
+import { packEntries } from '../state/roll.ts'
 import type { State, StateInternals } from '../state/state.ts'
 import { removeChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, KindRules } from '../transactions/kind.ts'
@@ -146,7 +146,7 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   // If the roll has only one chunk, check the roll's hash here, before the chunk enters the mempool.
   // Otherwise each validator would keep an invalid roll in its mempool until it tried to put the roll into a
   // block.
-  const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
+  const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, packEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }
 
@@ -165,7 +165,7 @@ function applyRollChunk(
 ): ApplyResult {
   const before = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
   const isSame = before !== undefined && equalBytes(before.hash, chunk.rollHash)
-  const bytes = flatEntries(chunk.entries)
+  const bytes = packEntries(chunk.entries)
   const next = withChunk(isSame ? before : newPendingRoll(chunk), chunk.index, bytes)
   if (!next.ok) {
     if (!isSame || !applies('strictRolls', election.record)) return next

@@ -8,7 +8,7 @@ import { applies } from '../protocol-version.ts'
 import { isNamedMaker } from '../record/maker.ts'
 import { missingPieces } from '../record/preconditions.ts'
 import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
-import { frozen } from '../state/lifecycle.ts'
+import { freezeIfReady } from '../state/lifecycle.ts'
 import { isRemoved } from '../state/offices.ts'
 import { removeChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
@@ -98,7 +98,7 @@ function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(frozen(withSpares(replaceOriginal(accepted, block), roll, spares)))
+  return ok(freezeIfReady(withSpares(replaceOriginal(accepted, block), roll, spares)))
 }
 
 /**

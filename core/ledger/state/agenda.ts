@@ -9,7 +9,7 @@
 import { applies } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
-import { foldByBranch, type PersistentVector } from '../trees/vector.ts'
+import { memoizeFold, type PersistentVector } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { nextTurnOf } from './lifecycle.ts'
 
@@ -62,7 +62,7 @@ function isQuiet(record: ElectionRecord): boolean {
 }
 
 /** Sums up the agendas of all elections. It reads only the branches that have changed since an earlier call. */
-export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__PURE__ */ foldByBranch(
+export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__PURE__ */ memoizeFold(
   (parts) => ({
     active: parts.flatMap(({ active }) => active),
     turnAt: Math.min(EMPTY_AGENDA.turnAt, ...parts.map(({ turnAt }) => turnAt)),

@@ -40,7 +40,7 @@ export function briefOf(entry: ElectionEntry): ElectionBrief {
 }
 
 /** Makes an evicted election that calls `decode` for its record or its ceremony when that is first read. */
-export function lazyEntry(
+export function createLazyEntry(
   index: number,
   brief: ElectionBrief,
   decode: { readonly [K in 'record' | 'ceremony']: () => ElectionEntry[K] },

@@ -49,7 +49,10 @@ export function withNumbersAt(
 }
 
 /** Yields each index with a view of its ciphertexts, in the order of the roll. */
-export function* allNumbers({ entryBytes, pages }: CastNumbers): Generator<readonly [number, Uint8Array]> {
+export function* iterateNumbers({
+  entryBytes,
+  pages,
+}: CastNumbers): Generator<readonly [number, Uint8Array]> {
   for (const [index, page] of pages.entries()) {
     if (page === undefined) continue
     const offsets = Array.from({ length: page.length / entryBytes }, (_, i) => i * entryBytes)

@@ -2,7 +2,7 @@
  * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
  */
 import { courseText } from '../record/status.ts'
-import { changedIndexes, elementAt } from '../trees/vector.ts'
+import { elementAt, findChangedIndexes } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
@@ -13,9 +13,9 @@ export interface ChangedElection {
 }
 
 /** Returns the elections that differ between a state and a later state that was made from it. */
-export function changedElections(before: State, after: State): readonly ChangedElection[] {
+export function findChangedElections(before: State, after: State): readonly ChangedElection[] {
   const [old, now] = [before.inside.elections, after.inside.elections]
-  return changedIndexes(old, now).flatMap((index) => {
+  return findChangedIndexes(old, now).flatMap((index) => {
     const { record } = elementAt(now, index)
     const isNew = index >= old.length
     // An eviction changes the entry, but not the record.

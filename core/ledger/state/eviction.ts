@@ -13,7 +13,7 @@ import { copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { mixedQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
-import { changedIndexes, elementAt, elementsOf, withElement } from '../trees/vector.ts'
+import { elementAt, elementsOf, findChangedIndexes, withElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { briefOf } from './brief.ts'
 import { type ElectionEntry, type ElectionState, hasLists } from './election-state.ts'
@@ -32,7 +32,7 @@ export function isEvicted(state: State, uuid: string): boolean {
   return entry !== undefined && !hasLists(entry)
 }
 
-export function evictedUuids({ inside }: State): readonly string[] {
+export function listEvictedUuids({ inside }: State): readonly string[] {
   return [...elementsOf(inside.elections)].flatMap((one) => (hasLists(one) ? [] : briefOf(one).uuid))
 }
 
@@ -44,7 +44,7 @@ export function evictEnded(
   let state = after
   const evicted: ElectionState[] = []
   const exists = (uuid: string): boolean => findEntry(after, uuid) !== undefined
-  for (const index of changedIndexes(before.inside.elections, after.inside.elections)) {
+  for (const index of findChangedIndexes(before.inside.elections, after.inside.elections)) {
     const { record } = elementAt(after.inside.elections, index)
     if (!hasEnded(record)) continue
     for (const uuid of [record.draft.uuid, ...exchangeUuidsWhile(record.draft.uuid, exists)]) {
@@ -72,7 +72,7 @@ function withEntry(state: State, entry: ElectionEntry): State {
 const BYTES = { election: 32_768, voter: 64, ballot: 200, strike: 100, ticket: 1000, number: 128, mixed: 640 }
 
 /** Estimates the memory that an election's lists take. */
-export function listBytesOf(record: ElectionRecord): number {
+export function estimateListBytes(record: ElectionRecord): number {
   const { draft, roll, ballots, paper, tickets, mixing, review, decryptions } = record
   const works = mixing === undefined || review ? 0 : 1 + mixing.shuffles.length + decryptions.length
   return (

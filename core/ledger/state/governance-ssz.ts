@@ -60,7 +60,7 @@ export const encodeGovernance: ssz.SszEncode<Governance> = governances.encode
 export const decodeGovernance: ssz.SszDecode<Governance> = governances.decode
 
 /** Returns the initial governance of a network that begins with this protocol version. */
-export function governanceFrom(version = 1): Governance {
+export function newGovernance(version = 1): Governance {
   return { decisions: 0, version, motions: [] }
 }
 

@@ -109,7 +109,7 @@ export function listRanges(
 }
 
 /** Returns the index of the election to which a key in {@link listRanges} belongs. */
-export function electionOfListKey(key: Uint8Array): number {
+export function electionIndexOfKey(key: Uint8Array): number {
   return key.subarray(1, 5).reduce((index, byte) => 256 * index + byte, 0)
 }
 
@@ -139,7 +139,7 @@ export interface ChangeLog {
   all(): readonly Change[]
 }
 
-export function changeLog(): ChangeLog {
+export function createChangeLog(): ChangeLog {
   const changes = new Map<string, Change>()
   return {
     put: (key, value) => void changes.set(String.fromCharCode(...key), { key, value }),

@@ -16,9 +16,9 @@ import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { structureError, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
-import { type ElectionEntry, type ElectionState, setupHead, withRecord } from './election-state.ts'
+import { computeSetupHead, type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
-import { withCourse, withEnding, withReconciliation, withSpent } from './update.ts'
+import { withCourse, withEnding, withReconciliation, withRequestsSpent } from './update.ts'
 
 export type LifecycleMove =
   | 'freeze'
@@ -126,7 +126,7 @@ export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
 type Living = Pick<ElectionState, 'record' | 'ceremony'>
 
 /** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
-export function dueMove({ record, ceremony }: Living, time: number): Transition['move'] | undefined {
+export function findDueMove({ record, ceremony }: Living, time: number): Transition['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
   const turn = transitionOf(record, ceremony.step === 'done')
   return turn !== undefined && time >= turn.at ? turn.move : undefined
@@ -135,7 +135,7 @@ export function dueMove({ record, ceremony }: Living, time: number): Transition[
 /** Returns an election's phase after the moves that are due at `time`, even if no block has made them yet. */
 export function phaseAt(election: Living, time: number): Phase {
   const { record, ceremony } = election
-  const move = dueMove(election, time)
+  const move = findDueMove(election, time)
   if (move === undefined) return record.phase
   return phaseAt({ record: { ...record, phase: PHASES[LIFECYCLE[move].to] }, ceremony }, time)
 }
@@ -149,13 +149,13 @@ export function nextTurnOf(record: ElectionRecord): number {
  * Freezes the election once its roll is accepted, its key ceremony is done, and any return codes have their
  * key. The ledger computes the election's key and hash itself (T16).
  */
-export function frozen(election: ElectionState): ElectionState {
+export function freezeIfReady(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
   const error = structureError(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
-  if (error !== undefined) return failed(election, error)
+  if (error !== undefined) return failElection(election, error)
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
   const computed = electionWith(record.draft, publicKey)
   const fields = { electionKey: encodePoint(publicKey), electionHash: computed.hash }
@@ -163,10 +163,10 @@ export function frozen(election: ElectionState): ElectionState {
 }
 
 /** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
-export function opened(election: ElectionState): ElectionState {
+export function openElection(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
   const mixing = newMixing(election)
-  const fields = { board: setupHead(election), ...(mixing && { mixing }) }
+  const fields = { board: computeSetupHead(election), ...(mixing && { mixing }) }
   return moved(withRecord({ ...election, tally }, fields), 'open')
 }
 
@@ -185,7 +185,7 @@ function newMixing(election: ElectionState): Mixing | undefined {
 }
 
 /** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
-export function waiting(election: ElectionState, heldUntil: number): ElectionState {
+export function holdCount(election: ElectionState, heldUntil: number): ElectionState {
   const { course, ending } = election.record
   if (course?.heldUntil === heldUntil) return election
   const wait = (one: ElectionState): ElectionState => withCourse(one, { heldUntil })
@@ -193,17 +193,17 @@ export function waiting(election: ElectionState, heldUntil: number): ElectionSta
 }
 
 /** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
-export function resumed(election: ElectionState): ElectionState {
+export function endCountWait(election: ElectionState): ElectionState {
   return election.record.course?.heldUntil === undefined ? election : moved(election, 'resume')
 }
 
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
-export function sortingBegun(election: ElectionState, time: number): ElectionState {
-  return moved(withRecord(counting(election, time), { board: setupHead(election) }), 'sort')
+export function beginSorting(election: ElectionState, time: number): ElectionState {
+  return moved(withRecord(counting(election, time), { board: computeSetupHead(election) }), 'sort')
 }
 
 /** Hands the election to its trustees. From now on, the ballots that count are fixed. */
-export function decryptingBegun(election: ElectionState, time: number): ElectionState {
+export function beginDecrypting(election: ElectionState, time: number): ElectionState {
   return moved(counting(election, time), 'count')
 }
 
@@ -214,15 +214,17 @@ function counting(election: ElectionState, time: number): ElectionState {
 }
 
 /** Gives the election its result. `file` is the hash of the result's JSON. */
-export function tallied(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
+export function recordResult(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
   const next = moved(withRecord(election, { result, board }), 'tally')
   // A signature for a cancellation must not help to void a result that its signer has not seen.
-  return applies('reconciliation', next.record) ? withSpent(next, ({ kind }) => kind === 'cancel') : next
+  return applies('reconciliation', next.record)
+    ? withRequestsSpent(next, ({ kind }) => kind === 'cancel')
+    : next
 }
 
 /** Makes the result final. */
-export function declared<E extends ElectionEntry>(
+export function declareResult<E extends ElectionEntry>(
   election: E,
   declaration: Declaration,
   isAccepted?: true,
@@ -232,7 +234,7 @@ export function declared<E extends ElectionEntry>(
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
-export function cancelled<E extends ElectionEntry>(election: E, reason: string, time: number): E {
+export function cancelElection<E extends ElectionEntry>(election: E, reason: string, time: number): E {
   const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
   return moved(withCause(election, causeOf('cancelled', { reason })), move, (one) =>
     withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
@@ -240,7 +242,7 @@ export function cancelled<E extends ElectionEntry>(election: E, reason: string, 
 }
 
 /** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
-export function failed<E extends ElectionEntry>(election: E, cause: Cause): E {
+export function failElection<E extends ElectionEntry>(election: E, cause: Cause): E {
   const { phase, ending } = election.record
   const ended = withCause(election, cause)
   if (ending === undefined || (phase !== 'open' && phase !== 'sorting' && phase !== 'decrypting'))

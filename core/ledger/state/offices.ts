@@ -11,14 +11,19 @@ import { isRegistered, nextBlock, type State } from './state.ts'
  * Whether a key has lost its office by `height`. Trustees from outside the network hold no office, so only a
  * trustee that the validators have removed counts.
  */
-export function hasLeft(network: Amended, office: ElectionOffice, key: Uint8Array, height: number): boolean {
+export function hasLeftOffice(
+  network: Amended,
+  office: ElectionOffice,
+  key: Uint8Array,
+  height: number,
+): boolean {
   if (isRegistered(holdersOf(genesisAt(network, height), office), key)) return false
   return office !== 'trustee' || trusteeChanges(network, height).some((change) => isLeaving(change, key))
 }
 
 /** Whether the next block refuses the signatures of this key. */
 export function isRemoved(state: State, office: ElectionOffice, key: Uint8Array): boolean {
-  return applies('successors', nextBlock(state)) && hasLeft(state, office, key, state.head.height + 1)
+  return applies('successors', nextBlock(state)) && hasLeftOffice(state, office, key, state.head.height + 1)
 }
 
 /** Returns the registrars' seats whose keys are removed. */
@@ -29,7 +34,7 @@ export function vacantSeats(state: State, record: ElectionRecord): readonly numb
 /** Returns the registrars' seats whose keys have lost their office by `height`. */
 export function vacantSeatsAt(network: Amended, record: ElectionRecord, height: number): readonly number[] {
   return registrarsOf(record).flatMap((key, seat) =>
-    hasLeft(network, 'registrar', key, height) ? [seat] : [],
+    hasLeftOffice(network, 'registrar', key, height) ? [seat] : [],
   )
 }
 
@@ -41,7 +46,7 @@ export function decidedOffices(network: Amended): Genesis {
 /**
  * Returns the trustee that the validators have put in the place of a removed one, after any further changes.
  */
-export function replacementOf(network: Amended, leaving: Uint8Array): Party | undefined {
+export function findReplacementTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
   for (const change of trusteeChanges(network, Number.POSITIVE_INFINITY))
     if (key !== undefined && isLeaving(change, key)) key = change.joining?.publicKey

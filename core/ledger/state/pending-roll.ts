@@ -33,11 +33,11 @@ import type { RollProgress } from '../types.ts'
 import {
   buildRoll,
   ENTRY_BYTES,
-  entryAt,
+  formatCredentials,
   type HashedChunk,
-  hashedChunk,
-  linesOf,
+  hashChunk,
   type StoredRoll,
+  unpackEntry,
 } from './roll.ts'
 
 export interface PendingRoll {
@@ -107,13 +107,16 @@ export function checkNextChunk(pending: PendingRoll, chunk: Chunk): Checked {
   const after = pending.chunks.get(chunk.index + 1)
   if (before && compareCredentials(lastOf(before), chunk.entries[0]!.credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend from the one before`)
-  if (after && compareCredentials(chunk.entries.at(-1)!.credential, entryAt(after.bytes, 0).credential) >= 0)
+  if (
+    after &&
+    compareCredentials(chunk.entries.at(-1)!.credential, unpackEntry(after.bytes, 0).credential) >= 0
+  )
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend to the one after`)
   return ok(undefined)
 }
 
 function lastOf({ bytes }: HashedChunk): Uint8Array {
-  return entryAt(bytes, bytes.length / ENTRY_BYTES - 1).credential
+  return unpackEntry(bytes, bytes.length / ENTRY_BYTES - 1).credential
 }
 
 /**
@@ -125,7 +128,7 @@ export function withChunk(
   index: number,
   bytes: Uint8Array,
 ): Result<PendingRoll, Rejection> {
-  const chunks = new Map(pending.chunks).set(index, hashedChunk(bytes))
+  const chunks = new Map(pending.chunks).set(index, hashChunk(bytes))
   const hashes = withValue(pending.hashes, index, sha256(bytes))
   const prefix = extended(pending.prefix, chunks, pending.isWeighted)
   const next = { ...pending, chunks, hashes, prefix }
@@ -135,7 +138,7 @@ export function withChunk(
 function extended(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted: boolean): ListPrefix {
   let { next, hash } = prefix
   for (let chunk = chunks.get(next); chunk !== undefined; chunk = chunks.get(next)) {
-    const lines = linesOf(chunk.bytes, isWeighted)
+    const lines = formatCredentials(chunk.bytes, isWeighted)
     hash = hash.with(next === 0 ? lines : `,${lines}`)
     next += 1
   }

@@ -29,13 +29,17 @@ export const NO_RECENT_BALLOTS: RecentBallots = { minute: 0, from: 0, counts: []
 const minuteOf = (time: number): number => Math.floor(time / MINUTE_MS)
 
 /** Counts the ballots that a voter cast in earlier blocks within the same minute as `time`. */
-export function recentBallotsOf({ minute, counts }: RecentBallots, rollIndex: number, time: number): number {
+export function countRecentBallots(
+  { minute, counts }: RecentBallots,
+  rollIndex: number,
+  time: number,
+): number {
   if (minute !== minuteOf(time)) return 0
   return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(rollIndex) ?? 0), 0)
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
-export function isSince({ minute, from }: RecentBallots, position: number, since: number): boolean {
+export function isInPeriod({ minute, from }: RecentBallots, position: number, since: number): boolean {
   return minute >= minuteOf(since) && position >= from
 }
 
@@ -43,7 +47,7 @@ export function isSince({ minute, from }: RecentBallots, position: number, since
  * Adds the ballots of a block at `time`, whose period began at `since`. `position` is the board position of
  * the block's first ballot.
  */
-export function withRecent(
+export function withRecentBallots(
   recent: RecentBallots,
   counts: BallotCounts | undefined,
   position: number,
@@ -59,7 +63,7 @@ export function withRecent(
  * Rebuilds each voter's number of recent ballots after a restart, from the board's ballots at position `from`
  * and later.
  */
-export function loadRecent(
+export function rebuildRecentBallots(
   minute: number,
   from: number,
   length: number,

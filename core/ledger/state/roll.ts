@@ -13,7 +13,7 @@ import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, concat, toHex } from '../../base/index.ts'
 import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
-import { hashPair, isInList, lengthChunk, parents, ROOT_BYTES } from '../trees/merkle.ts'
+import { encodeLength, hashLevel, hashPair, isInList, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** Size of a packed ("flat") roll entry: the credential, then the weight in 8 bytes, little-endian. */
 export const ENTRY_BYTES = 40
@@ -60,7 +60,7 @@ export interface StoredRoll {
   readonly sections: Uint32Array
 }
 
-export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
+export function packEntries(entries: readonly RollEntry[]): Uint8Array {
   const bytes = new Uint8Array(entries.length * ENTRY_BYTES)
   const view = new DataView(bytes.buffer)
   for (const [i, { credential, weight }] of entries.entries()) {
@@ -70,8 +70,8 @@ export function flatEntries(entries: readonly RollEntry[]): Uint8Array {
   return bytes
 }
 
-/** Unpacks the result of {@link flatEntries}. */
-export function entriesIn(bytes: Uint8Array): readonly RollEntry[] {
+/** Unpacks the result of {@link packEntries}. */
+export function unpackEntries(bytes: Uint8Array): readonly RollEntry[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const entries: RollEntry[] = []
   for (let at = 0; at < bytes.length; at += ENTRY_BYTES) {
@@ -81,30 +81,30 @@ export function entriesIn(bytes: Uint8Array): readonly RollEntry[] {
   return entries
 }
 
-export function entryAt(bytes: Uint8Array, rollIndex: number): RollEntry {
+export function unpackEntry(bytes: Uint8Array, rollIndex: number): RollEntry {
   const at = rollIndex * ENTRY_BYTES
-  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: weightIn(bytes, rollIndex) }
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackWeight(bytes, rollIndex) }
 }
 
-export function weightIn(bytes: Uint8Array, rollIndex: number): bigint {
+export function unpackWeight(bytes: Uint8Array, rollIndex: number): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset + rollIndex * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
   return view.getBigUint64(0, true)
 }
 
 /** Formats a chunk's entries as the JSON of Belenios' list of credentials, without the outer brackets. */
-export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
+export function formatCredentials(bytes: Uint8Array, isWeighted: boolean): string {
   const digits = toHex(bytes)
   const lines: string[] = []
   for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++) {
     const at = 2 * rollIndex * ENTRY_BYTES
     const credential = digits.slice(at, at + 2 * CREDENTIAL_BYTES)
-    lines.push(isWeighted ? `${credential},${weightIn(bytes, rollIndex)}` : credential)
+    lines.push(isWeighted ? `${credential},${unpackWeight(bytes, rollIndex)}` : credential)
   }
   return `"${lines.join('","')}"`
 }
 
 /**
- * Number of entries in each chunk that `rollTexts` yields. A chunk takes only about a millisecond to format,
+ * Number of entries in each chunk that `formatRoll` yields. A chunk takes only about a millisecond to format,
  * and other work can run between chunks.
  */
 const TEXT_ENTRIES = 1024
@@ -113,34 +113,34 @@ const TEXT_ENTRIES = 1024
  * Yields the roll as the JSON of Belenios' list of credentials, in chunks, so that the whole text need not be
  * in memory.
  */
-export function* rollTexts({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
+export function* formatRoll({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
   let before = '['
   for (const { bytes } of chunks)
     for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
-      yield before + linesOf(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
+      yield before + formatCredentials(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
       before = ','
     }
   yield ']'
 }
 
-/** Returns the length of the text that {@link rollTexts} yields. All its characters are ASCII. */
-export function rollTextLength({ voters, chunks }: StoredRoll, isWeighted: boolean): number {
+/** Returns the length of the text that {@link formatRoll} yields. All its characters are ASCII. */
+export function measureRollText({ voters, chunks }: StoredRoll, isWeighted: boolean): number {
   const digits = 2 * CREDENTIAL_BYTES
   const separators = voters + 1
   let length = voters * (digits + 2) + separators
   if (!isWeighted) return length
   for (const { bytes } of chunks)
     for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++)
-      length += 1 + String(weightIn(bytes, rollIndex)).length
+      length += 1 + String(unpackWeight(bytes, rollIndex)).length
   return length
 }
 
-export function rollEntry(roll: StoredRoll, rollIndex: number): RollEntry {
-  return entryAt(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
+export function rollEntryAt(roll: StoredRoll, rollIndex: number): RollEntry {
+  return unpackEntry(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
 export function weightAt(roll: StoredRoll, rollIndex: number): bigint {
-  return weightIn(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
+  return unpackWeight(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
 function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
@@ -211,7 +211,7 @@ function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array
  */
 const TREE: Uint8Array = /* @__PURE__ */ new Uint8Array(4 * CHUNK_ENTRIES * ROOT_BYTES)
 
-export function hashedChunk(bytes: Uint8Array): HashedChunk {
+export function hashChunk(bytes: Uint8Array): HashedChunk {
   const levelOf = (count: number): Uint8Array => TREE.subarray(count * ROOT_BYTES, 2 * count * ROOT_BYTES)
   TREE.fill(0)
   writeEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
@@ -231,8 +231,8 @@ export function buildRoll(chunks: readonly HashedChunk[]): StoredRoll {
   const voters = chunks.reduce((sum, { bytes }) => sum + bytes.length, 0) / ENTRY_BYTES
   assert(voters >= 1 && voters <= MAX_VOTERS, 'a roll has its limits')
   const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
-  for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(parents(tops.at(-1)!, depth))
-  const root = hashPair(tops.at(-1)!, lengthChunk(voters))
+  for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(hashLevel(tops.at(-1)!, depth))
+  const root = hashPair(tops.at(-1)!, encodeLength(voters))
   const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumOfWeights(bytes), 0n)
   return { voters, totalWeight, chunks, tops, root, sections: sectionsOf(chunks, voters) }
 }
@@ -265,7 +265,7 @@ function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Arra
   hashInto(leaves.subarray(0, voters * 2 * ROOT_BYTES), roots.subarray(0, voters * ROOT_BYTES))
 }
 
-export function rollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8Array[] {
+export function buildRollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8Array[] {
   const { bytes, nodes } = chunkOf(roll, rollIndex)
   const branch: Uint8Array[] = []
   const take = (level: Uint8Array, index: number): void => {
@@ -280,12 +280,12 @@ export function rollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8A
   )
   for (let index = inChunk % GROUP_ENTRIES; branch.length < GROUP_DEPTH; index >>= 1) {
     take(level, index)
-    level = parents(level, branch.length)
+    level = hashLevel(level, branch.length)
   }
   for (let node = GROUPS + group; node > 1; node >>= 1) take(nodes, node)
   for (const [depth, top] of roll.tops.entries())
     if (depth < roll.tops.length - 1) take(top, Math.floor(rollIndex / CHUNK_ENTRIES) >> depth)
-  return [...branch, lengthChunk(roll.voters)]
+  return [...branch, encodeLength(roll.voters)]
 }
 
 /** Whether the roll with this root has the entry at that index. Safe to call with hostile input. */
@@ -297,5 +297,5 @@ export function isOnRoll(
 ): boolean {
   if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
     return false
-  return isInList(root, ROLL_DEPTH, rollIndex, entryRoots(flatEntries([entry]), 1), branch)
+  return isInList(root, ROLL_DEPTH, rollIndex, entryRoots(packEntries([entry]), 1), branch)
 }

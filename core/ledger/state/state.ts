@@ -39,14 +39,14 @@ import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { hasEnded } from '../record/status.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import {
+  buildListBranch,
   type ListTree,
-  listBranch,
   listRoot,
   withValues,
   withValuesFrom,
   zeroList,
 } from '../trees/list-tree.ts'
-import { hashPair, isUnder } from '../trees/merkle.ts'
+import { hashPair, isValidBranch } from '../trees/merkle.ts'
 import { elementAt, elementsOf, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Agenda, agendaOfElection, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
@@ -55,14 +55,14 @@ import { briefOf, type ElectionBrief } from './brief.ts'
 import {
   asLoaded,
   boardPosition,
-  countingBallot,
   type ElectionEntry,
   type ElectionState,
   type FindElection,
+  findCountingBallot,
   hasLists,
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
-import { type Governance, governanceFrom, governanceRoot, versionAt } from './governance-ssz.ts'
+import { type Governance, governanceRoot, newGovernance, versionAt } from './governance-ssz.ts'
 import { rollIndexOf, voterOf } from './roll.ts'
 
 /**
@@ -153,7 +153,7 @@ export function firstState(genesis: Genesis, networkId: Uint8Array, release: Rel
       usedPlaces: new Map(),
       keyRoots: keyRootsOf(genesis),
       convictions: [],
-      governance: governanceFrom(genesis.protocolVersion),
+      governance: newGovernance(genesis.protocolVersion),
       amendments: [],
     },
   }
@@ -183,9 +183,9 @@ export function stateRoot(state: State): Uint8Array {
  * elections, the list's length, the registrars' root, the node above validators and administrators, and the
  * node above the state's last four fields.
  */
-export function recordBranch(state: State, index: number): readonly Uint8Array[] {
+export function buildRecordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
-  return [...listBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
+  return [...buildListBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
 }
 
 /**
@@ -198,18 +198,24 @@ export function isRecordIn(
 ): boolean {
   if (!Number.isSafeInteger(index) || index < 0 || index >= MAX_ELECTIONS) return false
   // The factor 2 accounts for the list's length, which SSZ mixes in as the right sibling of the list's tree.
-  return isUnder(stateRoot, RECORD_BRANCH_LENGTH, 2 * ELECTIONS_FIELD * MAX_ELECTIONS + index, root, branch)
+  return isValidBranch(
+    stateRoot,
+    RECORD_BRANCH_LENGTH,
+    2 * ELECTIONS_FIELD * MAX_ELECTIONS + index,
+    root,
+    branch,
+  )
 }
 
-export function convictionsBranch(state: State): readonly Uint8Array[] {
+export function buildConvictionsBranch(state: State): readonly Uint8Array[] {
   return [uuidsRoot(state), governanceNode(state), firstFields(state)]
 }
 
-export function uuidsBranch(state: State): readonly Uint8Array[] {
+export function buildUuidsBranch(state: State): readonly Uint8Array[] {
   return [convictionsRoot(state.inside.convictions), governanceNode(state), firstFields(state)]
 }
 
-export function governanceBranch(state: State): readonly Uint8Array[] {
+export function buildGovernanceBranch(state: State): readonly Uint8Array[] {
   return [hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)), firstFields(state)]
 }
 
@@ -240,7 +246,7 @@ function governanceNode({ inside }: State): Uint8Array {
  */
 const uuidKeys = new Map<string, Uint8Array>()
 
-export function uuidKey(uuid: string): Uint8Array {
+export function hashUuid(uuid: string): Uint8Array {
   const known = uuidKeys.get(uuid)
   if (known !== undefined) return known
   const key = sha256(uuid)
@@ -259,7 +265,7 @@ export function findEntry(state: State, uuid: string): ElectionEntry | undefined
   const { elections, places } = state.inside
   const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
   if (likely?.record.draft.uuid === uuid) return likely
-  const at = positionOf(places, uuidKey(uuid))
+  const at = positionOf(places, hashUuid(uuid))
   if (at === undefined) return undefined
   lastFound = at
   return elementAt(elections, at)
@@ -272,7 +278,7 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
 }
 
 /** Returns a function that finds the elections of this state. */
-export function finderIn(state: State): FindElection {
+export function createElectionFinder(state: State): FindElection {
   return (uuid) => findEntry(state, uuid)
 }
 
@@ -307,7 +313,7 @@ function putElection(inside: StateInternals, election: ElectionEntry): StateInte
   return copyWith(inside, {
     agendas: isSameAgenda ? agendas : withElement(agendas, index, agenda),
     elections: withElement(elections, index, election),
-    places: brief ? withId(places, uuidKey(brief.uuid), index) : places,
+    places: brief ? withId(places, hashUuid(brief.uuid), index) : places,
     usedPlaces: brief ? withQuotaUsed(usedPlaces, brief) : usedPlaces,
     live:
       isLive === wasLive
@@ -324,11 +330,11 @@ export function agendaOf({ inside }: State): Agenda {
 }
 
 /** Returns the live elections that are not quiet (agenda.ts), in order. Reads no other elections. */
-export function activeElections(state: State): readonly ElectionEntry[] {
+export function listActiveElections(state: State): readonly ElectionEntry[] {
   return agendaOf(state).active.map((index) => elementAt(state.inside.elections, index))
 }
 
-export function withConvicted(state: State, conviction: Conviction): State {
+export function withConviction(state: State, conviction: Conviction): State {
   const { inside } = state
   assert(inside.convictions.length < MAX_VALIDATORS, 'each validator is convicted once')
   return { ...state, inside: { ...inside, convictions: [...inside.convictions, conviction] } }
@@ -338,7 +344,7 @@ export function elections(state: State): readonly ElectionRecord[] {
   return [...elementsOf(state.inside.elections)].map((election) => election.record)
 }
 
-export function electionBriefs({ inside }: State): readonly ElectionBrief[] {
+export function listElectionBriefs({ inside }: State): readonly ElectionBrief[] {
   return Array.from(elementsOf(inside.elections), briefOf)
 }
 
@@ -371,7 +377,9 @@ export function voterNumber(state: State, ballot: AnyBallot): number | undefined
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
   const election = findElection(state, uuid)
   const rollIndex = election?.roll && rollIndexOf(election.roll, credential)
-  return election === undefined || rollIndex === undefined ? undefined : countingBallot(election, rollIndex)
+  return election === undefined || rollIndex === undefined
+    ? undefined
+    : findCountingBallot(election, rollIndex)
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */

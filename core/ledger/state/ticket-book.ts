@@ -7,7 +7,7 @@ import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, withId } from '../trees/id-trie.ts'
-import { appended, type ListTree, withValue, zeroList } from '../trees/list-tree.ts'
+import { type ListTree, withAppended, withValue, zeroList } from '../trees/list-tree.ts'
 import { elementAt, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { WaitingStrike } from '../types.ts'
 
@@ -106,7 +106,7 @@ export function withTickets(
     const isWaiting = entry.standing === 'waiting'
     const hash = sha256(encodeNamedTicket(entry))
     if (isNew) positions = withId(positions, entry.ticket, position)
-    hashes = isNew ? appended(hashes, hash) : withValue(hashes, position, hash)
+    hashes = isNew ? withAppended(hashes, hash) : withValue(hashes, position, hash)
     entries = withElement(entries, position, entry)
     if (isWaiting && !wasWaiting) added.push(position)
     if (wasWaiting && !isWaiting) removed.add(position)
@@ -122,7 +122,7 @@ export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
 }
 
 /** Returns the ids of the transactions that named any of these tickets, without duplicates. */
-export function listsOf(entries: readonly NamedTicket[]): readonly Uint8Array[] {
+export function listNamingTransactions(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries)
     for (const { list } of by) if (!lists.some((known) => equalBytes(known, list))) lists.push(list)

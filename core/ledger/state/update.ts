@@ -76,7 +76,7 @@ export function withStruckWeight(election: ElectionState, weight: bigint): Elect
 }
 
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
-export function revised<E extends ElectionEntry>(election: E): E {
+export function withNewRevision<E extends ElectionEntry>(election: E): E {
   // A voided result keeps the release that began its count.
   if (isVoided(election.record)) return election
   return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
@@ -103,7 +103,10 @@ export function withRequests<E extends ElectionEntry>(
 }
 
 /** Drops the waiting requests for such acts, so that they take no further signature. */
-export function withSpent(election: ElectionState, isOutdated: (act: WholeAct) => boolean): ElectionState {
+export function withRequestsSpent(
+  election: ElectionState,
+  isOutdated: (act: WholeAct) => boolean,
+): ElectionState {
   const dropped = requestsOf(election.record).waiting.filter(({ act }) => isOutdated(act))
   if (dropped.length === 0) return election
   return withRequests(election, ({ waiting, spent }) => ({
@@ -116,7 +119,7 @@ export function withSpent(election: ElectionState, isOutdated: (act: WholeAct) =
  * Voids the signatures under all waiting requests of these kinds, because their signers meant another
  * situation. Otherwise one registrar could undo an extension by completing an old request to close.
  */
-export function withoutRequests(
+export function voidRequestSignatures(
   election: ElectionState,
   kinds: readonly PlanChange['kind'][],
 ): ElectionState {

@@ -4,7 +4,7 @@
  * never hashed, because it can be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
-import { type ListTree, listFrom, viewAt, withValuesFrom, zeroList } from '../trees/list-tree.ts'
+import { buildList, type ListTree, viewAt, withValuesFrom, zeroList } from '../trees/list-tree.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 
 const INDEXES = 8
@@ -36,8 +36,8 @@ export function withVoters(voters: ListTree, position: number, rollIndexes: read
   return withValuesFrom(voters, first, values)
 }
 
-export function votersFrom(length: number, rollIndex: (position: number) => number): ListTree {
-  return listFrom(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
+export function buildVoterIndexes(length: number, rollIndex: (position: number) => number): ListTree {
+  return buildList(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
     eightIndexes(index, length, rollIndex),
   )
 }

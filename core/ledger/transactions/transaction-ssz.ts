@@ -35,7 +35,7 @@ import { WHOLE_REQUEST } from '../record/requests-ssz.ts'
 import { OUTCOME } from '../record/review-ssz.ts'
 import { decodeEquivocation, encodeEquivocation } from '../state/evidence-ssz.ts'
 import { MEASURE } from '../state/measure.ts'
-import { ENTRY_BYTES, entriesIn, flatEntries } from '../state/roll.ts'
+import { ENTRY_BYTES, packEntries, unpackEntries } from '../state/roll.ts'
 import type { PaperTotals } from '../types.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
@@ -127,10 +127,10 @@ const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
  */
 const ROLL_ENTRIES: ssz.SszSchema<readonly RollEntry[]> = ssz.converted(
   ssz.bytesUpTo(limits.CHUNK_ENTRIES * ENTRY_BYTES),
-  flatEntries,
+  packEntries,
   (bytes) => {
     if (bytes.length % ENTRY_BYTES !== 0) throw new ssz.SszDecodeError('a roll entry is cut short')
-    return entriesIn(bytes)
+    return unpackEntries(bytes)
   },
 )
 const ROLL_CHUNK = {

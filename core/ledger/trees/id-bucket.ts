@@ -20,7 +20,7 @@ const ENTRY_BYTES: number = ROOT_BYTES + POSITION_BYTES
 /** Space for the bytes of a new entry. `String.fromCharCode` reads a plain array faster than a typed one. */
 const CODES: number[] = Array.from({ length: ENTRY_BYTES }, () => 0)
 
-export function entryOf(id: Uint8Array, position: number): BucketEntry {
+export function encodeEntry(id: Uint8Array, position: number): BucketEntry {
   assert(id.length === ROOT_BYTES, 'an id has 32 bytes')
   assert(position >= 0 && position < 2 ** (8 * POSITION_BYTES), 'a position has four bytes')
   for (let i = 0; i < ROOT_BYTES; i++) CODES[i] = id[i]!
@@ -28,12 +28,12 @@ export function entryOf(id: Uint8Array, position: number): BucketEntry {
   return String.fromCharCode(...CODES)
 }
 
-export function sizeOf(bucket: IdBucket): number {
+export function countEntries(bucket: IdBucket): number {
   return bucket.length / ENTRY_BYTES
 }
 
-export function entriesOf(bucket: IdBucket): readonly BucketEntry[] {
-  return Array.from({ length: sizeOf(bucket) }, (_, i) =>
+export function splitEntries(bucket: IdBucket): readonly BucketEntry[] {
+  return Array.from({ length: countEntries(bucket) }, (_, i) =>
     bucket.slice(i * ENTRY_BYTES, (i + 1) * ENTRY_BYTES),
   )
 }
@@ -56,7 +56,7 @@ function isLess(bucket: IdBucket, at: number, entry: BucketEntry): boolean {
   return false
 }
 
-export function positionIn(bucket: IdBucket, id: Uint8Array): number | undefined {
+export function findPosition(bucket: IdBucket, id: Uint8Array): number | undefined {
   for (let at = 0; at < bucket.length; at += ENTRY_BYTES) {
     if (!hasIdAt(bucket, at, id)) continue
     let position = 0
@@ -80,8 +80,8 @@ export function writeIds(bucket: IdBucket, target: Uint8Array, to: number): numb
   return end
 }
 
-export function idsOf(bucket: IdBucket): readonly Uint8Array[] {
-  return entriesOf(bucket).map((entry) => {
+export function decodeIds(bucket: IdBucket): readonly Uint8Array[] {
+  return splitEntries(bucket).map((entry) => {
     const id = new Uint8Array(ROOT_BYTES)
     writeIds(entry, id, 0)
     return id

@@ -16,17 +16,17 @@ import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.
 import { sha256 } from '../../crypto/index.ts'
 import {
   type BucketEntry,
+  countEntries,
+  decodeIds,
   EMPTY_BUCKET,
-  entriesOf,
-  entryOf,
+  encodeEntry,
+  findPosition,
   type IdBucket,
-  idsOf,
-  positionIn,
-  sizeOf,
+  splitEntries,
   withEntry,
   writeIds,
 } from './id-bucket.ts'
-import { isBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { isWellFormedBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 const WIDTH = 16
 const ALL_CHILDREN: number = 2 ** WIDTH - 1
@@ -99,7 +99,7 @@ export function positionOf(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++) node = node.children[nibble(id, level)]
-  return node === undefined ? undefined : positionIn(node, id)
+  return node === undefined ? undefined : findPosition(node, id)
 }
 
 export function withId(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
@@ -112,7 +112,7 @@ export function withId(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
  */
 export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
-  const entries = ids.map((id, i) => entryOf(id, first + i))
+  const entries = ids.map((id, i) => encodeEntry(id, first + i))
   return { node: grown(trie.node, 0, entries) }
 }
 
@@ -124,8 +124,8 @@ function grown(node: TrieNode | undefined, level: number, more: readonly BucketE
   let branch = node ?? EMPTY_BUCKET
   let below = more
   if (isBucket(branch)) {
-    if (sizeOf(branch) + more.length <= MAX_BUCKET_IDS) return more.reduce(withEntry, branch)
-    below = entriesOf(branch).concat(more)
+    if (countEntries(branch) + more.length <= MAX_BUCKET_IDS) return more.reduce(withEntry, branch)
+    below = splitEntries(branch).concat(more)
     branch = {
       children: new Array(WIDTH).fill(undefined),
       hasBranches: false,
@@ -205,12 +205,12 @@ export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
       if (at !== own) siblings.push(content.slice(hashSlot(at), hashSlot(at + 1)))
     node = node.children[own]
   }
-  return { siblings, bucket: idsOf(node ?? EMPTY_BUCKET) }
+  return { siblings, bucket: decodeIds(node ?? EMPTY_BUCKET) }
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
 export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
-  const found = rootOfAbsence(proof, id)
+  const found = computeAbsenceRoot(proof, id)
   return found !== undefined && equalBytes(found, root)
 }
 
@@ -218,7 +218,10 @@ export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof):
  * Computes the trie root that a proof of absence leads to. Returns undefined if the proof is invalid. Safe to
  * call with hostile input.
  */
-export function rootOfAbsence({ siblings, bucket }: AbsenceProof, id: Uint8Array): Uint8Array | undefined {
+export function computeAbsenceRoot(
+  { siblings, bucket }: AbsenceProof,
+  id: Uint8Array,
+): Uint8Array | undefined {
   const levels = siblings.length / (WIDTH - 1)
   if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined
   if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined

@@ -21,7 +21,7 @@ import {
   PAGE_DEPTH,
   ROOT_WORDS,
 } from './list-nodes.ts'
-import { lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { encodeLength, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
 const MAX_DEPTH = 31
@@ -56,7 +56,7 @@ function heightOf({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number
  * Makes a list of `length` values by calling `value` for each index. If `value` returns undefined, the value
  * at that index is all zeros.
  */
-export function listFrom(
+export function buildList(
   depth: number,
   length: number,
   value: (index: number) => Uint8Array | undefined,
@@ -80,7 +80,7 @@ export function listFrom(
 }
 
 export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
-  return listFrom(depth, values.length, (index) => values[index])
+  return buildList(depth, values.length, (index) => values[index])
 }
 
 export function valueAt(list: ListTree, index: number): Uint8Array {
@@ -157,7 +157,7 @@ function replaced(
   )
 }
 
-export function appended(list: ListTree, value: Uint8Array): ListTree {
+export function withAppended(list: ListTree, value: Uint8Array): ListTree {
   return withValuesFrom(list, list.length, [value])
 }
 
@@ -291,7 +291,7 @@ function hashEach<N extends ListPage | ListBranch>(
  * Returns the Merkle branch from a value to {@link listRoot}: the siblings from the leaf up, then the list's
  * length.
  */
-export function listBranch(list: ListTree, index: number): readonly Uint8Array[] {
+export function buildListBranch(list: ListTree, index: number): readonly Uint8Array[] {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   const above: Uint8Array[] = []
   let { tree } = list
@@ -304,7 +304,7 @@ export function listBranch(list: ListTree, index: number): readonly Uint8Array[]
     tree = branch && childOf(branch, index, level)
   }
   const page = tree as ListPage | undefined
-  return [...pageBranch(page, slotIn(level, index), level), ...above.reverse(), lengthChunk(list.length)]
+  return [...pageBranch(page, slotIn(level, index), level), ...above.reverse(), encodeLength(list.length)]
 }
 
 function pageBranch(page: ListPage | undefined, slot: number, level: number): readonly Uint8Array[] {

@@ -8,7 +8,7 @@ import { sha256 } from '../../crypto/index.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>
 
-export function proofResult(isProved: boolean, otherwise: string): ProofResult {
+export function checkProved(isProved: boolean, otherwise: string): ProofResult {
   return isProved ? ok(undefined) : refuse('bad-proof', otherwise)
 }
 
@@ -23,7 +23,7 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
  * Computes the parents of `nodes`. `level` is the height of `nodes` above the leaves. If the number of nodes
  * is odd, the last one is paired with the root of an all-zero subtree.
  */
-export function parents(nodes: Uint8Array, level: number): Uint8Array {
+export function hashLevel(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
   const pairs = count % 2 === 0 ? nodes : concat(nodes, zeroHash(level))
   const above = new Uint8Array(pairs.length / 2)
@@ -32,7 +32,7 @@ export function parents(nodes: Uint8Array, level: number): Uint8Array {
 }
 
 /** Returns the chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
-export function lengthChunk(length: number): Uint8Array {
+export function encodeLength(length: number): Uint8Array {
   const chunk = new Uint8Array(ROOT_BYTES)
   new DataView(chunk.buffer).setBigUint64(0, BigInt(length), true)
   return chunk
@@ -42,7 +42,11 @@ export function lengthChunk(length: number): Uint8Array {
  * Computes the root from a leaf and its siblings, lowest first. Bit k of `index` is set if the
  * node at level k is a right child.
  */
-export function rootOfBranch(leaf: Uint8Array, index: number, branch: readonly Uint8Array[]): Uint8Array {
+export function computeBranchRoot(
+  leaf: Uint8Array,
+  index: number,
+  branch: readonly Uint8Array[],
+): Uint8Array {
   let node = leaf
   let slot = index
   for (const sibling of branch) {
@@ -64,24 +68,24 @@ export function isInList(
   branch: readonly Uint8Array[],
 ): boolean {
   const isPlace = Number.isSafeInteger(index) && index >= 0 && index < 2 ** depth
-  return isPlace && leaf.length === ROOT_BYTES && isUnder(root, depth + 1, index, leaf, branch)
+  return isPlace && leaf.length === ROOT_BYTES && isValidBranch(root, depth + 1, index, leaf, branch)
 }
 
 /**
  * Whether a branch of `depth` siblings leads from `node` to `root`. `index` must be valid; `node` and
  * `branch` may be hostile.
  */
-export function isUnder(
+export function isValidBranch(
   root: Uint8Array,
   depth: number,
   index: number,
   node: Uint8Array,
   branch: readonly Uint8Array[],
 ): boolean {
-  return isBranch(branch, depth) && equalBytes(rootOfBranch(node, index, branch), root)
+  return isWellFormedBranch(branch, depth) && equalBytes(computeBranchRoot(node, index, branch), root)
 }
 
-export function isBranch(branch: readonly Uint8Array[], length: number): boolean {
+export function isWellFormedBranch(branch: readonly Uint8Array[], length: number): boolean {
   return branch.length === length && branch.every((sibling) => sibling.length === ROOT_BYTES)
 }
 

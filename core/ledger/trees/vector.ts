@@ -56,7 +56,7 @@ export function* elementsOf<T>(vector: PersistentVector<T>): IterableIterator<T>
  * Returns a function that merges all elements of a vector into one, in order. It remembers the result for
  * each branch, so a later version of the vector costs only its changed branches. `merge` must be associative.
  */
-export function foldByBranch<T extends object>(
+export function memoizeFold<T extends object>(
   merge: (parts: readonly T[]) => T,
 ): (vector: PersistentVector<T>) => T {
   const known = new WeakMap<Branch<T>, T>()
@@ -74,7 +74,7 @@ export function foldByBranch<T extends object>(
  * Returns the indexes at which `after` has another element than its earlier version `before`, or a new one.
  * Skips the branches that both share, so the cost does not depend on the vector's length.
  */
-export function changedIndexes<T>(before: PersistentVector<T>, after: PersistentVector<T>): number[] {
+export function findChangedIndexes<T>(before: PersistentVector<T>, after: PersistentVector<T>): number[] {
   const indexes: number[] = []
   const compare = (old: Branch<T> | undefined, branch: Branch<T>, level: number, first: number): void => {
     if (old === branch) return

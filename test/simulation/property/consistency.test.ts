@@ -5,7 +5,13 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/ledger/index.ts'
 import { BOARD_DEPTH } from '../../../core/ledger/limits.ts'
-import { type ListTree, listBranch, listOf, listRoot, valueAt } from '../../../core/ledger/trees/list-tree.ts'
+import {
+  buildListBranch,
+  type ListTree,
+  listOf,
+  listRoot,
+  valueAt,
+} from '../../../core/ledger/trees/list-tree.ts'
 
 const id = (name: string | number): Uint8Array => sha256(`ballot ${name}`)
 const ids = (count: number): readonly Uint8Array[] => Array.from({ length: count }, (_, i) => id(i))
@@ -15,7 +21,7 @@ const sizeOf = (list: ListTree): BoardSize => ({ ballotsRoot: listRoot(list), ba
 /** What `proveExtends` says, of a list. */
 function proofOf(later: ListTree, ballots: number): GrowthProof | undefined {
   return ballots < later.length
-    ? { ballotId: valueAt(later, ballots), branch: listBranch(later, ballots) }
+    ? { ballotId: valueAt(later, ballots), branch: buildListBranch(later, ballots) }
     : undefined
 }
 

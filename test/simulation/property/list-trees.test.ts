@@ -6,7 +6,12 @@ import { strict as assert } from 'node:assert'
 import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'
 import { toHex } from '../../../core/base/index.ts'
-import { NO_VOTERS, voterAt, votersFrom, withVoters } from '../../../core/ledger/state/voter-indexes.ts'
+import {
+  buildVoterIndexes,
+  NO_VOTERS,
+  voterAt,
+  withVoters,
+} from '../../../core/ledger/state/voter-indexes.ts'
 import {
   type ListTree,
   listRoot,
@@ -75,7 +80,7 @@ describe("the list of a board's voters", () => {
             plain.map((_, position) => voterAt(voters, position)),
             plain,
           )
-          const whole = votersFrom(plain.length, (position) => plain[position]!)
+          const whole = buildVoterIndexes(plain.length, (position) => plain[position]!)
           assert.equal(toHex(listRoot(voters)), toHex(listRoot(whole)))
         }
       }),

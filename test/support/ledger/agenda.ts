@@ -1,9 +1,9 @@
 /** Compares the ledger's short way, which skips quiet elections, with a walk through all live elections. */
 import { strict as assert } from 'node:assert'
-import { advanceTime, momentOf } from '../../../core/ledger/blocks/clock.ts'
-import { heartbeatAfter, restsUntil, type State } from '../../../core/ledger/index.ts'
+import { advanceTime, computeMoment } from '../../../core/ledger/blocks/clock.ts'
+import { computeHeartbeatMs, restsUntil, type State } from '../../../core/ledger/index.ts'
 import { type Agenda, EMPTY_AGENDA } from '../../../core/ledger/state/agenda.ts'
-import { changeLog } from '../../../core/ledger/state/image.ts'
+import { createChangeLog } from '../../../core/ledger/state/image.ts'
 import { agendaOf } from '../../../core/ledger/state/state.ts'
 import { emptyVector, withElement } from '../../../core/ledger/trees/vector.ts'
 
@@ -12,16 +12,16 @@ export function assertAgendaHidesNothing(state: State): void {
   const { live } = state.inside
   const allActive = withActive(state, live)
   assert.equal(restsUntil(state), restsUntil(allActive))
-  assert.equal(heartbeatAfter(state), heartbeatAfter(allActive))
+  assert.equal(computeHeartbeatMs(state), computeHeartbeatMs(allActive))
 
   const { active, turnAt } = agendaOf(state)
   const quiet = live.filter((index) => !active.includes(index))
   if (quiet.length === 0) return
-  const { standstill: _, ...moment } = momentOf(state, state.head.time + 1)
+  const { standstill: _, ...moment } = computeMoment(state, state.head.time + 1)
   const changed = advanceTime(
     withActive(state, quiet),
     { ...moment, time: turnAt - 1, stalledMs: 0 },
-    changeLog(),
+    createChangeLog(),
   )
   assert.deepEqual([...changed.keys()], [])
 }

@@ -29,9 +29,9 @@ import {
 import { BOARD_DEPTH, ROLL_DEPTH } from '../../../core/ledger/limits.ts'
 import { EMPTY_TRIE, trieRoot, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
-  appended,
   type ListTree,
   listRoot,
+  withAppended,
   withValue,
   zeroList,
 } from '../../../core/ledger/trees/list-tree.ts'
@@ -129,7 +129,7 @@ function boardOf(count: number): { readonly ballots: ListTree; readonly others: 
   for (let i = 0; i < count; i++) {
     const id = sha256(`ballot ${i}`)
     seen = withId(seen, id, i)
-    ballots = appended(ballots, id)
+    ballots = withAppended(ballots, id)
     counting = withValue(counting, (i * STRIDE) % count, id)
     // Each block asks for the roots, which then stay in memory.
     if (i % PER_BLOCK !== 0) continue

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import {
+  computeHeartbeatMs,
   electionCeremony,
-  heartbeatAfter,
   identified,
   memberUuid,
   restsUntil,
@@ -136,7 +136,7 @@ describe('a meeting', () => {
       const draft = isMeeting ? aDraftWith({ series, provisions }, { uuid }) : aDraftWith({ provisions })
       frozenWith(chain, { ...draft, closesAt: atSecond(3000) })
       for (let second = 15; second < 120; second += 15) extend(chain, [], atSecond(second))
-      assert.equal(heartbeatAfter(chain.state), 6000)
+      assert.equal(computeHeartbeatMs(chain.state), 6000)
       return restsUntil(chain.state) !== undefined
     })
     assert.deepEqual(rests, [false, true])

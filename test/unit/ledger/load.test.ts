@@ -27,7 +27,7 @@ import {
   recordKey,
   strikeKey,
 } from '../../../core/ledger/state/image.ts'
-import { loadRecent, recentBallotsOf } from '../../../core/ledger/state/recent-ballots.ts'
+import { countRecentBallots, rebuildRecentBallots } from '../../../core/ledger/state/recent-ballots.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { TWO_REGISTRARS } from '../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
@@ -370,9 +370,9 @@ describe("the loading of an election's lists", () => {
 describe("the count of each voter's recent ballots", () => {
   it('is rebuilt exactly from the ballots of the last minute', () => {
     const voters = [2, 0, 1, 0]
-    const recent = loadRecent(7, 1, voters.length, (position) => voters[position]!)
+    const recent = rebuildRecentBallots(7, 1, voters.length, (position) => voters[position]!)
     assert.deepEqual(
-      [0, 1, 2].map((voter) => recentBallotsOf(recent, voter, 7 * 60_000)),
+      [0, 1, 2].map((voter) => countRecentBallots(recent, voter, 7 * 60_000)),
       [2, 1, 0],
     )
   })

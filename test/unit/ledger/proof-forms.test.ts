@@ -6,7 +6,7 @@ import * as absence from '../../../core/ledger/proofs/absence.ts'
 import { proveExtends, verifyExtends } from '../../../core/ledger/proofs/consistency.ts'
 import { LIVE_FROM, proveListing, verifyListed } from '../../../core/ledger/proofs/listing.ts'
 import { type OutlineProof, proveOutline, verifyOutline } from '../../../core/ledger/proofs/outline.ts'
-import { rollBranch, rollEntry } from '../../../core/ledger/state/roll.ts'
+import { buildRollBranch, rollEntryAt } from '../../../core/ledger/state/roll.ts'
 import { findElection, stateRoot } from '../../../core/ledger/state/state.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -68,8 +68,8 @@ describe('in a state with an open election and two drafts', () => {
   describe('absence from a roll', () => {
     const roll = findElection(state, uuid)!.roll!
     const entry = (place: number): absence.RollEntryProof => ({
-      ...rollEntry(roll, place),
-      branch: rollBranch(roll, place),
+      ...rollEntryAt(roll, place),
+      branch: buildRollBranch(roll, place),
     })
     const [a, b, c] = [entry(0), entry(1), entry(2)]
     // A byte in the middle is too insignificant to pass a neighbour.

@@ -15,7 +15,12 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
-import { allNumbers, NO_NUMBERS, numbersAt, withNumbersAt } from '../../../core/ledger/state/cast-numbers.ts'
+import {
+  iterateNumbers,
+  NO_NUMBERS,
+  numbersAt,
+  withNumbersAt,
+} from '../../../core/ledger/state/cast-numbers.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
@@ -277,7 +282,7 @@ describe('the table of encrypted rankings', () => {
     const entry = (place: number, value: number) => [place, Uint8Array.of(value, value)] as const
     const first = withNumbersAt(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
     const second = withNumbersAt(first, [entry(128, 4)])
-    assert.deepEqual([...allNumbers(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
+    assert.deepEqual([...iterateNumbers(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
     assert.deepEqual(
       [128, 130, 0].map((place) => numbersAt(first, place)?.[0]),
       [3, undefined, undefined],

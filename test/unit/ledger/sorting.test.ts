@@ -8,9 +8,13 @@ import { ballotId, nextEvent } from '../../../core/election/index.ts'
 import { continueSorting, sortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
-import { type ElectionState, setupHead, updateRoots } from '../../../core/ledger/state/election-state.ts'
+import {
+  computeSetupHead,
+  type ElectionState,
+  updateRoots,
+} from '../../../core/ledger/state/election-state.ts'
 import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
-import { sortingBegun } from '../../../core/ledger/state/lifecycle.ts'
+import { beginSorting } from '../../../core/ledger/state/lifecycle.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
@@ -49,10 +53,10 @@ describe('a board without the ballots of voters struck off', () => {
   it('is the chain of events of the other ballots, however many are sorted at a time', () => {
     const { chain, uuid, left } = aMixedBoard()
     const open = findElection(chain.state, uuid)!
-    let head = setupHead(open)
+    let head = computeSetupHead(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
-      let election = sortingBegun(open, AT.time)
+      let election = beginSorting(open, AT.time)
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
@@ -70,7 +74,7 @@ describe('a board without the ballots of voters struck off', () => {
     assert.equal(phase, 'decrypting')
     assert.equal(
       toHex(board!.hash),
-      toHex(continueSorting(sortingBegun(open, AT.time), 100, AT).record.board!.hash),
+      toHex(continueSorting(beginSorting(open, AT.time), 100, AT).record.board!.hash),
     )
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
@@ -78,7 +82,7 @@ describe('a board without the ballots of voters struck off', () => {
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
     const half: ElectionState = updateRoots(
-      continueSorting(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT),
+      continueSorting(beginSorting(findElection(chain.state, uuid)!, AT.time), 3, AT),
     )
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)

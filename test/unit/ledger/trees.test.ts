@@ -13,33 +13,33 @@ import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.
 import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import {
   buildRoll,
-  flatEntries,
-  hashedChunk,
+  buildRollBranch,
+  hashChunk,
   isOnRoll,
-  rollBranch,
+  packEntries,
   rollIndexOf,
   rollLowerBound,
 } from '../../../core/ledger/state/roll.ts'
 import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
-  appended,
+  buildList,
+  buildListBranch,
   hashLists,
-  listBranch,
-  listFrom,
   listOf,
   listRoot,
   valueAt,
   valuesOf,
+  withAppended,
   withValue,
   withValues,
   zeroList,
 } from '../../../core/ledger/trees/list-tree.ts'
 import { isInList } from '../../../core/ledger/trees/merkle.ts'
 import {
-  changedIndexes,
   elementAt,
   elementsOf,
   emptyVector,
+  findChangedIndexes,
   withElement,
 } from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
@@ -57,9 +57,9 @@ describe('a list tree', () => {
     for (let length = 0; length <= 2 ** DEPTH; length++) {
       assert.equal(toHex(listRoot(list)), toHex(LIST.hashTreeRoot([...values(length)])))
       assert.equal(toHex(listRoot(listOf(DEPTH, values(length)))), toHex(listRoot(list)))
-      if (length < 2 ** DEPTH) list = appended(list, value(length))
+      if (length < 2 ** DEPTH) list = withAppended(list, value(length))
     }
-    assert.throws(() => appended(list, value(0)), /not longer than its limit/)
+    assert.throws(() => withAppended(list, value(0)), /not longer than its limit/)
   })
 
   it('has its SSZ root when it is hashed beside many others, of any length and depth', () => {
@@ -97,21 +97,21 @@ describe('a list tree', () => {
     const list = listOf(DEPTH, values(37))
     for (let i = 0; i < 37; i++) {
       assert.equal(toHex(valueAt(list, i)), toHex(value(i)))
-      assert.ok(isInList(listRoot(list), DEPTH, i, value(i), listBranch(list, i)))
-      assert.ok(!isInList(listRoot(list), DEPTH, i, value(i + 1), listBranch(list, i)))
+      assert.ok(isInList(listRoot(list), DEPTH, i, value(i), buildListBranch(list, i)))
+      assert.ok(!isInList(listRoot(list), DEPTH, i, value(i + 1), buildListBranch(list, i)))
     }
   })
 
   it('has no second index for a value: not one beyond its limit, with the same lower bits', () => {
     const list = listOf(DEPTH, values(37))
-    assert.ok(!isInList(listRoot(list), DEPTH, 5 + 2 ** DEPTH, value(5), listBranch(list, 5)))
+    assert.ok(!isInList(listRoot(list), DEPTH, 5 + 2 ** DEPTH, value(5), buildListBranch(list, 5)))
   })
 
   it('leaves older versions as they were', () => {
     const old = listOf(DEPTH, values(10))
     const before = toHex(listRoot(old))
     const changed = withValue(old, 3, value(99))
-    appended(old, value(98))
+    withAppended(old, value(98))
     assert.equal(toHex(listRoot(old)), before)
     assert.notEqual(toHex(listRoot(changed)), before)
     assert.deepEqual([...valuesOf(old)].map(toHex), values(10).map(toHex))
@@ -125,16 +125,16 @@ describe('a list tree', () => {
     ] as const) {
       const start = zeroList(DEPTH, length)
       const one = indexes.reduce((list, index) => withValue(list, index, value(index)), start)
-      const built = listFrom(DEPTH, length, (i) => (indexes.some((at) => at === i) ? value(i) : undefined))
+      const built = buildList(DEPTH, length, (i) => (indexes.some((at) => at === i) ? value(i) : undefined))
       assert.equal(toHex(listRoot(built)), toHex(listRoot(one)))
       for (const i of [0, 31, 32, length - 1]) {
         const expected = indexes.some((at) => at === i) ? value(i) : new Uint8Array(32)
         assert.deepEqual(valueAt(built, i), expected)
-        assert.ok(isInList(listRoot(one), DEPTH, i, expected, listBranch(built, i)))
+        assert.ok(isInList(listRoot(one), DEPTH, i, expected, buildListBranch(built, i)))
       }
     }
     assert.throws(() => withValue(zeroList(DEPTH, 50), 50, value(0)), /inside/)
-    assert.throws(() => listFrom(DEPTH, 65, value), /not longer than its limit/)
+    assert.throws(() => buildList(DEPTH, 65, value), /not longer than its limit/)
   })
 
   it('of any depth has the SSZ root and proves its values, also beyond its pages', () => {
@@ -144,11 +144,11 @@ describe('a list tree', () => {
       const ssz = new ListCompositeType(BYTES32, 2 ** depth)
       assert.equal(toHex(listRoot(list)), toHex(ssz.hashTreeRoot([...values(length)])))
       for (const i of [0, length - 1])
-        assert.ok(isInList(listRoot(list), depth, i, value(i), listBranch(list, i)))
+        assert.ok(isInList(listRoot(list), depth, i, value(i), buildListBranch(list, i)))
     }
     const far = withValue(zeroList(30, 2 ** 30), 2 ** 30 - 1, value(1))
     assert.deepEqual(valueAt(far, 2 ** 30 - 1), value(1))
-    assert.ok(isInList(listRoot(far), 30, 2 ** 30 - 1, value(1), listBranch(far, 2 ** 30 - 1)))
+    assert.ok(isInList(listRoot(far), 30, 2 ** 30 - 1, value(1), buildListBranch(far, 2 ** 30 - 1)))
   })
 })
 
@@ -219,9 +219,9 @@ describe('a vector', () => {
     const changed = withElement(withElement(old[1100]!, 5, -1), 1030, -1)
     for (const length of [0, 1, 32, 33, 1024, 1025, 1099, 1100]) {
       const expected = [...Array(1100).keys()].filter((i) => i >= length || i === 5 || i === 1030)
-      assert.deepEqual(changedIndexes(old[length]!, changed), expected)
+      assert.deepEqual(findChangedIndexes(old[length]!, changed), expected)
     }
-    assert.deepEqual(changedIndexes(changed, changed), [])
+    assert.deepEqual(findChangedIndexes(changed, changed), [])
   })
 
   it('keeps every element in every version while it grows and changes', () => {
@@ -252,7 +252,7 @@ describe('a roll', () => {
 
   it('has the SSZ root of its list of entries, and its sum of weights', () => {
     for (const count of [1, 2, 3, 5, 8]) {
-      const roll = buildRoll([hashedChunk(flatEntries(entries(count)))])
+      const roll = buildRoll([hashChunk(packEntries(entries(count)))])
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot([...entries(count)])))
       assert.equal(roll.voters, count)
       assert.equal(
@@ -267,15 +267,15 @@ describe('a roll', () => {
       credential: value(i),
       weight: BigInt(i + 1),
     })).sort((a, b) => compareCredentials(a.credential, b.credential))
-    const chunksOf = (count: number): readonly ReturnType<typeof hashedChunk>[] =>
+    const chunksOf = (count: number): readonly ReturnType<typeof hashChunk>[] =>
       Array.from({ length: Math.ceil(count / CHUNK_ENTRIES) }, (_, i) =>
-        hashedChunk(flatEntries(many.slice(i * CHUNK_ENTRIES, Math.min(count, (i + 1) * CHUNK_ENTRIES)))),
+        hashChunk(packEntries(many.slice(i * CHUNK_ENTRIES, Math.min(count, (i + 1) * CHUNK_ENTRIES)))),
       )
     for (const count of [CHUNK_ENTRIES, CHUNK_ENTRIES + 1, 2 * CHUNK_ENTRIES, 2 * CHUNK_ENTRIES + 3]) {
       const roll = buildRoll(chunksOf(count))
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot(many.slice(0, count))))
       for (const place of [0, 1, 15, 16, 100, CHUNK_ENTRIES - 17, CHUNK_ENTRIES - 1, count - 1])
-        assert.ok(isOnRoll(roll.root, many[place]!, place, rollBranch(roll, place)))
+        assert.ok(isOnRoll(roll.root, many[place]!, place, buildRollBranch(roll, place)))
     }
     assert.throws(() => buildRoll(chunksOf(CHUNK_ENTRIES + 1).toReversed()), /full/)
   })
@@ -286,7 +286,7 @@ describe('a roll', () => {
         .map((bytes, i) => (top === undefined || i % 10 === 0 ? bytes : bytes.fill(top, 29)))
         .sort(compareCredentials)
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
-      const roll = buildRoll([hashedChunk(flatEntries(listed))])
+      const roll = buildRoll([hashChunk(packEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
         assert.equal(rollLowerBound(roll, credential), i >> 1)
         assert.equal(rollIndexOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
@@ -296,12 +296,12 @@ describe('a roll', () => {
 
   it('finds and proves each of its entries, and nobody else', () => {
     const all = entries(6)
-    const roll = buildRoll([hashedChunk(flatEntries(all))])
+    const roll = buildRoll([hashChunk(packEntries(all))])
     for (const [place, entry] of all.entries()) {
       assert.equal(rollIndexOf(roll, entry.credential), place)
-      assert.ok(isOnRoll(roll.root, entry, place, rollBranch(roll, place)))
+      assert.ok(isOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))
       const heavier = { ...entry, weight: entry.weight + 1n }
-      assert.ok(!isOnRoll(roll.root, heavier, place, rollBranch(roll, place)))
+      assert.ok(!isOnRoll(roll.root, heavier, place, buildRollBranch(roll, place)))
     }
     assert.equal(rollIndexOf(roll, aRoll(7)[6]!.credential), undefined)
     assert.equal(rollIndexOf(roll, new Uint8Array()), undefined)

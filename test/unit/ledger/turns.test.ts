@@ -18,7 +18,7 @@ import {
   withoutParts,
 } from '../../../core/ledger/mixing/turns.ts'
 import { type ElectionState, withRecord } from '../../../core/ledger/state/election-state.ts'
-import { changeLog, partKey } from '../../../core/ledger/state/image.ts'
+import { createChangeLog, partKey } from '../../../core/ledger/state/image.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import type { Mixing, Review, ReviewedWork } from '../../../core/ledger/types.ts'
 import { aClosedCount } from '../../support/ledger/review-builders.ts'
@@ -91,7 +91,7 @@ describe('the mixing by two of three trustees', () => {
       [100, 1, 1, 101],
       [101, 1, 2, 101 + TURN_MS],
     ] as const)
-      assert.deepEqual(turnOf(atTurnEnd(anElection(), at(time, stalledMs), changeLog())), turn)
+      assert.deepEqual(turnOf(atTurnEnd(anElection(), at(time, stalledMs), createChangeLog())), turn)
   })
 
   it('keeps the same object before the deadline, after the shuffles, and while work waits', () => {
@@ -100,7 +100,7 @@ describe('the mixing by two of three trustees', () => {
       anElection({ turn: 0 }),
       anElection({}, { waiting: [work('tally')] }),
     ]) {
-      assert.equal(atTurnEnd(one, at(100), changeLog()), one)
+      assert.equal(atTurnEnd(one, at(100), createChangeLog()), one)
       assert.equal(atPauseEnd(one, at(100)), one)
     }
   })
@@ -114,16 +114,17 @@ describe('the mixing by two of three trustees', () => {
 
   it('drops the arriving work of one trustee alone', () => {
     const arriving = [work('decryption', 1), work('decryption', 2)]
-    assert.deepEqual(withoutParts(anElection({}, { arriving }), 1, changeLog()).record.review!.arriving, [
-      arriving[1],
-    ])
+    assert.deepEqual(
+      withoutParts(anElection({}, { arriving }), 1, createChangeLog()).record.review!.arriving,
+      [arriving[1]],
+    )
   })
 
   it('drops the parts of one trustee alone from record, memory and disk', () => {
     const publications = [1, 2].map((owner) => ({ owner, hash, parts: 2, digest: hash }))
     const { review: _, ...record } = anElection({ publications }).record
     const parts = new Map([1, 2].map((owner) => [owner, [hash, hash]]))
-    const log = changeLog()
+    const log = createChangeLog()
     const after = withoutParts(
       { ...closed, record, mixnet: { rows: [], shuffles: [], decryptions: [], parts } },
       1,

@@ -8,7 +8,7 @@ import {
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
-  hasLeft,
+  hasLeftOffice,
   holdersOf,
   isDraft,
   isMotion,
@@ -95,7 +95,7 @@ export function vacanciesOf(
   const seats = all.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
       seatHolders(record, office)
-        .filter((key) => hasLeft(decisions, office, key, Infinity))
+        .filter((key) => hasLeftOffice(decisions, office, key, Infinity))
         .map((leaving) => ({ office, leaving, record })),
     ),
   )

@@ -14,7 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { checkIn } from '../../../../core/ledger/kinds/check.ts'
 import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
-import { finderIn, nextRules } from '../../../../core/ledger/state/state.ts'
+import { createElectionFinder, nextRules } from '../../../../core/ledger/state/state.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aDecryption } from '../../../support/ledger/ledger-builders.ts'
 import * as account from './model.ts'
@@ -55,7 +55,12 @@ const signaturesIn = (all: readonly SentTransaction[]): readonly account.ModelSi
 
 /** Checks a transaction like `checkTransaction`, but without its author's signature. */
 export function isAccepted({ state }: OrderWorld, { transaction }: SentTransaction): boolean {
-  const at = { state, find: finderIn(state), time: state.head.time + 1, versionRules: nextRules(state) }
+  const at = {
+    state,
+    find: createElectionFinder(state),
+    time: state.head.time + 1,
+    versionRules: nextRules(state),
+  }
   return checkIn(transaction, { ...at, isPool: true }).ok
 }
 

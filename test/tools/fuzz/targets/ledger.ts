@@ -334,7 +334,7 @@ export function stateDecoders(): readonly FuzzTarget[] {
 function aStartCache(): Uint8Array {
   const { genesis, networkId, state } = recordings().tallied.chain
   return ledger.encodeStartCache(
-    ledger.startCacheOf(ledger.evictEnded(ledger.genesisState(genesis, networkId), state).state),
+    ledger.buildStartCache(ledger.evictEnded(ledger.genesisState(genesis, networkId), state).state),
   )
 }
 

@@ -35,7 +35,7 @@ async function anOldChain(count = 1) {
   await on.extend([], drafts[0]!.closesAt)
   for (const name of ['validator 1', 'validator 2'])
     await on.extend(uuids.map((uuid) => aDecryption(chainViewOf(on) as TestChain, uuid, name)))
-  assert.deepEqual(ledger.evictedUuids(on.chain.state()), uuids)
+  assert.deepEqual(ledger.listEvictedUuids(on.chain.state()), uuids)
   return { on, uuids, uuid: uuids[0]!, cast: castOf(ballots[0]!) }
 }
 
@@ -62,7 +62,7 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
     get: (real, name: keyof ChainStore) => (name === 'stateEntries' ? stateEntries : real[name].bind(real)),
   })
   const startCache = {
-    load: async () => ledger.startCacheOf(on.chain.state()),
+    load: async () => ledger.buildStartCache(on.chain.state()),
     update: async () => undefined,
   }
   const chain = await Chain.open(on, { ...on, store, startCache, onDamage: (damage) => damages.push(damage) })
@@ -216,7 +216,7 @@ describe('the cache of lists', () => {
     ({
       record: { draft: { uuid, closesAt, questions: [] }, roll: { voters }, ballots: 0 },
     }) as unknown as ledger.ElectionState
-  const bytesOf = (voters: number): number => ledger.listBytesOf(sized('', 0, voters).record)
+  const bytesOf = (voters: number): number => ledger.estimateListBytes(sized('', 0, voters).record)
   /** The voters of an election that fills half of the cache. */
   const half = (limits.MAX_CACHED_LIST_BYTES / 2 - bytesOf(0)) / (bytesOf(1) - bytesOf(0))
   const among = (cache: ListCache, uuids: string): string =>

@@ -123,7 +123,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
 
 /** The recordings are from releases that stored the whole record in place of its turnout. */
 function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
-  const index = ledger.electionOfListKey(change.key)
+  const index = ledger.electionIndexOfKey(change.key)
   if (toHex(change.key) !== toHex(turnoutKey(index))) return [change]
   const { companion: _, ...stored } = elementAt(inside.elections, index).record
   return change.value === undefined ? [] : [{ key: recordKey(index), value: ledger.encodeRecord(stored) }]

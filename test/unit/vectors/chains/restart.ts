@@ -2,17 +2,17 @@
 import { strict as assert } from 'node:assert'
 import { compareBytes, equalBytes, unwrap } from '../../../../core/base/index.ts'
 import {
-  changedElections,
+  buildStartCache,
   decodeStartCache,
   electionRecord,
   encodeStartCache,
-  evictedUuids,
+  findChangedElections,
   hasEnded,
+  listEvictedUuids,
   loadLists,
   loadLiveState,
   type ReadImage,
   type StartCacheItem,
-  startCacheOf,
 } from '../../../../core/ledger/index.ts'
 import { turnoutKey } from '../../../../core/ledger/state/image.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
@@ -36,13 +36,13 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
   }
   for (const { before, after, changes } of branch) {
     keepChanges(image, changes)
-    const changed = changedElections(before, after).map(({ uuid }) => uuid)
+    const changed = findChangedElections(before, after).map(({ uuid }) => uuid)
     const hasTurnout = changes.some(({ key }) => key[0] === turnoutKey(0)[0])
     if (!hasTurnout && !changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
     const state = unwrap(await loadLiveState(after.genesis, after.networkId, read, after.release, cache))
-    assert.deepEqual(startCacheOf(state), startCacheOf(after))
-    cache = unwrap(decodeStartCache(encodeStartCache(startCacheOf(after))))
-    assert.deepEqual(evictedUuids(state), evictedUuids(after))
-    for (const uuid of evictedUuids(state)) unwrap(await loadLists(state, uuid, read))
+    assert.deepEqual(buildStartCache(state), buildStartCache(after))
+    cache = unwrap(decodeStartCache(encodeStartCache(buildStartCache(after))))
+    assert.deepEqual(listEvictedUuids(state), listEvictedUuids(after))
+    for (const uuid of listEvictedUuids(state)) unwrap(await loadLists(state, uuid, read))
   }
 }

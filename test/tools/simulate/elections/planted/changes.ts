@@ -112,7 +112,7 @@ export const CHANGES: readonly PlantedBug[] = [
       },
       {
         file: 'core/ledger/loading/load-lists.ts',
-        find: 'yield place(currentCredential(record, rollEntry(roll, first).credential))',
+        find: 'yield place(currentCredential(record, rollEntryAt(roll, first).credential))',
         replace: 'yield first',
       },
     ],

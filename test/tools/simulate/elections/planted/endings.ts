@@ -117,7 +117,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/mixing/mixing.ts',
-        find: 'if (shortage !== undefined) return failed(closed, shortage)',
+        find: 'if (shortage !== undefined) return failElection(closed, shortage)',
         replace: '',
       },
       { file: 'core/ledger/mixing/mixing.ts', find: 'withBallotsSealed(closed)', replace: 'closed' },

@@ -8,12 +8,12 @@ import { type ElectionWithCeremony, type TrustRoot, wrapReader } from '../../../
 import { fromUtf8, quorum, unwrap } from '../../../../../core/base/index.ts'
 import {
   type Decoded,
-  electionBriefs,
   electionCeremony,
   elections,
   type Genesis,
   genesisAt,
   genesisFile,
+  listElectionBriefs,
   loadStateFrom,
   networkIdOf,
   RELEASE,
@@ -137,7 +137,7 @@ async function ask(node: RunningNode, reading: ApiReader, address: string): Retu
     report: node.diagnostics(),
     vitals: node.vitals(),
     queues: node.queues(),
-    elections: electionBriefs(node.chain.state()),
+    elections: listElectionBriefs(node.chain.state()),
     signedHeight: 0,
   })
   return { status: 200, body: await INSTRUMENTS.registry.metrics() }

@@ -11,6 +11,7 @@ import {
   applies,
   CLOSING_NOTICE_MS,
   closingOf,
+  countMissingSignatures,
   type ElectionRecord,
   eligibleOf,
   isSameAct,
@@ -20,7 +21,6 @@ import {
   MAKER_SEAT,
   type MadeChange,
   madeChanges,
-  missingSignatures,
   provisionsOf,
   type Transaction,
   tooFewBallots,
@@ -146,7 +146,7 @@ async function verifyAgreement(
   const areEnough = (vacant: readonly number[]): boolean =>
     signed !== undefined &&
     isWholeAct(signed) &&
-    missingSignatures(then, { act: signed, ...signatures }, vacant) === 0
+    countMissingSignatures(then, { act: signed, ...signatures }, vacant) === 0
   if (areEnough([])) return
   const last = acts.at(-1)
   if (act.kind === 'succeed' && last?.height !== undefined) {

@@ -2,7 +2,7 @@
  * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
  * voter was struck off the roll, or if it stayed sealed.
  */
-import { electionRecord, leftOutBallots, leftOutCount, sortedBallots } from '../../core/ledger/index.ts'
+import { countSortedBallots, electionRecord, leftOutBallots, leftOutCount } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodeIndexedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -36,7 +36,9 @@ export async function* streamLeftOutBallots(
   // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
   const findLeftOutFrom = async (start: number) => {
     const state = (await chain.loadSnapshot(uuid, host)).state()
-    return [...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, sortedBallots(record)))]
+    return [
+      ...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, countSortedBallots(record))),
+    ]
   }
 
   for (let start = from; start < record.ballots; start += ballotsAtOnce) {

@@ -10,7 +10,7 @@
  * - Any officer can keep the network from resting.
  */
 import { openRequests } from '../changes/allowed.ts'
-import { waitsIn } from '../count/closed.ts'
+import { createWaitFinder } from '../count/closed.ts'
 import { nearBlocks } from '../governance/measure-rules.ts'
 import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
@@ -93,7 +93,7 @@ export function isGoverning(state: State): boolean {
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
 export function hasOutdatedWait(state: State): boolean {
-  const waitOf = waitsIn(createRecordFinder(createElectionFinder(state)), {
+  const waitOf = createWaitFinder(createRecordFinder(createElectionFinder(state)), {
     time: state.head.time,
     stalledMs: 0,
   })

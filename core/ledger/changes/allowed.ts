@@ -16,7 +16,7 @@ import { isRoster } from '../record/series.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import type { Act, ElectionRecord, PendingChange, PlanChange, VoterChange, Withdrawal } from '../types.ts'
 
-const exchangeOf = memoize(exchangeIn)
+const cachedExchangeIn = memoize(exchangeIn)
 
 const BEFORE_COUNT: readonly ElectionStatus[] = ['draft', 'frozen', 'open', 'closed']
 const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
@@ -67,8 +67,8 @@ const STATUS_ERRORS: Readonly<Record<ElectionStatus, string>> = {
  */
 export function statusError(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
   const recorded = statusOf(record)
-  const status =
-    recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record)) ? 'closed' : recorded
+  const isPastClosing = recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record))
+  const status = isPastClosing ? 'closed' : recorded
   return ACT_STATUSES[kind].includes(status) ? undefined : STATUS_ERRORS[status]
 }
 
@@ -79,6 +79,7 @@ function olderPhaseError(record: ElectionRecord, { kind }: PlanChange): string |
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
   if (kind === 'cancel') return undefined
   if (phase === 'sorting') return 'the election has closed'
+
   const isHeld = record.course?.heldUntil !== undefined
   return isHeld && kind !== 'move' && kind !== 'close' ? 'the voting has ended; reopen it first' : undefined
 }
@@ -86,7 +87,7 @@ function olderPhaseError(record: ElectionRecord, { kind }: PlanChange): string |
 /**
  * Returns the time from which registrars can give up a count; undefined if the election is not being counted.
  */
-export function givingUpFrom(record: ElectionRecord): number | undefined {
+export function giveUpTimeOf(record: ElectionRecord): number | undefined {
   const count = COUNTING.includes(statusOf(record)) ? record.ending?.count : undefined
   return count && count.failsAt - Math.max(0, course.countMsOf(record) - limits.GIVE_UP_MS)
 }
@@ -94,19 +95,24 @@ export function givingUpFrom(record: ElectionRecord): number | undefined {
 /** Describes why a change cannot be made at `time`; undefined if the record allows it. */
 export function faultOfChange(record: ElectionRecord, change: PlanChange, time: number): string | undefined {
   if (!applies('changes', record)) return 'the election was drafted before protocol version 4'
-  if (exchangeOf(record.draft.questions) !== undefined)
+  if (cachedExchangeIn(record.draft.questions) !== undefined)
     return 'an exchange cannot change; change its election'
+
   if (change.kind === 'cancel' && canBeVoided(record)) return undefined
-  const late = applies('endings', record)
+
+  const phaseError = applies('endings', record)
     ? statusError(record, change.kind, time)
     : olderPhaseError(record, change)
-  if (late !== undefined) return late
+  if (phaseError !== undefined) return phaseError
+
   if (change.kind === 'cancel')
-    return time < (givingUpFrom(record) ?? 0)
+    return time < (giveUpTimeOf(record) ?? 0)
       ? 'the count has begun, and can be given up only after a day'
       : undefined
+
   // The last place in the list is kept for a cancellation.
   if (course.madeChanges(record).length >= limits.MAX_MADE_CHANGES - 1) return 'the list of changes is full'
+
   switch (change.kind) {
     case 'open':
       return openingError(record, time)
@@ -130,10 +136,11 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
  * Returns the requests that have a signature here, have not expired, and ask for a possible change of plans.
  */
 export function openRequests(record: ElectionRecord, time: number): readonly PendingChange[] {
-  const asked = (record.requests?.waiting ?? []).flatMap(({ act, reason, expiresAt, signers, retracted }) =>
-    isPlanChange(act) ? [{ request: { change: act, reason, expiresAt }, signers, retracted }] : [],
+  const planChanges = (record.requests?.waiting ?? []).flatMap(
+    ({ act, reason, expiresAt, signers, retracted }) =>
+      isPlanChange(act) ? [{ request: { change: act, reason, expiresAt }, signers, retracted }] : [],
   )
-  return [...(record.changes?.pending ?? []), ...asked].filter((pending) => {
+  return [...(record.changes?.pending ?? []), ...planChanges].filter((pending) => {
     const { change, expiresAt } = pending.request
     const isSupported = course.supportersOf(pending).length > 0
     return isSupported && time < expiresAt && faultOfChange(record, change, time) === undefined
@@ -162,10 +169,14 @@ function closingError(record: ElectionRecord, time: number): string | undefined 
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
   if (record.phase !== 'open') return 'the election has not opened'
+
   const { heldUntil, reopenUntil = 0 } = record.course ?? {}
   if (heldUntil !== undefined && time < reopenUntil) return undefined
-  const to = time + limits.CLOSING_NOTICE_MS
-  return to < course.closingOf(record) ? newClosingError(record, closing, to) : 'the voting has ended'
+
+  const closesAt = time + limits.CLOSING_NOTICE_MS
+  return closesAt < course.closingOf(record)
+    ? newClosingError(record, closing, closesAt)
+    : 'the voting has ended'
 }
 
 function moveError(
@@ -176,6 +187,7 @@ function moveError(
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
   if (record.ending?.totals !== undefined) return 'the paper ballots are counted, so the voting cannot reopen'
+
   if (from !== course.closingOf(record)) return 'the closing has moved since this request'
   if (to === from) return 'the election closes at that time already'
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
@@ -187,6 +199,7 @@ function moveError(
 function newClosingError(record: ElectionRecord, range: ClosingRange, to: number): string | undefined {
   if (to < range.earliest) return 'that is before the earliest closing that the draft states'
   if (to > range.latest) return 'that is after the latest closing that the draft states'
+
   const isEarly = to < record.draft.closesAt && to < course.closingOf(record)
   return isEarly && record.voted < range.leastVoters
     ? `an early closing needs ${range.leastVoters} ballots to keep them secret, and the election has ${record.voted}`
@@ -199,22 +212,29 @@ function withdrawalError(
 ): string | undefined {
   const { provisions, rules } = companionOf(record)
   if (provisions?.withdrawals !== true) return 'the draft does not allow candidates to withdraw'
+
   const asked = record.draft.questions[question]
   if (asked === undefined || answer >= asked.answers.length) return 'the election has no such answer'
   const candidates = isLists(asked) ? asked.answers[answer]!.length - 1 : 0
   if (candidate !== undefined && candidate >= candidates) return 'the election has no such candidate'
+
   const rule = rules?.questions[question] ?? { kind: 'none' }
   if (rule.kind === 'motion') return 'an answer to a motion cannot withdraw'
   const abstentions = abstentionsOf(rule, asked)
   if (abstentions.includes(answer)) return 'this answer is an abstention, so it cannot withdraw'
-  const all = course.withdrawalsOf(record)
-  const earlier = all.filter((one) => one.question === question)
-  if (earlier.some((one) => one.answer === answer && (one.candidate ?? candidate) === candidate))
+
+  const withdrawals = course.withdrawalsOf(record)
+  const earlier = withdrawals.filter((other) => other.question === question)
+  if (earlier.some((other) => other.answer === answer && (other.candidate ?? candidate) === candidate))
     return 'this candidate has withdrawn already'
-  const gone = earlier.filter((one) => one.candidate === undefined)
-  const left = asked.answers.length - abstentions.length - gone.length
-  if (candidate === undefined && left === 1) return 'no other answer is left; cancel the election instead'
-  return all.length < limits.MAX_WITHDRAWALS ? undefined : `${all.length} candidates have withdrawn already`
+
+  const withdrawnAnswers = earlier.filter((other) => other.candidate === undefined)
+  const answersLeft = asked.answers.length - abstentions.length - withdrawnAnswers.length
+  if (candidate === undefined && answersLeft === 1)
+    return 'no other answer is left; cancel the election instead'
+  return withdrawals.length < limits.MAX_WITHDRAWALS
+    ? undefined
+    : `${withdrawals.length} candidates have withdrawn already`
 }
 
 /** Returns how many voters the registrars may remove. */
@@ -226,22 +246,25 @@ function voterChangeError(record: ElectionRecord, change: VoterChange, time: num
   const max = maxRemovals(record)
   if (course.provisionsOf(record).spares === undefined && ('spare' in change || max === 0))
     return 'the draft allows no spare codes, so its voters cannot change'
+
   // A client's clock can be behind the block that closed the election.
   const hasClosed = statusOf(record) === 'closed' || time >= course.closingOf(record)
   if ('spare' in change && applies('removals', record) && hasClosed)
     return 'the voting has ended, so a new code could not vote'
+
   if (record.roll === undefined) return 'no roll is accepted yet; change the list of voters instead'
   if ('credential' in change && course.revocationOf(record, change.credential) !== undefined)
     return 'this code is revoked already'
   if ('spare' in change && course.issueOf(record, change.spare) !== undefined)
     return 'this spare code is given out already'
-  if (change.kind === 'add' && isAdded(record, change.person)) return 'this person was added already'
+  if (change.kind === 'add' && isPersonAdded(record, change.person)) return 'this person was added already'
+
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
   return countChanges(record, 'remove') < max ? undefined : `the draft allows no more than ${max} removals`
 }
 
-function isAdded(record: ElectionRecord, person: Uint8Array): boolean {
+function isPersonAdded(record: ElectionRecord, person: Uint8Array): boolean {
   return course
     .madeChanges(record)
     .some(({ request: { change } }) => change.kind === 'add' && equalBytes(change.person, person))

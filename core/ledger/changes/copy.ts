@@ -32,15 +32,17 @@ export function canBeCopied(record: ElectionRecord): boolean {
 export function copyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   if (corrects === undefined) return undefined
+
   const original = find(corrects)?.record
   if (original === undefined || !canBeCopied(original))
     return `election ${corrects} must be cancelled before a copy corrects it`
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
+
   const electorates = electoratesOf(original, createRecordFinder(find))
-  if (electorates.some((one) => statusOf(one) === 'declared'))
+  if (electorates.some((electorate) => statusOf(electorate) === 'declared'))
     return 'the result of this poll is declared, so no electorate can vote again'
-  return electorates.length === 0 || askedText(copy) === askedText(original)
+  return electorates.length === 0 || encodeQuestionsAndRules(copy) === encodeQuestionsAndRules(original)
     ? undefined
     : 'the copy of an electorate must have the questions and rules of its poll; to change them, copy the whole poll'
 }
@@ -49,11 +51,12 @@ export function copyError(copy: WithCompanion, find: FindElection): string | und
  * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
  * original's place, so a poll or series would not find the new copy.
  */
-export function chainError(copy: WithCompanion, find: FindElection): string | undefined {
+export function copyOfCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
-  const earlier =
-    original === undefined || original.roll !== undefined ? undefined : companionOf(original).corrects
+  if (original === undefined || original.roll !== undefined) return undefined
+
+  const earlier = companionOf(original).corrects
   return (
     earlier && `election ${corrects} is a copy that never had a roll; correct election ${earlier} instead`
   )
@@ -64,6 +67,7 @@ export function pollCopyError(copy: WithCompanion, find: FindElection): string |
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
+
   const origin = originOf(original, createRecordFinder(find))
   if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
@@ -72,21 +76,25 @@ export function pollCopyError(copy: WithCompanion, find: FindElection): string |
 }
 
 /** Whether two elections explain their answers in the same words and files. Their names may differ. */
-export function haveSameTexts(one: WithCompanion, other: WithCompanion): boolean {
-  const textsOf = (election: WithCompanion): string => {
+export function haveSameTexts(first: WithCompanion, second: WithCompanion): boolean {
+  const encodeTexts = (election: WithCompanion): string => {
     const { translations = {}, appearance } = companionOf(election)
     const { text } = splitDescription(election.draft.description)
-    const asked = election.draft.questions.flatMap(({ question, answers }) => [question, ...answers.flat()])
-    const originals = new Set([text, ...asked])
+    const questionTexts = election.draft.questions.flatMap(({ question, answers }) => [
+      question,
+      ...answers.flat(),
+    ])
+    const originals = new Set([text, ...questionTexts])
     const translated = Object.entries(translations).flatMap(([language, pairs]) =>
       Object.entries(pairs).flatMap((pair) => (originals.has(pair[0]) ? [[language, ...pair]] : [])),
     )
     return JSON.stringify([text, translated, appearance?.questions, appearance?.booklet])
   }
-  return textsOf(one) === textsOf(other)
+
+  return encodeTexts(first) === encodeTexts(second)
 }
 
-function askedText(election: WithCompanion): string {
+function encodeQuestionsAndRules(election: WithCompanion): string {
   const { questions } = election.draft
   const { rules } = companionOf(election)
   return anyQuestionsJson(questions) + unwrap(encodeCompanion({ ...(rules && { rules }) }, questions))
@@ -101,11 +109,14 @@ export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyConte
   const { corrects } = companionOf(copy.record)
   const original = corrects === undefined ? undefined : find(corrects)
   if (original === undefined) return copy
+
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
-  const lists = electoratesOf(original.record, createRecordFinder(find)).map(withdrawalsOf)
-  const withdrawals = lists.reduce((max, list) => (list.length > max.length ? list : max), [])
+  const withdrawalLists = electoratesOf(original.record, createRecordFinder(find)).map(withdrawalsOf)
+  const withdrawals = withdrawalLists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withCourse(original, { successor: copy.record.draft.uuid }))
-  if (lists.length === 0) return copy
+  if (withdrawalLists.length === 0) return copy
+
   // The copy's own record must show that it is only a part of a poll, and so decides nothing alone.
-  return withEnding(copy, { electorates: lists.length, ...(withdrawals.length > 0 && { withdrawals }) })
+  const electorates = withdrawalLists.length
+  return withEnding(copy, withdrawals.length > 0 ? { electorates, withdrawals } : { electorates })
 }

@@ -13,30 +13,31 @@ import {
 } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
-import { givingUpFrom, isVoterChange } from './allowed.ts'
-import { weightOf, withVoterChange } from './spares.ts'
+import { giveUpTimeOf, isVoterChange } from './allowed.ts'
+import { changedWeightOf, withVoterChange } from './spares.ts'
 
-export function withMade(
+export function makePlanChange(
   election: ElectionEntry,
   request: ChangeRequest,
   signers: readonly number[],
   block: ApplyContext,
 ): ElectionEntry {
-  const next = withEffect(election, request, block)
-  const entry = {
+  const next = applyChangeEffect(election, request, block)
+
+  const madeChange = {
     request,
     signers,
     time: block.time,
     ballots: election.record.ballots,
-    weight: isVoterChange(request.change) ? weightOf(asLive(election), request.change) : 0n,
+    weight: isVoterChange(request.change) ? changedWeightOf(asLive(election), request.change) : 0n,
     hadBallot: next.record.voted < election.record.voted,
   }
-  return withChanges(withNewRevision(next), ({ made }) => ({ made: [...made, entry] }))
+  return withChanges(withNewRevision(next), ({ made }) => ({ made: [...made, madeChange] }))
 }
 
-const CLOSINGS = ['close', 'move'] as const
+const CLOSING_CHANGES = ['close', 'move'] as const
 
-function withEffect(
+function applyChangeEffect(
   election: ElectionEntry,
   { change, reason }: ChangeRequest,
   block: ApplyContext,
@@ -44,20 +45,20 @@ function withEffect(
   const { time, log } = block
   switch (change.kind) {
     case 'cancel':
-      return givingUpFrom(election.record) === undefined
+      return giveUpTimeOf(election.record) === undefined
         ? cancelElection(withoutRolls(election, log), reason, time)
         : failElection(election, causeOf('countGivenUp', { reason }))
     case 'open':
       return withCourse(openElection(asLive(election)), { awaitsOpening: undefined, openedAt: time })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withCourse(voidRequestSignatures(asLive(election), CLOSINGS), {
+      return withCourse(voidRequestSignatures(asLive(election), CLOSING_CHANGES), {
         closesAt,
         reopenUntil: undefined,
       })
     }
     case 'move':
-      return withCourse(voidRequestSignatures(endCountWait(asLive(election)), CLOSINGS), {
+      return withCourse(voidRequestSignatures(endCountWait(asLive(election)), CLOSING_CHANGES), {
         reopenUntil: undefined,
         closesAt: change.to,
       })

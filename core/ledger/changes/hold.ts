@@ -26,73 +26,75 @@ import type { ElectionRecord, Standstill } from '../types.ts'
 export type FindSiblings = (record: ElectionRecord) => readonly ElectionRecord[]
 
 /** Notes a standstill in an open election, and begins, prolongs or ends the hold on its count. */
-export function withHold(
+export function updateHold(
   before: ElectionState,
   { time, standstill }: { readonly time: number; readonly standstill?: Standstill },
   siblingsOf: FindSiblings,
 ): ElectionState {
-  const election = standstill === undefined ? before : withStandstill(before, standstill)
+  const election = standstill === undefined ? before : noteStandstill(before, standstill)
   const { record } = election
   if (time < closingOf(record)) return election
-  const countable = countableFrom(record, siblingsOf)
-  return time < countable ? holdCount(election, countable) : endCountWait(election)
+
+  const countableAt = earliestCountTime(record, siblingsOf)
+  return time < countableAt ? holdCount(election, countableAt) : endCountWait(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
-export function withStandstill(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withChanges(
-    voidRequestSignatures(election, ['close']),
-    ({ standstills, unlistedStandstills }) => {
-      const all = [...standstills, standstill]
-      if (all.length <= MAX_STANDSTILLS) return { standstills: all }
-      const shortest = all.reduce((one, other) => (other.to - other.from < one.to - one.from ? other : one))
-      return {
-        standstills: all.filter((one) => one !== shortest),
-        unlistedStandstills: unlistedStandstills + 1,
-      }
-    },
-  )
+export function noteStandstill(election: ElectionState, standstill: Standstill): ElectionState {
+  const noted = withChanges(voidRequestSignatures(election, ['close']), (changes) => {
+    const standstills = [...changes.standstills, standstill]
+    if (standstills.length <= MAX_STANDSTILLS) return { standstills }
+
+    const shortest = standstills.reduce((min, next) => (next.to - next.from < min.to - min.from ? next : min))
+    return {
+      standstills: standstills.filter((listed) => listed !== shortest),
+      unlistedStandstills: changes.unlistedStandstills + 1,
+    }
+  })
+
   const { closing } = provisionsOf(election.record)
   if (closing === undefined || closing.reopenMs === 0) return noted
   return withCourse(noted, { reopenUntil: Math.min(closing.latest, standstill.to + closing.reopenMs) })
 }
 
 /** Returns the time from which an open election may be counted, unless plans change before then. */
-function countableFrom(record: ElectionRecord, siblingsOf: FindSiblings): number {
+function earliestCountTime(record: ElectionRecord, siblingsOf: FindSiblings): number {
   const { closing } = provisionsOf(record)
   if (closing === undefined) return closingOf(record)
+
   // An election that was drafted during the voting does not count. It would let the administrator alone
   // delay the result.
   const others = siblingsOf(record).filter((other) => draftedAt(other) < record.draft.opensAt)
-  return Math.min(closing.latest, Math.max(endOf(record), ...others.map(endOf)))
+  return Math.min(closing.latest, Math.max(votingEndOf(record), ...others.map(votingEndOf)))
 }
 
-function endOf(record: ElectionRecord): number {
+function votingEndOf(record: ElectionRecord): number {
   const canGetBallots = record.phase === 'open' || record.phase === 'frozen'
   return canGetBallots ? Math.max(closingOf(record), record.course?.reopenUntil ?? 0) : 0
 }
 
-/** Finds siblings in one state. Each poll or series is looked up once, however many members ask. */
-export function siblingsIn(find: FindElection): FindSiblings {
-  const known = new Map<string, readonly ElectionRecord[]>()
-  return (asking) => {
-    const record = originOf(asking, createRecordFinder(find))
-    const { draft, administrator } = record
+/** Returns a function that finds siblings in one state. It looks up each poll or series only once. */
+export function createSiblingFinder(find: FindElection): FindSiblings {
+  const cache = new Map<string, readonly ElectionRecord[]>()
+  return (member) => {
+    const origin = originOf(member, createRecordFinder(find))
+    const { draft, administrator } = origin
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
-    if (!known.has(key)) {
-      const found = siblingUuids(record, find).flatMap((uuid) => find(uuid)?.record ?? [])
-      known.set(
-        key,
-        found.filter((other) => equalBytes(other.administrator, administrator)),
-      )
-    }
-    return known.get(key)!
+    const cached = cache.get(key)
+    if (cached !== undefined) return cached
+
+    const siblings = listSiblingUuids(origin, find)
+      .flatMap((uuid) => find(uuid)?.record ?? [])
+      .filter((other) => equalBytes(other.administrator, administrator))
+    cache.set(key, siblings)
+    return siblings
   }
 }
 
-function siblingUuids(record: ElectionRecord, find: FindElection): readonly string[] {
+function listSiblingUuids(record: ElectionRecord, find: FindElection): readonly string[] {
   const member = membershipOf(record)
   if (member?.series.kind === 'papers') return memberUuids(member.id, member.series)
+
   const poll = pollIdIn(record.draft.uuid)
   const uuids: string[] = []
   while (poll !== undefined && uuids.length < MAX_ELECTORATES) {

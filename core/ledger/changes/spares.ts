@@ -10,7 +10,7 @@
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { withoutVote, withoutWaitingStrike } from '../paper/paper.ts'
+import { withdrawVote, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
 import { MAKER_SEAT } from '../record/maker.ts'
 import { seatOf } from '../record/registrars.ts'
@@ -24,8 +24,8 @@ import type { ElectionRecord, VoterChange } from '../types.ts'
 
 type Spares = readonly number[] | undefined
 
-/** Hashes all that a signature names besides its roll. Only a maker's roll has a fingerprint. */
-function hashOf(spares: Spares = [], fingerprint?: Uint8Array): Uint8Array {
+/** Hashes the spares and the fingerprint that a signature names. Only a maker's roll has a fingerprint. */
+function hashSpares(spares: Spares = [], fingerprint?: Uint8Array): Uint8Array {
   if (fingerprint !== undefined) return sha256(`${spares.join()}|${toHex(fingerprint)}`)
   return spares.length === 0 ? ZERO_ROOT : sha256(spares.join())
 }
@@ -42,12 +42,12 @@ export function hasSignedSpares(
   spares: Spares,
   fingerprint?: Uint8Array,
 ): boolean {
-  return hasSeatSigned(record, seatOf(record, registrar), hashOf(spares, fingerprint))
+  return hasSeatSigned(record, seatOf(record, registrar), hashSpares(spares, fingerprint))
 }
 
 /** Whether the last signature of the maker's seat named these. It is final once the roll is accepted. */
 export function isMakersRegister(record: ElectionRecord, spares: Spares, fingerprint: Uint8Array): boolean {
-  return hasSeatSigned(record, MAKER_SEAT, hashOf(spares, fingerprint))
+  return hasSeatSigned(record, MAKER_SEAT, hashSpares(spares, fingerprint))
 }
 
 /** Whether a registrar has signed the accepted or pending roll with this hash and these spares. */
@@ -79,37 +79,46 @@ export function withSignedSpares(
   fingerprint: Uint8Array | undefined,
 ): ElectionState {
   if (hasSignedSpares(election.record, registrar, spares, fingerprint)) return election
-  const number = seatOf(election.record, registrar)
+
+  const seat = seatOf(election.record, registrar)
   return withChanges(election, ({ signedSpares }) => ({
-    signedSpares: signedSpares.with(number, hashOf(spares, fingerprint)),
+    signedSpares: signedSpares.with(seat, hashSpares(spares, fingerprint)),
   }))
 }
 
-/** Sets the spares aside when the roll is accepted. */
-export function withSpares(election: ElectionState, roll: StoredRoll, spares: Spares = []): ElectionState {
+/** Lists the spares of an accepted roll as unused, and subtracts them from the eligible voters. */
+export function setSparesAside(
+  election: ElectionState,
+  roll: StoredRoll,
+  spares: Spares = [],
+): ElectionState {
   if (spares.length === 0) return election
+
   const weight = spares.reduce((sum, rollIndex) => sum + weightAt(roll, rollIndex), 0n)
   const aside = withChanges(election, () => ({ unusedSpares: spares }))
-  return withMoreEligible(aside, -spares.length, -weight)
+  return addToEligible(aside, -spares.length, -weight)
 }
 
 /** Describes why the credentials of a change do not fit the roll; undefined if they do. */
 export function credentialsError(election: ElectionState, change: VoterChange): string | undefined {
   const { record } = election
-  const { roll, voter, spare } = indexesIn(election, change)
+  const { roll, voter, spare } = findRollIndexes(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
     return 'the new code is not an unused spare of this roll'
   if (change.kind === 'add') return undefined
+
   if (voter === undefined || isUnusedSpare(record, voter)) return 'no voter on the roll has this credential'
   if (isStruckOff(election, voter)) return 'this voter has voted on paper'
-  const isEqual = spare === undefined || weightAt(roll, spare) === weightAt(roll, voter)
-  return isEqual ? undefined : 'the spare code has another weight than the voter'
+  const hasSameWeight = spare === undefined || weightAt(roll, spare) === weightAt(roll, voter)
+  return hasSameWeight ? undefined : 'the spare code has another weight than the voter'
 }
 
 /** Returns the weight of the voter in a checked change. */
-export function weightOf(election: ElectionState, change: VoterChange): bigint {
-  const { roll, voter, spare } = indexesIn(election, change)
-  return weightAt(roll, voter ?? spare!)
+export function changedWeightOf(election: ElectionState, change: VoterChange): bigint {
+  const { roll, voter, spare } = findRollIndexes(election, change)
+  const rollIndex = voter ?? spare
+  assert(rollIndex !== undefined, 'a checked change names a credential on the roll')
+  return weightAt(roll, rollIndex)
 }
 
 export function withVoterChange(
@@ -119,12 +128,14 @@ export function withVoterChange(
 ): ElectionState {
   const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
   const tally = tallyOf(election)
-  const { voter, spare } = indexesIn(election, change)
-  const weight = weightOf(election, change)
+  const { voter, spare } = findRollIndexes(election, change)
+  const weight = changedWeightOf(election, change)
+
   const revoked =
-    voter === undefined ? election : withMoreEligible(withoutVote(election, voter, tally), -1, -weight)
+    voter === undefined ? election : addToEligible(withdrawVote(election, voter, tally), -1, -weight)
   if (spare === undefined) return revoked
-  return withChanges(withMoreEligible(revoked, 1, weight), ({ unusedSpares }) => ({
+
+  return withChanges(addToEligible(revoked, 1, weight), ({ unusedSpares }) => ({
     unusedSpares: unusedSpares.filter((rollIndex) => rollIndex !== spare),
   }))
 }
@@ -135,7 +146,7 @@ interface RollIndexes {
   readonly spare: number | undefined
 }
 
-function indexesIn({ roll }: ElectionState, change: VoterChange): RollIndexes {
+function findRollIndexes({ roll }: ElectionState, change: VoterChange): RollIndexes {
   assert(roll !== undefined, 'voters change only after the roll is accepted')
   return {
     roll,
@@ -144,7 +155,9 @@ function indexesIn({ roll }: ElectionState, change: VoterChange): RollIndexes {
   }
 }
 
-function withMoreEligible(election: ElectionState, people: number, weight: bigint): ElectionState {
-  const { voters, totalWeight } = eligibleOf(election.record)!
+function addToEligible(election: ElectionState, people: number, weight: bigint): ElectionState {
+  const eligible = eligibleOf(election.record)
+  assert(eligible !== undefined, 'an election with spares or changed voters has a roll')
+  const { voters, totalWeight } = eligible
   return withCourse(election, { eligible: { voters: voters + people, totalWeight: totalWeight + weight } })
 }

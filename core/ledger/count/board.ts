@@ -21,7 +21,7 @@ import { voterAt } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
 import { buildList, listRoot, valueAt, valuesOf, zeroList } from '../trees/list-tree.ts'
 import type { ElectionRecord, ReviewedWork } from '../types.ts'
-import { sortedBallots } from './sorting.ts'
+import { countSortedBallots } from './sorting.ts'
 
 /** Returns the timestamp for an archive's header: the election's opening time in whole seconds since 1970. */
 export function archiveTimestamp(record: ElectionRecord): number {
@@ -44,12 +44,13 @@ export function* leftOutBallots(
   from = 0,
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
-  const found = findElection(state, uuid)
-  if (found === undefined || leftOutCount(found.record) === 0) return
-  const end = Math.min(to, sortedBallots(found.record))
+  const election = findElection(state, uuid)
+  if (election === undefined || leftOutCount(election.record) === 0) return
+
+  const end = Math.min(to, countSortedBallots(election.record))
   for (let position = from; position < end; position++)
-    if (isLeftOut(found, voterAt(found.voters, position)))
-      yield { position, id: valueAt(found.ballots, position) }
+    if (isLeftOut(election, voterAt(election.voters, position)))
+      yield { position, id: valueAt(election.ballots, position) }
 }
 
 export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
@@ -66,12 +67,13 @@ export async function* boardEntries(
   ballot: (id: Uint8Array) => Promise<belenios.AnyBallot>,
   piece?: LoadPiece,
 ): AsyncIterable<belenios.ArchiveEntry> {
-  const text = async (id: Uint8Array): Promise<string> => {
+  const loadBallotJson = async (id: Uint8Array): Promise<string> => {
     const content = await ballot(id)
     assert(equalBytes(belenios.ballotId(content), id), `the ballot given is the one asked for: ${toHex(id)}`)
     return belenios.anyBallotJson(content)
   }
-  for await (const entry of boardStream(state, uuid, text, piece))
+
+  for await (const entry of boardStream(state, uuid, loadBallotJson, piece))
     yield entry.kind === 'long'
       ? { kind: 'data', json: [...entry.texts].join('') }
       : { kind: entry.kind, json: entry.json }
@@ -87,8 +89,10 @@ export function boardStream(
   text: (id: Uint8Array) => Promise<string>,
   piece?: LoadPiece,
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
-  const found = findElection(state, uuid)
-  return found?.record.board === undefined ? NO_ENTRIES : entriesOf(withoutVotes(found), text, piece)
+  const election = findElection(state, uuid)
+  return election?.record.board === undefined
+    ? NO_ENTRIES
+    : streamEntries(dropVoteTables(election), text, piece)
 }
 
 const NO_ENTRIES: AsyncIterable<never> = {
@@ -100,25 +104,26 @@ const NO_ENTRIES: AsyncIterable<never> = {
  * makes new versions of these tables as ballots arrive. A slow stream that held on to the old versions would
  * keep them in memory.
  */
-function withoutVotes(found: ElectionState): ElectionState {
-  return found.record.phase === 'open'
-    ? { ...found, seen: EMPTY_TRIE, counting: zeroList(ROLL_DEPTH), strikes: zeroList(ROLL_DEPTH) }
-    : found
+function dropVoteTables(election: ElectionState): ElectionState {
+  return election.record.phase === 'open'
+    ? { ...election, seen: EMPTY_TRIE, counting: zeroList(ROLL_DEPTH), strikes: zeroList(ROLL_DEPTH) }
+    : election
 }
 
-async function* entriesOf(
-  found: ElectionState,
-  text: (id: Uint8Array) => Promise<string>,
-  piece: LoadPiece | undefined,
+async function* streamEntries(
+  election: ElectionState,
+  loadBallotJson: (id: Uint8Array) => Promise<string>,
+  loadPiece: LoadPiece | undefined,
 ): AsyncGenerator<belenios.HashedEntry | belenios.LongEntry> {
-  const { board } = found.record
-  const chain = eventChain()
-  yield* setupEntries(found, chain)
-  for (const id of keptBallots(found)) {
-    yield data(await text(id), id)
+  const { board } = election.record
+  const chain = createEventChain()
+  yield* setupEntries(election, chain)
+  for (const id of keptBallotIds(election)) {
+    yield dataEntry(await loadBallotJson(id), id)
     yield chain.event('Ballot', id)
   }
-  if (hasFinalTally(found.record)) yield* countEntries(found, chain, piece)
+  if (hasFinalTally(election.record)) yield* countEntries(election, chain, loadPiece)
+
   const head = chain.head()
   assert(
     head !== undefined && board !== undefined && equalBytes(head.hash, board.hash),
@@ -129,12 +134,12 @@ async function* entriesOf(
 /**
  * Yields the ballots on the Belenios board. A closed board omits the ballots of voters who are struck off.
  */
-function* keptBallots(found: ElectionState): Iterable<Uint8Array> {
-  const { record, ballots, voters } = found
+function* keptBallotIds(election: ElectionState): Iterable<Uint8Array> {
+  const { record, ballots, voters } = election
   const isWhole = leftOutCount(record) === 0
-  const length = sortedBallots(record)
+  const length = countSortedBallots(record)
   for (let position = 0; position < length; position++)
-    if (isWhole || !isLeftOut(found, voterAt(voters, position))) yield valueAt(ballots, position)
+    if (isWhole || !isLeftOut(election, voterAt(voters, position))) yield valueAt(ballots, position)
 }
 
 interface EventChain {
@@ -142,7 +147,7 @@ interface EventChain {
   head(): belenios.BoardHead | undefined
 }
 
-function eventChain(from?: belenios.BoardHead): EventChain {
+function createEventChain(from?: belenios.BoardHead): EventChain {
   let head = from
   return {
     event: (type, payload) => {
@@ -154,26 +159,29 @@ function eventChain(from?: belenios.BoardHead): EventChain {
   }
 }
 
-function data(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
+function dataEntry(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
   return { kind: 'data', json, hash }
 }
 
 function* setupEntries(
-  found: ElectionState,
+  election: ElectionState,
   chain: EventChain,
 ): Iterable<belenios.HashedEntry | belenios.LongEntry> {
-  const { election, roll, record, ceremony } = found
+  const { election: prepared, roll, record, ceremony } = election
   assert(
-    election !== undefined && roll !== undefined && record.roll !== undefined,
+    prepared !== undefined && roll !== undefined && record.roll !== undefined,
     'an election that was opened has its key and roll',
   )
+
   const trustees = belenios.trusteesJson(trusteesOf(record.draft, ceremony))
-  yield data(election.json)
-  yield data(trustees)
+  yield dataEntry(prepared.json)
+  yield dataEntry(trustees)
+
   const { hash, isWeighted } = record.roll
   yield { kind: 'long', hash, length: measureRollText(roll, isWeighted), texts: formatRoll(roll, isWeighted) }
-  const setup = belenios.setupJson(election.hash, belenios.payloadHash(trustees), record.roll.hash)
-  yield data(setup)
+
+  const setup = belenios.setupJson(prepared.hash, belenios.payloadHash(trustees), record.roll.hash)
+  yield dataEntry(setup)
   yield chain.event('Setup', belenios.payloadHash(setup))
 }
 
@@ -181,50 +189,60 @@ type Work = Pick<ReviewedWork, 'kind' | 'owner'>
 
 /** Yields the files of the tally, the shuffles, the decryptions and the result, each with its events. */
 async function* countEntries(
-  found: ElectionState,
+  election: ElectionState,
   chain: EventChain,
-  piece: LoadPiece | undefined,
+  loadPiece: LoadPiece | undefined,
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
-  const { record } = found
-  const files = record.review === undefined ? filesInState(found) : piece && reviewedFiles(found, piece)
+  const { record } = election
+  const files =
+    record.review === undefined
+      ? countFilesInState(election)
+      : loadPiece && reviewedFiles(election, loadPiece)
   assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
+
   for await (const [work, file] of files) {
     if (work.kind === 'tally') yield chain.event('EndBallots')
     yield file
-    yield* entriesAfter(record, work, file.hash, chain)
+    yield* appendWorkEvents(record, work, file.hash, chain)
   }
 }
 
-function* filesInState(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
+function* countFilesInState(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
   const { record, mixnet } = election
   const { questions } = record.draft
-  yield [{ kind: 'tally', owner: 0 }, data(castTallyJson(election))]
+  yield [{ kind: 'tally', owner: 0 }, dataEntry(castTallyJson(election))]
+
   for (const [i, shuffle] of (mixnet?.shuffles ?? []).entries())
-    yield [{ kind: 'shuffle', owner: record.mixing!.shuffles[i]!.owner }, data(shuffleJson(shuffle))]
+    yield [{ kind: 'shuffle', owner: record.mixing!.shuffles[i]!.owner }, dataEntry(shuffleJson(shuffle))]
+
   for (const [i, { owner, decryption }] of record.decryptions.entries()) {
     const partial = mixnet?.decryptions[i] ?? unwrap(belenios.decodePartialDecryption(decryption))
-    yield [{ kind: 'decryption', owner }, data(anyDecryptionJson(questions, partial))]
+    yield [{ kind: 'decryption', owner }, dataEntry(anyDecryptionJson(questions, partial))]
   }
+
   const counted = resultOf(record)
-  if (counted !== undefined) yield [{ kind: 'result', owner: 0 }, data(anyResultJson(questions, counted))]
+  if (counted !== undefined)
+    yield [{ kind: 'result', owner: 0 }, dataEntry(anyResultJson(questions, counted))]
 }
 
 const EVENT_OF = { tally: 'EncryptedTally', shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
 
-/** Returns the entries that follow a work's file: a payload that names the file, and the events. */
-function entriesAfter(
+/** Extends `chain`, and returns the entries that follow a work's file: its payload and its events. */
+function appendWorkEvents(
   { voted, votedWeight, mixing }: ElectionRecord,
   { kind, owner }: Work,
   file: Uint8Array,
   chain: EventChain,
 ): readonly belenios.HashedEntry[] {
   if (kind === 'result') return [chain.event('Result', file)]
-  const payload = data(
+
+  const payload = dataEntry(
     kind === 'tally'
       ? belenios.sizedTallyJson(voted, votedWeight, file)
       : belenios.ownedDecryptionJson(owner, file),
   )
   const entries = [payload, chain.event(EVENT_OF[kind], payload.hash)]
+
   const isLastShuffle = kind === 'shuffle' && mixing?.turn === 0 && mixing.shuffles.at(-1)?.owner === owner
   return isLastShuffle ? [...entries, chain.event('EndShuffles')] : entries
 }
@@ -234,8 +252,8 @@ export function headAfterReview(
   record: ElectionRecord,
   endOfBallots: belenios.BoardHead,
 ): belenios.BoardHead {
-  const chain = eventChain(endOfBallots)
+  const chain = createEventChain(endOfBallots)
   for (const work of record.review?.accepted ?? [])
-    if (work.outcome !== undefined) entriesAfter(record, work, work.outcome.hash, chain)
+    if (work.outcome !== undefined) appendWorkEvents(record, work, work.outcome.hash, chain)
   return chain.head() ?? endOfBallots
 }

@@ -43,7 +43,7 @@ export interface CountWait {
 /**
  * The facts about a poll or series on which the wait of each member depends. Times are 0 if there is none.
  */
-interface Company {
+interface GroupTimes {
   /** The last closing that is still ahead: of a member that is no copy, and of a copy. */
   readonly votesUntil: number
   readonly copyVotesUntil: number
@@ -51,23 +51,36 @@ interface Company {
   readonly cancelledAt: number
 }
 
+interface GroupWait {
+  readonly groupTimes: GroupTimes
+  readonly areAllDue: boolean
+}
+
 /**
  * Returns a function that says how an election past its closing stands in a block. `find` gives the records
  * before that block. Each poll or series is looked up once, however many members ask.
  */
-export function waitsIn(find: FindRecord, at: ElapsedTime): (record: ElectionRecord) => CountWait {
-  const known = new Map<string, { readonly company: Company; readonly areAllDue: boolean }>()
+export function createWaitFinder(find: FindRecord, at: ElapsedTime): (record: ElectionRecord) => CountWait {
+  const cache = new Map<string, GroupWait>()
+  const findGroupWait = (record: ElectionRecord): GroupWait => {
+    const cached = cache.get(record.draft.uuid)
+    if (cached !== undefined) return cached
+
+    const members = countedWith(record, find)
+    const groupTimes = computeGroupTimes(members, at.time)
+    const closed = members.filter((member) => isBeforeCount(member) && !canGetBallots(member, at.time))
+    const areAllDue = closed.every(
+      (member) => computeMemberWait(member, groupTimes, find, at).awaits === undefined,
+    )
+    const groupWait = { groupTimes, areAllDue }
+    for (const { draft } of [record, ...members]) cache.set(draft.uuid, groupWait)
+    return groupWait
+  }
+
   return (record) => {
-    if (!known.has(record.draft.uuid)) {
-      const members = countedWith(record, find)
-      const company = companyOf(members, at.time)
-      const closed = members.filter((one) => isBeforeCount(one) && !canGetBallots(one, at.time))
-      const areAllDue = closed.every((one) => ownWait(one, company, find, at).awaits === undefined)
-      for (const { draft } of [record, ...members]) known.set(draft.uuid, { company, areAllDue })
-    }
-    const { company, areAllDue } = known.get(record.draft.uuid)!
-    const own = ownWait(record, company, find, at)
-    return own.awaits === undefined && !areAllDue ? { ...own, awaits: 'others' } : own
+    const { groupTimes, areAllDue } = findGroupWait(record)
+    const wait = computeMemberWait(record, groupTimes, find, at)
+    return wait.awaits === undefined && !areAllDue ? { ...wait, awaits: 'others' } : wait
   }
 }
 
@@ -76,56 +89,70 @@ function canGetBallots(record: ElectionRecord, time: number): boolean {
   return isBeforeCount(record) && (time < closingOf(record) || !applies('endings', record))
 }
 
-function companyOf(members: readonly ElectionRecord[], time: number): Company {
-  const voting = members.filter((one) => canGetBallots(one, time))
+function computeGroupTimes(members: readonly ElectionRecord[], time: number): GroupTimes {
+  const voting = members.filter((member) => canGetBallots(member, time))
   return {
-    votesUntil: Math.max(0, ...voting.filter((one) => !isCopy(one)).map(closingOf)),
+    votesUntil: Math.max(0, ...voting.filter((member) => !isCopy(member)).map(closingOf)),
     copyVotesUntil: Math.max(0, ...voting.filter(isCopy).map(closingOf)),
     cancelledAt: Math.max(0, ...members.map(({ course }) => course?.cancelledAt ?? 0)),
   }
 }
 
-function ownWait(record: ElectionRecord, company: Company, find: FindRecord, at: ElapsedTime): CountWait {
+function computeMemberWait(
+  record: ElectionRecord,
+  groupTimes: GroupTimes,
+  find: FindRecord,
+  at: ElapsedTime,
+): CountWait {
   const { time, stalledMs, standstill } = at
   const releaseMs = releaseMsOf(record)
   const before = record.course?.heldUntil
-  const copyUntil = Math.min(company.copyVotesUntil, closingOf(record) + MAX_COPY_WAIT_MS)
-  const own = before === undefined ? time + releaseMs : before + stalledMs
-  const deadline = Math.max(own, Math.max(company.votesUntil, copyUntil) + releaseMs) // [C1]
+  const copyUntil = Math.min(groupTimes.copyVotesUntil, closingOf(record) + MAX_COPY_WAIT_MS)
+  const ownDeadline = before === undefined ? time + releaseMs : before + stalledMs
+  const deadline = Math.max(ownDeadline, Math.max(groupTimes.votesUntil, copyUntil) + releaseMs) // [C1]
+
   // A standstill while others still vote has not kept the registrars from acting before the count.
-  const isShaken = standstill !== undefined && company.votesUntil + company.copyVotesUntil === 0
-  const calmAt = isShaken
+  const wasInterrupted = standstill !== undefined && groupTimes.votesUntil + groupTimes.copyVotesUntil === 0
+  const calmAt = wasInterrupted
     ? time + (provisionsOf(record).closing?.reopenMs || releaseMs)
     : record.ending?.calmAt
-  if (company.votesUntil > 0) return { deadline, calmAt, awaits: 'voting' }
-  if (provisionsOf(record).reconcile && !isReleased(record)) {
-    const isCopyAwaited = company.copyVotesUntil > 0 && time < deadline
+
+  if (groupTimes.votesUntil > 0) return { deadline, calmAt, awaits: 'voting' }
+  if (provisionsOf(record).reconcile && !isCountReleased(record)) {
+    const isCopyAwaited = groupTimes.copyVotesUntil > 0 && time < deadline
     return { deadline, calmAt, awaits: isCopyAwaited ? 'voting' : 'release' } // [C5]
   }
-  const isFree = time >= deadline || exchangeIn(record.draft.questions) !== undefined
-  return { deadline, calmAt, awaits: isFree ? undefined : reasonToWait(record, company, find, time, calmAt) }
+
+  const isDue = time >= deadline || exchangeIn(record.draft.questions) !== undefined
+  return {
+    deadline,
+    calmAt,
+    awaits: isDue ? undefined : reasonToWait(record, groupTimes, find, time, calmAt),
+  }
 }
 
 function reasonToWait(
   record: ElectionRecord,
-  company: Company,
+  groupTimes: GroupTimes,
   find: FindRecord,
   time: number,
   calmAt = 0,
 ): CountAwaits | undefined {
-  if (company.copyVotesUntil > 0 && !isReleased(record)) return 'voting' // [C4]
-  if (tooFewBallots(record) && !(isReleased(record) && sealsFewBallots(record))) return 'ballots'
-  if (isReleased(record)) return undefined
+  if (groupTimes.copyVotesUntil > 0 && !isCountReleased(record)) return 'voting' // [C4]
+  if (tooFewBallots(record) && !(isCountReleased(record) && sealsFewBallots(record))) return 'ballots'
+  if (isCountReleased(record)) return undefined
+
   if (provisionsOf(record).release) return 'release'
-  if (unfinishedStrikes(record, find) > 0) return 'strikes'
-  const asked = waitingRequestsOf(record, time).filter(({ act }) => act.kind !== 'release')
-  if (asked.some((one) => supportersOf(one).length > 0)) return 'request'
+  if (countUnfinishedStrikes(record, find) > 0) return 'strikes'
+  const requests = waitingRequestsOf(record, time).filter(({ act }) => act.kind !== 'release')
+  if (requests.some((request) => supportersOf(request).length > 0)) return 'request'
+
   if (time < Math.max(calmAt, record.course?.reopenUntil ?? 0)) return 'standstill'
-  return company.cancelledAt > Math.max(0, closingOf(record) - releaseMsOf(record)) ? 'copy' : undefined
+  return groupTimes.cancelledAt > Math.max(0, closingOf(record) - releaseMsOf(record)) ? 'copy' : undefined
 }
 
 /** Whether the registrars have released the count. Closing a motion by hand does, unless it needs totals. */
-function isReleased(record: ElectionRecord): boolean {
+function isCountReleased(record: ElectionRecord): boolean {
   const isClosedByHand = record.changes?.made.at(-1)?.request.change.kind === 'close'
   return (
     record.ending?.release !== undefined ||
@@ -138,7 +165,7 @@ function isReleased(record: ElectionRecord): boolean {
  * its originals. The ledger cannot carry them over, because a voter has an unrelated credential in each
  * election.
  */
-export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
+export function countUnfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
   return Math.max(
     undecidedStrikes(record),
@@ -147,7 +174,10 @@ export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): num
 }
 
 /** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */
-export function withWait(election: ElectionState, { deadline, calmAt, awaits }: CountWait): ElectionState {
+export function withCountWait(
+  election: ElectionState,
+  { deadline, calmAt, awaits }: CountWait,
+): ElectionState {
   const closed = holdCount(election, deadline)
   const { ending } = closed.record
   return ending?.awaits === awaits && ending?.calmAt === calmAt
@@ -157,6 +187,6 @@ export function withWait(election: ElectionState, { deadline, calmAt, awaits }: 
 
 /** Notes the strikes that a deadline has cut off, because their voters may count twice. */
 export function withCutOffStrikes(election: ElectionState, find: FindRecord): ElectionState {
-  const missing = isReleased(election.record) ? 0 : unfinishedStrikes(election.record, find)
+  const missing = isCountReleased(election.record) ? 0 : countUnfinishedStrikes(election.record, find)
   return missing === 0 ? election : withEnding(election, { unfinishedStrikes: missing })
 }

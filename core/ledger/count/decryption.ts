@@ -23,8 +23,13 @@ import {
 } from '../record/trustees.ts'
 import { asLoaded, type ElectionState, withRecord } from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
-import type { StateContext } from '../transactions/kind.ts'
-import { type ApplyResult, cappedCost, decryptionPoints, type KindRules } from '../transactions/kind.ts'
+import {
+  type ApplyResult,
+  cappedCost,
+  decryptionPoints,
+  type KindRules,
+  type StateContext,
+} from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 
 export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
@@ -32,14 +37,14 @@ export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
   phases: ['decrypting'],
   usesRecordedPhase: true,
   explainPhase: (_, { record }, { trustee }) =>
-    trusteePlace(record.draft, trustee) === undefined ? refuseStranger(trustee) : ok(undefined),
+    trusteePlace(record.draft, trustee) === undefined ? refuseUnknownTrustee(trustee) : ok(undefined),
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
   apply: applyDecryption,
   cost: ({ decryption }) => cappedCost(decryptionPoints(decryption)),
 }
 
-function refuseStranger(trustee: Uint8Array): Checked {
+function refuseUnknownTrustee(trustee: Uint8Array): Checked {
   return refuse('unknown-trustee', `the election has no trustee with the key ${toHex(trustee)}`)
 }
 
@@ -48,20 +53,25 @@ function checkDecryption(
   { trustee, factorProof }: TransactionOf<'partialDecryption'>,
 ): Checked {
   const { draft, decryptions, mixing } = record
-  const place = trusteePlace(draft, trustee)
-  if (place === undefined) return refuseStranger(trustee)
+  const trusteeIndex = trusteePlace(draft, trustee)
+  if (trusteeIndex === undefined) return refuseUnknownTrustee(trustee)
   if (mixing !== undefined)
     return refuse('decryption-invalid', 'decryptions of mixed ballots are published in parts')
-  const owner = ownerOf(draft, ceremony, place)
+
+  const owner = ownerOf(draft, ceremony, trusteeIndex)
   if (owner === undefined)
     return refuse(
       'trustee-excluded',
-      `${trusteeName(draft, place)} was left out of the ceremony and has no share`,
+      `${trusteeName(draft, trusteeIndex)} was left out of the ceremony and has no share`,
     )
+
   if (decryptions.some((given) => given.owner === owner))
-    return refuse('decryption-exists', `${trusteeName(draft, place)} has published its decryption already`)
+    return refuse(
+      'decryption-exists',
+      `${trusteeName(draft, trusteeIndex)} has published its decryption already`,
+    )
   if (applies('factorProofs', record) && factorProof === undefined)
-    return refuse('decryption-invalid', `of ${trusteeName(draft, place)}: ${NO_FACTOR_PROOF}`)
+    return refuse('decryption-invalid', `of ${trusteeName(draft, trusteeIndex)}: ${NO_FACTOR_PROOF}`)
   return neededOwners(record, ceremony).includes(owner)
     ? ok(undefined)
     : refuse(
@@ -81,26 +91,31 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const found = entry && asLoaded(entry)
   if (found?.election === undefined || found.tally === undefined)
     return refuse('wrong-phase', 'the election has no tally yet')
+
   const { record, ceremony } = found
-  const place = trusteePlace(record.draft, transaction.trustee)
-  const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
-  if (place === undefined || owner === undefined)
+  const trusteeIndex = trusteePlace(record.draft, transaction.trustee)
+  const owner = trusteeIndex === undefined ? undefined : ownerOf(record.draft, ceremony, trusteeIndex)
+  if (trusteeIndex === undefined || owner === undefined)
     return refuse('unknown-trustee', `the election has no trustee ${toHex(transaction.trustee)}`)
+
   const key = verificationKeyOf(record.draft, ceremony, owner)
   const statement = [found.election, found.tally, key]
   if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return ok(undefined)
-  const author = trusteeName(record.draft, place)
+
+  const author = trusteeName(record.draft, trusteeIndex)
   const decoded = decodePartialDecryption(transaction.decryption)
   if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
-    const { code, detail, place: where } = verified.error
-    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatLocation(where)}`)
+    const { code, detail, place } = verified.error
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatLocation(place)}`)
   }
+
   const { factorProof } = transaction
   const { factors } = decoded.value
   if (factorProof && !verifyCheckedFactors(found.election, found.tally, key, factors, factorProof))
     return refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
+
   verifiedFor.set(transaction, statement)
   return ok(undefined)
 }
@@ -110,10 +125,11 @@ function applyDecryption(
   { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
 ): ApplyResult {
   const { draft } = election.record
-  const place = trusteePlace(draft, trustee)
-  const owner = place === undefined ? undefined : ownerOf(draft, election.ceremony, place)
+  const trusteeIndex = trusteePlace(draft, trustee)
+  const owner = trusteeIndex === undefined ? undefined : ownerOf(draft, election.ceremony, trusteeIndex)
   const decoded = decodePartialDecryption(decryption)
   assert(owner !== undefined && decoded.ok, 'a checked decryption is well-formed and from a trustee')
+
   const payload = payloadHash(
     ownedDecryptionJson(owner, payloadHash(anyDecryptionJson(draft.questions, decoded.value))),
   )
@@ -121,6 +137,7 @@ function applyDecryption(
   const board = nextEvent(election.record.board, 'PartialDecryption', payload).head
   const next = withRecord(withFactorProof(election, owner, factorProof), { decryptions, board })
   if (!areDecryptionsComplete(next.record, next.ceremony)) return ok(next)
+
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
   const partials = decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
   return ok(withResult(next, next.tally, partials))

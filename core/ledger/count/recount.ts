@@ -29,14 +29,17 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
   if (bytes === undefined || result === undefined)
     return refuse('no-result', 'the election has no result yet')
   if (record.mixing !== undefined) return ok(result)
+
   const election = electionOf(record)
   const tally = belenios.decodeTally(draft.questions, bytes)
-  if (election === undefined || !tally.ok || !isReadable(ceremony))
+  if (election === undefined || !tally.ok || !isCeremonyReadable(ceremony))
     return refuse('result-wrong', 'the record contradicts itself')
+
   const trustees = trusteesOf(draft, ceremony)
   const key = encodePoint(belenios.electionKey(trustees))
   if (record.electionKey === undefined || !equalBytes(key, record.electionKey))
     return refuse('result-wrong', "the election's key does not follow from the trustees' keys")
+
   const decryptions: { readonly owner: number; readonly decryption: belenios.PartialDecryption }[] = []
   const keys = belenios.verificationKeys(trustees)
   for (const { owner, decryption } of record.decryptions) {
@@ -47,7 +50,8 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
     const verified = belenios.verifyPartialDecryption(election, tally.value, author, decoded.value)
     if (!verified.ok)
       return refuse('result-wrong', `decryption ${owner} does not verify: ${verified.error.detail}`)
-    const proof = record.safeguards?.factorProofs.find((one) => one.owner === owner)?.proof
+
+    const proof = record.safeguards?.factorProofs.find((given) => given.owner === owner)?.proof
     if (
       proof !== undefined &&
       !belenios.verifyCheckedFactors(election, tally.value, author, decoded.value.factors, proof)
@@ -55,28 +59,31 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
       return refuse('result-wrong', `decryption ${owner} has false factors`)
     decryptions.push({ owner, decryption: decoded.value })
   }
+
   const counts = belenios.computeResult(trustees, tally.value, decryptions, record.votedWeight)
   if (!counts.ok) return refuse('result-wrong', counts.error.detail)
-  return isSame(counts.value, result)
+  return areSameCounts(counts.value, result)
     ? ok(counts.value)
     : refuse('result-wrong', 'the decryptions give other counts than the record has')
 }
 
-function isReadable({ members, mandatory }: Ceremony): boolean {
-  const isRead = (bytes: Uint8Array | undefined, decode: (bytes: Uint8Array) => { readonly ok: boolean }) =>
-    bytes !== undefined && decode(bytes).ok
+function isCeremonyReadable({ members, mandatory }: Ceremony): boolean {
+  const canDecode = (
+    bytes: Uint8Array | undefined,
+    decode: (bytes: Uint8Array) => { readonly ok: boolean },
+  ) => bytes !== undefined && decode(bytes).ok
   return (
-    mandatory.every(({ key }) => isRead(key, belenios.decodeTrusteeKey)) &&
+    mandatory.every(({ key }) => canDecode(key, belenios.decodeTrusteeKey)) &&
     members.every(
       ({ certificate, dealing, key }) =>
-        isRead(certificate, belenios.decodeTrusteeCertificate) &&
-        isRead(dealing?.polynomial, belenios.decodePublicPolynomial) &&
-        isRead(key, belenios.decodeMemberKey),
+        canDecode(certificate, belenios.decodeTrusteeCertificate) &&
+        canDecode(dealing?.polynomial, belenios.decodePublicPolynomial) &&
+        canDecode(key, belenios.decodeMemberKey),
     )
   )
 }
 
-function isSame(a: belenios.Counts, b: belenios.Counts): boolean {
+function areSameCounts(a: belenios.Counts, b: belenios.Counts): boolean {
   return (
     a.length === b.length &&
     a.every((counts, i) => counts.length === b[i]?.length && counts.every((count, j) => count === b[i]?.[j]))

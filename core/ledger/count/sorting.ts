@@ -24,7 +24,7 @@ import type { BlockMoment, ElectionRecord } from '../types.ts'
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
  * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
-export function sortedBallots(record: ElectionRecord): number {
+export function countSortedBallots(record: ElectionRecord): number {
   const { phase, ballots, board, paper, course, ending } = record
   // A cancellation or a failure can interrupt the sorting.
   const isUnfinished =
@@ -33,27 +33,33 @@ export function sortedBallots(record: ElectionRecord): number {
 }
 
 /**
- * Continues rebuilding the board with up to `room` more ballots. After the last ballot, appends the closing
+ * Continues rebuilding the board with up to `maxBallots` more ballots. After the last ballot, appends the closing
  * events (`EndBallots` and `EncryptedTally`).
  */
-export function continueSorting(election: ElectionState, room: number, moment: BlockMoment): ElectionState {
+export function continueSorting(
+  election: ElectionState,
+  maxBallots: number,
+  moment: BlockMoment,
+): ElectionState {
   const { record, ballots, voters, roll } = election
   const { board, paper } = record
   assert(board !== undefined && paper !== undefined, 'what is sorted has a board, and voters struck off')
+
   let head = board
   let { leftOut } = paper
-  const from = sortedBallots(record)
-  const upTo = Math.min(from + room, ballots.length)
+  const from = countSortedBallots(record)
+  const end = Math.min(from + maxBallots, ballots.length)
   let revoked = 0
-  for (let position = from; position < upTo; position++) {
+  for (let position = from; position < end; position++) {
     const rollIndex = voterAt(voters, position)
     if (isStruckOff(election, rollIndex)) {
       leftOut += 1
       if (revocationOf(record, rollEntryAt(roll!, rollIndex).credential) !== undefined) revoked += 1
     } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
   }
+
   const noted =
-    revoked === 0 ? election : withChanges(election, (all) => ({ leftOut: all.leftOut + revoked }))
+    revoked === 0 ? election : withChanges(election, (changes) => ({ leftOut: changes.leftOut + revoked }))
   const next = withRecord(noted, { board: head, paper: { ...paper, leftOut } })
-  return upTo === ballots.length ? countBegun(next, moment) : next
+  return end === ballots.length ? countBegun(next, moment) : next
 }

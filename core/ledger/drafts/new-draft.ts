@@ -4,7 +4,7 @@ import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../bas
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { chainError, copyError, pollCopyError } from '../changes/copy.ts'
+import { copyError, copyOfCopyError, pollCopyError } from '../changes/copy.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -102,7 +102,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     paperTimesError(transaction, find) ??
     makerError(transaction, at) ??
     copyError(transaction, find) ??
-    (applies('endings', at) ? chainError(transaction, find) : undefined) ??
+    (applies('endings', at) ? copyOfCopyError(transaction, find) : undefined) ??
     (applies('pollCopies', at) ? pollCopyError(transaction, find) : undefined) ??
     copyOfficersError(transaction, at) ??
     exchangesError(draft, administrator, find) ??

@@ -11,7 +11,7 @@
  * submitted for it. So the record alone shows which rules apply.
  */
 
-import { agreementOf } from '../paper/paper-totals.ts'
+import { findOlderAgreement } from '../paper/paper-totals.ts'
 import type { VersionedBlock } from '../protocol-version.ts'
 import { applies } from '../protocol-version.ts'
 import { allTrustees } from '../record/trustees.ts'
@@ -31,7 +31,7 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
 export function upgradeSafeguards<E extends ElectionEntry>(election: E, block: VersionedBlock): E {
   const { record } = election
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
-  const agreement = agreementOf(record)
+  const agreement = findOlderAgreement(record)
   const safeguards = { ...beginningAt(record.draft, 0, 1), ...(agreement && { agreement }) }
   return withRecord(hasLists(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election, {
     safeguards,

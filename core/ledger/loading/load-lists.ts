@@ -4,8 +4,8 @@ import { concat, equalBytes, toHex } from '../../base/index.ts'
 import { decodeTally } from '../../election/index.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
-import { strikeIn } from '../paper/paper.ts'
-import { strikersCount } from '../paper/waiting-strikes.ts'
+import { unpackStrikeEntry } from '../paper/paper.ts'
+import { countSeats } from '../paper/waiting-strikes.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
 import { hashRecord } from '../record/field-roots.ts'
@@ -220,7 +220,7 @@ function* markedIndexes(
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield place(request.change.credential)
   for (const [first, by] of strikers)
-    if (strikersCount(strikeIn(by).seats) >= record.draft.registrarThreshold)
+    if (countSeats(unpackStrikeEntry(by).seats) >= record.draft.registrarThreshold)
       yield place(currentCredential(record, rollEntryAt(roll, first).credential))
 }
 

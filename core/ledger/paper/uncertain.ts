@@ -24,16 +24,19 @@ export function uncertainBallots(record: ElectionRecord): UncertainBallots {
   const { roll, tickets, reconciliation } = record
   const totals = agreedTotals(record)
   const difference = totals === undefined ? 0 : totals.ballots - madeStrikes(record)
+
   const details = tickets?.waiting ? undefined : totals?.details
+  const weightDifference =
+    totals !== undefined && roll?.isWeighted
+      ? details && reconciliation && details.weight - reconciliation.struckWeight
+      : BigInt(difference)
+
   return {
     surplus: Math.max(0, difference),
     missing: Math.max(0, -difference),
     sealed: reconciliation?.sealed?.ballots ?? 0,
     sealedWeight: reconciliation?.sealed?.weight ?? 0n,
-    weightDifference:
-      totals !== undefined && roll?.isWeighted
-        ? details && reconciliation && details.weight - reconciliation.struckWeight
-        : BigInt(difference),
+    weightDifference,
   }
 }
 

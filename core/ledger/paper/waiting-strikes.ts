@@ -33,9 +33,9 @@ export interface SignedStrike {
   readonly waiting?: WaitingStrike
 }
 
-export function strikersCount(strikers: number): number {
+export function countSeats(seatMask: number): number {
   let count = 0
-  for (let rest = strikers >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
+  for (let rest = seatMask >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
   return count
 }
 
@@ -44,56 +44,67 @@ export function hasSeat(seats: number, seat: number): boolean {
 }
 
 /** Returns the seats whose signatures under a waiting strike still hold, or can be retracted. */
-function validSeats(record: ElectionRecord, waiting: WaitingStrike | undefined, by: StrikeSigner): number {
+function findValidSeats(
+  record: ElectionRecord,
+  waiting: WaitingStrike | undefined,
+  by: StrikeSigner,
+): number {
   if (waiting === undefined || (by.time >= waiting.lapsesAt && !by.isRetraction)) return 0
-  const later = successionsOf(record).slice(waiting.successions)
-  const passed = later
+
+  const laterSuccessions = successionsOf(record).slice(waiting.successions)
+  const passedOn = laterSuccessions
     .filter(({ office }) => office === 'registrar')
-    .map((one) => everSeatOf(record, one.joining))
-  return [...passed, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
+    .map((succession) => everSeatOf(record, succession.joining))
+  return [...passedOn, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
 }
 
 /** Adds or takes back a signature. Returns undefined if that changes nothing. */
-export function afterStriker(
+export function applyStrikeSignature(
   record: ElectionRecord,
   before: WaitingStrike | undefined,
   by: StrikeSigner,
 ): SignedStrike | undefined {
-  const valid = validSeats(record, before, by)
+  const valid = findValidSeats(record, before, by)
   if (hasSeat(valid, by.seat) !== by.isRetraction) return undefined
+
   const seats = (valid ^ (1 << by.seat)) >>> 0
-  const isMade = strikersCount(seats) >= record.draft.registrarThreshold
+  const isMade = countSeats(seats) >= record.draft.registrarThreshold
   if (isMade || seats === 0) return { seats, isMade }
-  const fresh = Math.ceil((by.time + MAX_REQUEST_MS) / STRIKE_LAPSE_STEP_MS) * STRIKE_LAPSE_STEP_MS
-  const lapsesAt = valid === 0 ? fresh : before!.lapsesAt
+
+  const newLapse = Math.ceil((by.time + MAX_REQUEST_MS) / STRIKE_LAPSE_STEP_MS) * STRIKE_LAPSE_STEP_MS
+  const lapsesAt = valid === 0 ? newLapse : before!.lapsesAt
   return { seats, isMade, waiting: { seats, lapsesAt, successions: successionsOf(record).length } }
 }
 
 /** Updates the record's numbers of waiting strikes, after the strike of one voter has changed. */
-export function withStrikeCounted(
+export function updateWaitingStrikeCounts(
   election: ElectionState,
   before: WaitingStrike | undefined,
   after: WaitingStrike | undefined,
 ): ElectionState {
   if (before?.lapsesAt === after?.lapsesAt) return election
+
   return withRequests(election, ({ strikes }) => {
     const groupOf = ({ lapsesAt }: WaitingStrike): number =>
-      strikes.some((one) => one.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
-    const less = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]
-    const more = after === undefined ? [] : [{ lapsesAt: after.lapsesAt, voters: 1 }]
-    return { strikes: grouped([...strikes, ...less, ...more]) }
+      strikes.some((group) => group.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
+    const removed = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]
+    const added = after === undefined ? [] : [{ lapsesAt: after.lapsesAt, voters: 1 }]
+    return { strikes: groupByLapseTime([...strikes, ...removed, ...added]) }
   })
 }
 
 /** Moves the strikes that have lapsed by `time` into their group. Returns the same list if there are none. */
-export function strikesAt(strikes: Requests['strikes'], time: number): Requests['strikes'] {
+export function groupLapsedStrikes(strikes: Requests['strikes'], time: number): Requests['strikes'] {
   if (strikes.every(({ lapsesAt }) => lapsesAt === LAPSED || time < lapsesAt)) return strikes
-  return grouped(strikes.map((one) => (time < one.lapsesAt ? one : { ...one, lapsesAt: LAPSED })))
+  return groupByLapseTime(
+    strikes.map((group) => (time < group.lapsesAt ? group : { ...group, lapsesAt: LAPSED })),
+  )
 }
 
-function grouped(strikes: Requests['strikes']): Requests['strikes'] {
+function groupByLapseTime(strikes: Requests['strikes']): Requests['strikes'] {
   const counts = new Map<number, number>()
   for (const { lapsesAt, voters } of strikes) counts.set(lapsesAt, (counts.get(lapsesAt) ?? 0) + voters)
-  const left = [...counts].filter(([, voters]) => voters > 0).sort(([one], [other]) => one - other)
-  return left.map(([lapsesAt, voters]) => ({ lapsesAt, voters }))
+
+  const nonEmpty = [...counts].filter(([, voters]) => voters > 0).sort(([a], [b]) => a - b)
+  return nonEmpty.map(([lapsesAt, voters]) => ({ lapsesAt, voters }))
 }

@@ -38,8 +38,10 @@ export function actError(record: ElectionRecord, act: Act, time: number): string
   if (act.kind !== 'succeed' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
-  const late = statusError(record, act.kind, time)
-  if (late !== undefined) return late
+
+  const wrongStatus = statusError(record, act.kind, time)
+  if (wrongStatus !== undefined) return wrongStatus
+
   switch (act.kind) {
     case 'roll':
       return record.roll === undefined ? undefined : 'the roll is accepted already'
@@ -63,11 +65,13 @@ export function actError(record: ElectionRecord, act: Act, time: number): string
 
 function newTotalsError(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
   if (provisionsOf(record).paper === false) return NO_PAPER
+
   const { awaits, count } = record.ending!
   if (awaits === 'voting')
     return 'another electorate or ballot paper still votes, and must not know these totals'
   if (count !== undefined && time >= count.begunAt + MAX_TOTALS_MS)
     return 'the count is more than 180 days ago, so its paper totals can no longer change'
+
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'these totals are agreed already'
   return faultOfTotals(record, totals)
@@ -96,12 +100,13 @@ function declarationError(record: ElectionRecord, act: DeclarationAct): string |
   if (exchangeIn(record.draft.questions) !== undefined) return 'an exchange has no result to declare'
   if (lacksTotals(record)) return NO_TOTALS
   if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
-  const isSound = ({ question, order }: Lot, i: number): boolean =>
+
+  const isValidLot = ({ question, order }: Lot, i: number): boolean =>
     question > (lots[i - 1]?.question ?? -1) &&
     order.length >= 2 &&
     new Set(order).size === order.length &&
     order.every((answer) => answer < (record.draft.questions[question]?.answers.length ?? 0))
-  return lots.every(isSound) ? undefined : 'a lot must order two or more different answers of one question'
+  return lots.every(isValidLot) ? undefined : 'a lot must order two or more different answers of one question'
 }
 
 /** Returns the keys that hold the seats of an office in this election now. */
@@ -116,13 +121,18 @@ function seatChangeError(
   { office, leaving, joining }: SuccessionAct,
 ): string | undefined {
   const holders = seatHolders(record, office)
-  const earlier = successionsOf(record)
+  const successions = successionsOf(record)
   if (!holders.some((key) => equalBytes(key, leaving)))
     return `the leaving ${office} has no seat in this election`
-  const former = earlier.filter((one) => one.office === office).map((one) => one.leaving)
+
+  const former = successions
+    .filter((succession) => succession.office === office)
+    .map((succession) => succession.leaving)
   if ([...holders, ...former].some((key) => equalBytes(key, joining)))
     return 'the successor has or had a seat in this election'
-  return earlier.length < MAX_SUCCESSIONS ? undefined : `${MAX_SUCCESSIONS} seats have got successors already`
+  return successions.length < MAX_SUCCESSIONS
+    ? undefined
+    : `${MAX_SUCCESSIONS} seats have got successors already`
 }
 
 /**
@@ -132,26 +142,34 @@ function seatChangeError(
 export function scopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
   const [first] = parts
   if (first === undefined) return 'the request names no election'
+
   const { act } = first
   if (parts.length > 1 && (!isWholeAct(act) || act.kind === 'totals' || act.kind === 'unstrike'))
     return 'this act belongs to one election'
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
+
   const records = parts.map(({ uuid }) => find(uuid)!)
-  const lead = records[0]!
+  const firstRecord = records[0]!
   if (new Set(records.map((record) => familyOf(record, find))).size > 1)
     return 'the elections of a request must belong to one poll or series'
+
   const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
-  if (reopened && countedWith(reopened, find).some((one) => !isVoid(one) && one.ending?.totals !== undefined))
+  if (
+    reopened &&
+    countedWith(reopened, find).some((record) => !isVoid(record) && record.ending?.totals !== undefined)
+  )
     return 'paper ballots of this poll or series are counted, so the voting cannot reopen'
-  const isVoiding = act.kind === 'cancel' && records.some((one) => hasResult(one) && one.reconciliation)
+
+  const isVoiding =
+    act.kind === 'cancel' && records.some((record) => hasResult(record) && record.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
-  const electorates = electoratesOf(lead, find)
+  const electorates = electoratesOf(firstRecord, find)
   return wholePollError(parts, electorates, find) ?? (isVoiding ? voidedPollError(electorates) : undefined)
 }
 
 function voidedPollError(electorates: readonly ElectionRecord[]): string | undefined {
-  const remaining = electorates.filter((one) => !isVoid(one))
+  const remaining = electorates.filter((electorate) => !isVoid(electorate))
   if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
   return remaining.length === 0 || remaining.some(hasUncertainBallots)
     ? undefined
@@ -165,16 +183,20 @@ function wholePollError(
   find: FindRecord,
 ): string | undefined {
   if (electorates.length === 0) return undefined
-  const wanted = new Set(electorates.filter((one) => !isVoid(one)).map(({ draft }) => draft.uuid))
-  if (parts.length !== wanted.size || parts.some(({ uuid }) => !wanted.has(uuid)))
+
+  const wantedUuids = new Set(
+    electorates.filter((electorate) => !isVoid(electorate)).map(({ draft }) => draft.uuid),
+  )
+  if (parts.length !== wantedUuids.size || parts.some(({ uuid }) => !wantedUuids.has(uuid)))
     return 'this act holds for a whole poll, so its request must name all electorates'
-  const common = parts.map(({ act }) =>
+
+  const sharedActs = parts.map(({ act }) =>
     act.kind === 'declare' ? { kind: act.kind, lots: act.lots, figures: new Uint8Array(32) } : act,
   )
   // A poll of protocol version 5 can have a later copy, and only that one can accept a difference.
-  const later = parts.filter(({ uuid }) => applies('reconciliation', find(uuid)!))
-  return new Set(later.map(({ act }) => isAccepting(act))).size <= 1 &&
-    common.every((act) => isSameAct(act, common[0]!))
+  const reconciling = parts.filter(({ uuid }) => applies('reconciliation', find(uuid)!))
+  return new Set(reconciling.map(({ act }) => isAccepting(act))).size <= 1 &&
+    sharedActs.every((act) => isSameAct(act, sharedActs[0]!))
     ? undefined
     : 'the act must be the same in all electorates'
 }

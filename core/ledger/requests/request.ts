@@ -15,14 +15,14 @@
  * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
  * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
-import { equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
-import { withMade } from '../changes/effects.ts'
+import { makePlanChange } from '../changes/effects.ts'
 import { maxActsOf, reasonError } from '../changes/requests.ts'
 import { credentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
-import { struckBallots, withdrawnBallot } from '../paper/paper.ts'
+import { findStruckBallots, withdrawnBallotOf } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
@@ -55,19 +55,19 @@ import {
 } from '../transactions/kind.ts'
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
-import type { Act, ElectionRecord, Request, WaitingRequest, WholeAct } from '../types.ts'
+import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
 import { actError, scopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
 import { isStandIn, successorError, withSuccessor } from './succession.ts'
-import { unstruckError, withUnstruck } from './unstrike.ts'
+import { applyUnstrike, unstrikeListError } from './unstrike.ts'
 import {
+  countMissingSignatures,
+  dropExpiredRequests,
+  findWaitingRequest,
   isSpent,
-  missingSignatures,
-  retractedBy,
-  waitingRequest,
-  withoutExpired,
-  withVoidSeats,
-  withWaiting,
+  updateWaitingRequests,
+  voidSignaturesOfSeats,
+  withRetraction,
 } from './waiting.ts'
 
 type Signature = TransactionOf<'request'>
@@ -79,27 +79,29 @@ export const SIGNED_REQUEST: KindRules<'request'> = {
   hasSlowCheck: true,
   proofs: 'none',
   apply: applyRequest,
-  withdraws: withdrawnBallots,
-  cost: ({ request }) => cappedCost(request.parts.reduce((sum, { act }) => sum + pointsOf(act), 0)),
+  withdraws: findAffectedBallots,
+  cost: ({ request }) => cappedCost(request.parts.reduce((sum, { act }) => sum + actPoints(act), 0)),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */
 const PART_POINTS = 4
 
-function pointsOf(act: Act): number {
+function actPoints(act: Act): number {
   if (act.kind === 'strike') return strikePoints(act.voters)
   if (act.kind === 'ticketStrike') return act.voters.length
   if (act.kind === 'unstrike') return strikePoints([...act.voters, ...act.tickets])
   return 'credential' in act ? strikePoints([act.credential]) : PART_POINTS
 }
 
-function withdrawnBallots(find: FindElection, { request }: Signature): readonly Uint8Array[] {
+function findAffectedBallots(find: FindElection, { request }: Signature): readonly Uint8Array[] {
   return request.parts.flatMap(({ uuid, act }) => {
     const entry = find(uuid)
     if (entry === undefined || hasEnded(entry.record)) return []
+
     const election = asLive(entry)
-    if (act.kind === 'strike') return struckBallots(election, { credentials: act.voters })
-    if (act.kind === 'unstrike') return act.voters.flatMap((one) => withdrawnBallot(election, one) ?? [])
+    if (act.kind === 'strike') return findStruckBallots(election, { credentials: act.voters })
+    if (act.kind === 'unstrike')
+      return act.voters.flatMap((voter) => withdrawnBallotOf(election, voter) ?? [])
     return 'credential' in act ? findCountingBallots(election, [act.credential]) : []
   })
 }
@@ -113,22 +115,30 @@ interface Part<A extends Act = Act> {
   readonly vacant: readonly number[]
 }
 
+function findNamedElection({ find }: CheckContext, uuid: string): ElectionEntry {
+  const election = find(uuid)
+  assert(election !== undefined, 'the elections of a checked request exist')
+  return election
+}
+
 /** Returns the named elections without expired requests and without the signatures of removed keys [R3]. */
-function partsOf({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
+function resolveParts({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
-    const found = withoutExpired(upgradeSafeguards(at.find(uuid)!, at), at.time)
+    const found = dropExpiredRequests(upgradeSafeguards(findNamedElection(at, uuid), at), at.time)
     const removed = vacantSeats(at.state, found.record)
-    const election = withVoidSeats(found, removed)
+    const election = voidSignaturesOfSeats(found, removed)
+
     const vacant = applies('vacantSeats', at) ? removed : []
     const seat = seatOf(election.record, registrar)
     return { election, act, seat: vacant.includes(seat) ? -1 : seat, vacant }
   })
 }
 
-function standsIn(parts: readonly Part[], { registrar }: Signature): boolean {
-  const isOwn = ({ election, act, vacant }: Part): boolean =>
-    isStandIn(election.record, act, vacant, registrar)
-  return parts.length > 0 && parts.every(isOwn)
+function isStandInForAll(parts: readonly Part[], { registrar }: Signature): boolean {
+  return (
+    parts.length > 0 &&
+    parts.every(({ election, act, vacant }) => isStandIn(election.record, act, vacant, registrar))
+  )
 }
 
 // ---- checks -----------------------------------------------------------------------------------------------
@@ -137,21 +147,24 @@ function checkRequest(state: State, signature: Signature, at: CheckContext): Che
   const { registrar, request } = signature
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
+
   const office = isByAdministrator(signature, at) ? 'administrator' : 'registrar'
-  if (
-    office === 'registrar' &&
-    request.parts.every(({ uuid }) => seatOf(at.find(uuid)!.record, registrar) < 0)
-  )
+  const hasSeat = ({ uuid }: RequestPart): boolean =>
+    seatOf(findNamedElection(at, uuid).record, registrar) >= 0
+  if (office === 'registrar' && !request.parts.some(hasSeat))
     return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
   const inOffice = checkNotRemoved(state, office, registrar)
   if (!inOffice.ok) return inOffice
-  const error = formError(request, at.time)
+
+  const error = expiryOrReasonError(request, at.time)
   if (error !== undefined) return refuse('change-invalid', error)
-  const parts = partsOf(signature, at)
+
+  const parts = resolveParts(signature, at)
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
   if (signature.isRetraction && isWholeAct(act)) return checkRetraction(parts, requestId(request))
-  const possible = checkPossible(parts, request, at)
+
+  const possible = checkActIsPossible(parts, request, at)
   if (!possible.ok) return possible
   if (isStrike(act)) return checkStrikes(asLive(election), act, signature, at)
   return act.kind === 'roll'
@@ -162,40 +175,41 @@ function checkRequest(state: State, signature: Signature, at: CheckContext): Che
 function isByAdministrator(signature: Signature, at: CheckContext): boolean {
   // The comparison of keys comes first, so that a stranger's request costs little.
   const isNamed = signature.request.parts.every(({ uuid }) =>
-    equalBytes(administratorOf(at.find(uuid)!.record), signature.registrar),
+    equalBytes(administratorOf(findNamedElection(at, uuid).record), signature.registrar),
   )
-  return isNamed && standsIn(partsOf(signature, at), signature)
+  return isNamed && isStandInForAll(resolveParts(signature, at), signature)
 }
 
-function formError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
+function expiryOrReasonError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
   return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : reasonError(reason)
 }
 
 /** The code with which each act is refused, if it is not `change-invalid`. */
-const CODES: Partial<Record<Act['kind'], RejectionCode>> = {
+const REJECTION_CODES: Partial<Record<Act['kind'], RejectionCode>> = {
   roll: 'roll-invalid',
   strike: 'wrong-phase',
   ticketStrike: 'wrong-phase',
   totals: 'totals-invalid',
 }
 
-/** Checks that the act can be made in all named elections [R2]. */
-function checkPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
-  const misplaced = scopeError(request.parts, createRecordFinder(at.find))
-  if (misplaced !== undefined) return refuse('change-invalid', misplaced)
+/** Checks that the act can be made in every named election [R2]. */
+function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
+  const scopeFault = scopeError(request.parts, createRecordFinder(at.find))
+  if (scopeFault !== undefined) return refuse('change-invalid', scopeFault)
+
   for (const { election, act } of parts) {
     const { record } = election
     const error =
       (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
       actError(record, act, at.time) ??
       (isVoterChange(act) ? credentialsError(asLive(election), act) : undefined) ??
-      (act.kind === 'unstrike' ? unstruckError(asLive(election), act) : undefined) ??
+      (act.kind === 'unstrike' ? unstrikeListError(asLive(election), act) : undefined) ??
       (act.kind === 'succeed' ? successorError(at.state, record, act) : undefined)
     if (error !== undefined)
       return refuse(
-        CODES[act.kind] ?? 'change-invalid',
+        REJECTION_CODES[act.kind] ?? 'change-invalid',
         parts.length > 1 ? `election ${record.draft.uuid}: ${error}` : error,
       )
   }
@@ -209,11 +223,13 @@ function checkRollRetraction(
 ): Checked {
   if (!signature.isRetraction)
     return refuse('roll-invalid', 'a roll is signed by the transaction rollSignature')
+
   const hasSigned = election.rolls.some(({ signers }) =>
     signers.some((key) => equalBytes(key, signature.registrar)),
   )
   if (!hasSigned) return refuse('roll-invalid', 'this registrar has no signature to retract')
-  const error = actsError(election.record, seat, 'roll')
+
+  const error = signatureLimitError(election.record, seat, 'roll')
   if (error !== undefined) return refuse('roll-invalid', error)
   return checkStep(act, election.record.safeguards!.signatureSteps[seat]!)
 }
@@ -222,8 +238,9 @@ function checkRollRetraction(
 function checkRetraction(parts: readonly Part[], id: Uint8Array): Checked {
   if (parts.some(({ election }) => statusOf(election.record) === 'declared'))
     return refuse('change-invalid', 'the result is declared, and can never change')
+
   const isSupporter = parts.some(({ election, seat }) => {
-    const waiting = waitingRequest(election.record, id)
+    const waiting = findWaitingRequest(election.record, id)
     return waiting !== undefined && supportersOf(waiting).includes(seat)
   })
   return isSupporter ? ok(undefined) : refuse('change-invalid', 'this registrar has no signature to retract')
@@ -233,14 +250,15 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
   const id = requestId(request)
   if (parts.some(({ election }) => isSpent(election.record, id)))
     return refuse('change-invalid', 'this request has been made or retracted')
+
   for (const { election, act, seat } of parts) {
     const { record } = election
-    const waiting = waitingRequest(record, id)
+    const waiting = findWaitingRequest(record, id)
     if (waiting?.signers.includes(seat))
       return refuse('already-signed', 'this registrar has signed this request before')
     const error =
-      (seat < 0 ? undefined : actsError(record, seat, act.kind)) ??
-      (waiting === undefined ? roomError(record, act, registrar) : undefined)
+      (seat < 0 ? undefined : signatureLimitError(record, seat, act.kind)) ??
+      (waiting === undefined ? waitingLimitError(record, act, registrar) : undefined)
     if (error !== undefined) return refuse('change-invalid', error)
   }
   return ok(undefined)
@@ -249,25 +267,25 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
 const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']
 
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
-function actsError(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
-  const earlier = successionsOf(record).filter(
-    (one) => one.office === 'registrar' && everSeatOf(record, one.leaving) === seat,
+function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
+  const formerHolders = successionsOf(record).filter(
+    (succession) => succession.office === 'registrar' && everSeatOf(record, succession.leaving) === seat,
   )
-  const own = maxActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
-  const max = own + earlier.length * (maxActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
+  const maxPerHolder = maxActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
+  const max = maxPerHolder + formerHolders.length * (maxActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
   return changesOf(record).acts[seat]! < max
     ? undefined
-    : `this registrar has signed or retracted ${own} requests`
+    : `this registrar has signed or retracted ${maxPerHolder} requests`
 }
 
 /** Limits each asker separately, so that none can use up the room of the others. */
-function roomError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
+function waitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
   const isAboutVoter = isVoterChange(act)
-  const alike = requestsOf(record).waiting.filter(
-    (one) => equalBytes(one.asker, asker) && isVoterChange(one.act) === isAboutVoter,
+  const ofSameKind = requestsOf(record).waiting.filter(
+    (waiting) => equalBytes(waiting.asker, asker) && isVoterChange(waiting.act) === isAboutVoter,
   )
   const max = isAboutVoter ? limits.MAX_PENDING_REQUESTS : limits.MAX_OTHER_REQUESTS
-  return alike.length < max
+  return ofSameKind.length < max
     ? undefined
     : `this registrar has ${max} such requests that are neither made nor expired; another one must ask`
 }
@@ -275,73 +293,82 @@ function roomError(record: ElectionRecord, act: Act, asker: Uint8Array): string 
 // ---- effects ----------------------------------------------------------------------------------------------
 
 function applyRequest(state: State, signature: Signature, block: ApplyContext, { hash }: Decoded): State {
-  const parts = partsOf(signature, block)
+  const parts = resolveParts(signature, block)
   const { election, act, seat } = parts[0]!
+
   if (isStrike(act)) block.touch(applyStrikes(asLive(election), act, signature, hash, block))
-  else if (act.kind === 'roll') block.touch(withAct(withoutSignature(election, signature.registrar), seat))
-  else for (const one of withSignature(parts as readonly Part<WholeAct>[], signature, block)) block.touch(one)
-  if (act.kind === 'cancel' && !signature.isRetraction) dropReleasesBeside(election.record, block)
+  else if (act.kind === 'roll')
+    block.touch(countSeatAct(withoutSignature(election, signature.registrar), seat))
+  else
+    for (const signed of applySignature(parts as readonly Part<WholeAct>[], signature, block))
+      block.touch(signed)
+
+  if (act.kind === 'cancel' && !signature.isRetraction) dropGroupReleases(election.record, block)
   return state
 }
 
 /**
  * Once a member is cancelled, the others must be released anew, because it may get a copy that votes later.
  */
-function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: ApplyContext): void {
-  const { record } = find(draft.uuid)!
+function dropGroupReleases({ draft }: ElectionRecord, block: ApplyContext): void {
+  const { record } = findNamedElection(block, draft.uuid)
   if (statusOf(record) !== 'cancelled') return
-  for (const other of countedWith(record, createRecordFinder(find)))
-    if (statusOf(other) === 'closed') touch(withEnding(find(other.draft.uuid)!, { release: undefined }))
+
+  for (const member of countedWith(record, createRecordFinder(block.find)))
+    if (statusOf(member) === 'closed')
+      block.touch(withEnding(findNamedElection(block, member.draft.uuid), { release: undefined }))
 }
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
-function withAct(election: ElectionEntry, seat: number): ElectionEntry {
+function countSeatAct(election: ElectionEntry, seat: number): ElectionEntry {
   return seat < 0
     ? election
     : withChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
 }
 
 /** Notes a signature or retraction in all named elections [R1], and makes the act if it is agreed [R2]. */
-function withSignature(
+function applySignature(
   parts: readonly Part<WholeAct>[],
   signature: Signature,
   block: ApplyContext,
 ): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
-    election: withAct(part.election, part.seat),
-    entry: entryAfter(part, signature),
+    ...part,
+    election: countSeatAct(part.election, part.seat),
+    entry: withSignatureNoted(part, signature),
   }))
   const isMade =
     !signature.isRetraction &&
-    (standsIn(parts, signature) ||
+    (isStandInForAll(parts, signature) ||
       noted.every(
-        ({ election, entry }, i) => missingSignatures(election.record, entry, parts[i]!.vacant) === 0,
+        ({ election, entry, vacant }) => countMissingSignatures(election.record, entry, vacant) === 0,
       ))
-  return noted.map(({ election, entry }, i) => {
-    const { seat } = parts[i]!
-    const displaces = entry.act.kind === 'totals' && !signature.isRetraction
-    const displaced = (one: WaitingRequest): WaitingRequest =>
-      (isMade ? one.signers : [seat]).reduce(retractedBy, one) // [R5]
-    const others = (waiting: readonly WaitingRequest[]): readonly WaitingRequest[] =>
+
+  return noted.map(({ election, entry, seat }) => {
+    const displacesTotals = entry.act.kind === 'totals' && !signature.isRetraction
+    const displace = (totals: WaitingRequest): WaitingRequest =>
+      (isMade ? totals.signers : [seat]).reduce(withRetraction, totals) // [R5]
+    const keepOthers = (waiting: readonly WaitingRequest[]): readonly WaitingRequest[] =>
       waiting
-        .filter((one) => !equalBytes(one.id, entry.id))
-        .map((one) => (displaces && one.act.kind === 'totals' ? displaced(one) : one))
-    if (!isMade) return withWaiting(election, (waiting) => [...others(waiting), entry])
+        .filter((other) => !equalBytes(other.id, entry.id))
+        .map((other) => (displacesTotals && other.act.kind === 'totals' ? displace(other) : other))
+    if (!isMade) return updateWaitingRequests(election, (waiting) => [...keepOthers(waiting), entry])
+
     const { id, expiresAt } = entry
-    const done = withRequests(withWaiting(election, others), ({ spent }) => ({
+    const done = withRequests(updateWaitingRequests(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
-    return withEffect(done, entry, block)
+    return makeAct(done, entry, block)
   })
 }
 
-function entryAfter(
+function withSignatureNoted(
   { election, act, seat }: Part<WholeAct>,
   { request, registrar, isRetraction }: Signature,
 ): WaitingRequest {
   const { parts, reason, expiresAt } = request
   const id = requestId(request)
-  const fresh = {
+  const unsigned = {
     id,
     act,
     reason,
@@ -351,18 +378,21 @@ function entryAfter(
     signers: [],
     retracted: [],
   }
-  const before = waitingRequest(election.record, id) ?? fresh
-  if (isRetraction) return retractedBy(before, seat)
+
+  const before = findWaitingRequest(election.record, id) ?? unsigned
+  if (isRetraction) return withRetraction(before, seat)
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
 
-function withEffect(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
+function makeAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
-  if (isPlanChange(act)) return withMade(election, { change: act, reason, expiresAt }, agreed.signers, block)
+  if (isPlanChange(act))
+    return makePlanChange(election, { change: act, reason, expiresAt }, agreed.signers, block)
+
   switch (act.kind) {
     case 'unstrike':
-      return withUnstruck(asLive(election), act, { id: made.id, ...agreed }, block)
+      return applyUnstrike(asLive(election), act, { id: made.id, ...agreed }, block)
     case 'totals':
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':

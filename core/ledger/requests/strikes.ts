@@ -18,7 +18,7 @@ import type { ElectionRecord, Strike } from '../types.ts'
 
 type Signature = TransactionOf<'request'>
 
-function strikerOf(
+function strikeSignerOf(
   { record }: ElectionState,
   { registrar, isRetraction }: Signature,
   at: CheckContext,
@@ -37,17 +37,19 @@ export function checkStrikes(
   signature: Signature,
   at: CheckContext,
 ): Checked {
-  const by = strikerOf(election, signature, at)
-  const stepped = checkStep(act, requestsOf(election.record).strikeSteps[by.seat]!)
+  const signer = strikeSignerOf(election, signature, at)
+  const stepped = checkStep(act, requestsOf(election.record).strikeSteps[signer.seat]!)
   if (!stepped.ok) return stepped
+
   const retractions = act.step - (election.record.unstrikes?.length ?? 0)
-  if (by.isRetraction && retractions >= MAX_STRIKE_RETRACTIONS)
+  if (signer.isRetraction && retractions >= MAX_STRIKE_RETRACTIONS)
     return refuse('strike-invalid', `this registrar has retracted ${MAX_STRIKE_RETRACTIONS} lists`)
+
   const checked =
     act.kind === 'strike'
-      ? checkStrike(election, act.voters, by)
-      : checkTickets(election, act.voters, by, at.find)
-  const hasNothingToRetract = !checked.ok && checked.error.code === 'already-struck' && by.isRetraction
+      ? checkStrike(election, act.voters, signer)
+      : checkTickets(election, act.voters, signer, at.find)
+  const hasNothingToRetract = !checked.ok && checked.error.code === 'already-struck' && signer.isRetraction
   return hasNothingToRetract
     ? refuse(
         'already-struck',
@@ -64,13 +66,16 @@ export function applyStrikes(
   id: Uint8Array,
   block: ApplyContext,
 ): ElectionState {
-  const by = strikerOf(election, signature, block)
+  const signer = strikeSignerOf(election, signature, block)
   const next =
     act.kind === 'strike'
-      ? applyStrike(election, act.voters, by, block)
-      : applyTickets(election, act.voters, by, id, block)
-  if (by.isRetraction)
-    return withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.with(by.seat, act.step + 1) }))
+      ? applyStrike(election, act.voters, signer, block)
+      : applyTickets(election, act.voters, signer, id, block)
+  if (signer.isRetraction)
+    return withRequests(next, ({ strikeSteps }) => ({
+      strikeSteps: strikeSteps.with(signer.seat, act.step + 1),
+    }))
+
   // In protocol version 5, even a list that lacks signatures voids a release.
   const isMade = madeStrikes(next.record) > madeStrikes(election.record)
   return isMade || !applies('reconciliation', next.record) ? withNewRevision(next) : next
@@ -80,7 +85,7 @@ export function applyStrikes(
  * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step,
  * so retract one list at a time, each with the newest record.
  */
-export function strikeActs(
+export function splitIntoStrikeActs(
   record: ElectionRecord,
   registrar: Uint8Array,
   kind: Strike['kind'],

@@ -13,7 +13,7 @@
  * - The validators can take over all registrars' seats together with one registrar or the administrator.
  * - An election that has lost all its registrars and its administrator gets no successors.
  */
-import { equalBytes } from '../../base/index.ts'
+import { assert, equalBytes } from '../../base/index.ts'
 import { administratorOf, presentDraft, seatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
@@ -25,13 +25,13 @@ import type { ApplyContext } from '../transactions/kind.ts'
 import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
 import { withoutSeat } from './waiting.ts'
 
-function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
+function findSuccessor(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
-  const possible =
+  const candidates =
     office === 'trustee'
       ? [findReplacementTrustee(network, leaving) ?? []].flat()
       : holdersOf(decidedOffices(network), office)
-  return possible.find(({ publicKey }) => equalBytes(publicKey, joining))
+  return candidates.find(({ publicKey }) => equalBytes(publicKey, joining))
 }
 
 /** Describes why the validators' decisions do not allow a succession; undefined if they do. */
@@ -43,10 +43,12 @@ export function successorError(
   const { office, leaving } = act
   if (!hasLeftOffice(network, office, leaving, Number.POSITIVE_INFINITY))
     return `the validators have not removed the leaving ${office}`
-  const successor = successorIn(network, act)
+
+  const successor = findSuccessor(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
-  const others = office === 'trustee' ? allTrustees(presentDraft(record)) : []
-  const isNamesake = others.some(
+
+  const trustees = office === 'trustee' ? allTrustees(presentDraft(record)) : []
+  const isNamesake = trustees.some(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )
   return isNamesake ? `another trustee of the election is called "${successor.name}"` : undefined
@@ -72,19 +74,22 @@ export function withSuccessor(
   { state, log }: ApplyContext,
 ): ElectionEntry {
   const { office, leaving, joining } = act
-  const succession = { office, leaving, joining, name: successorIn(state, act)!.name, ...agreed }
-  const vacated = office === 'registrar' ? withoutRegistrar(election, leaving, log) : election
+  const successor = findSuccessor(state, act)
+  assert(successor !== undefined, 'the validators have admitted a checked successor')
+
+  const succession = { office, leaving, joining, name: successor.name, ...agreed }
+  const vacated = office === 'registrar' ? dropRegistrarsWork(election, leaving, log) : election
   return withRequests(vacated, ({ successions }) => ({ successions: [...successions, succession] }))
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function withoutRegistrar(
+function dropRegistrarsWork(
   before: ElectionEntry,
   registrar: Uint8Array,
   log: ApplyContext['log'],
 ): ElectionEntry {
   const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
-  const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
-  if (own !== undefined) removeChunks(election, own, log)
-  return { ...election, rolls: election.rolls.filter((roll) => roll !== own) }
+  const ownRoll = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (ownRoll !== undefined) removeChunks(election, ownRoll, log)
+  return { ...election, rolls: election.rolls.filter((roll) => roll !== ownRoll) }
 }

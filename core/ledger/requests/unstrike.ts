@@ -10,7 +10,7 @@
 import { toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
-import { unstruckVoterError, withVoterUnstruck } from '../paper/paper.ts'
+import { unstrikeVoter, unstruckVoterError } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'
 import { firstCredential } from '../record/course.ts'
 import { isSameAct } from '../record/requests-ssz.ts'
@@ -21,7 +21,7 @@ import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
 /** Returns the act for these credentials and tickets, in any order: an equal one that waits, or a new one. */
-export function unstrikeAct(
+export function chooseUnstrikeAct(
   record: ElectionRecord,
   voters: readonly Uint8Array[],
   tickets: readonly Uint8Array[] = [],
@@ -32,15 +32,15 @@ export function unstrikeAct(
     tickets: tickets.toSorted(compareCredentials),
     step: record.unstrikes?.length ?? 0,
   }
-  return waitingActs(record).find((act) => isSameAct(act, { ...fresh, step: act.step })) ?? fresh
+  return waitingUnstrikesOf(record).find((act) => isSameAct(act, { ...fresh, step: act.step })) ?? fresh
 }
 
-function waitingActs(record: ElectionRecord): readonly Unstrike[] {
+function waitingUnstrikesOf(record: ElectionRecord): readonly Unstrike[] {
   return requestsOf(record).waiting.flatMap(({ act }) => (act.kind === 'unstrike' ? [act] : []))
 }
 
 /** Identifies the voters of an act, whichever of their credentials it names. */
-function namesIn(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
+function identifyVoters(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
   return [...voters.map((credential) => firstCredential(record, credential)), ...tickets].map(toHex)
 }
 
@@ -48,26 +48,31 @@ function namesIn(record: ElectionRecord, { voters, tickets }: Unstrike): readonl
 export function unstrikeError(record: ElectionRecord, act: Unstrike): string | undefined {
   if (!applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its strikes are final'
-  const names = namesIn(record, act)
-  if (names.length < 1 || names.length > MAX_STRIKES)
-    return `${names.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`
-  if (new Set(names).size < names.length) return 'the list names a voter twice'
-  const made = record.unstrikes?.length ?? 0
-  if (made >= MAX_UNSTRIKES) return `strikes were taken back ${MAX_UNSTRIKES} times`
-  return act.step === made || waitingActs(record).some((other) => isSameAct(other, act)) // [U3]
+
+  const voterIds = identifyVoters(record, act)
+  if (voterIds.length < 1 || voterIds.length > MAX_STRIKES)
+    return `${voterIds.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`
+  if (new Set(voterIds).size < voterIds.length) return 'the list names a voter twice'
+
+  const unstrikeCount = record.unstrikes?.length ?? 0
+  if (unstrikeCount >= MAX_UNSTRIKES) return `strikes were taken back ${MAX_UNSTRIKES} times`
+  return act.step === unstrikeCount || waitingUnstrikesOf(record).some((other) => isSameAct(other, act)) // [U3]
     ? undefined
     : 'other strikes were taken back since this request; make a new one'
 }
 
 /** Describes why one of the act's strikes cannot be taken back [U1]; undefined if all can. */
-export function unstruckError(election: ElectionState, { voters, tickets }: Unstrike): string | undefined {
+export function unstrikeListError(
+  election: ElectionState,
+  { voters, tickets }: Unstrike,
+): string | undefined {
   return [
     ...voters.map((credential) => unstruckVoterError(election, credential)),
     ...tickets.map((ticket) => unstruckTicketError(election, ticket)),
   ].find((error) => error !== undefined)
 }
 
-export function withUnstruck(
+export function applyUnstrike(
   election: ElectionState,
   act: Unstrike,
   made: MadeUnstrike,
@@ -75,12 +80,14 @@ export function withUnstruck(
 ): ElectionState {
   const { record } = election
   let next = withTicketsUnstruck(election, act.tickets, block)
-  for (const credential of act.voters) next = withVoterUnstruck(next, credential, block)
+  for (const credential of act.voters) next = unstrikeVoter(next, credential, block)
+
   next = withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
-  const names = new Set(namesIn(record, act))
+  const voterIds = new Set(identifyVoters(record, act))
   next = withRequestsSpent(
     next,
-    (other) => other.kind === 'unstrike' && namesIn(record, other).some((name) => names.has(name)), // [U3]
+    (other) => other.kind === 'unstrike' && identifyVoters(record, other).some((id) => voterIds.has(id)), // [U3]
   )
+
   return withNewRevision(withRecord(next, { unstrikes: [...(record.unstrikes ?? []), made] }))
 }

@@ -2,7 +2,7 @@
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { copyError, replaceOriginal } from '../changes/copy.ts'
-import { checkSpares, hasSignedSpares, withSignedSpares, withSpares } from '../changes/spares.ts'
+import { checkSpares, hasSignedSpares, setSparesAside, withSignedSpares } from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isNamedMaker } from '../record/maker.ts'
@@ -98,7 +98,7 @@ function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(freezeIfReady(withSpares(replaceOriginal(accepted, block), roll, spares)))
+  return ok(freezeIfReady(setSparesAside(replaceOriginal(accepted, block), roll, spares)))
 }
 
 /**

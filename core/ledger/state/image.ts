@@ -22,7 +22,7 @@
  *                                               on the roll (4). A voter's last ballot counts
  *   s <election: 4> <index: 4>                  the registrars that have struck off the voter at this index
  *                                               on the roll: bit n is registrar n of the draft (4,
- *                                               little-endian). Some have 8 more bytes; see `strikeIn`
+ *                                               little-endian). Some have 8 more bytes; see `unpackStrikeEntry`
  *   n <election: 4> <index: 4>                  the encrypted rankings and grades in the last ballot of the
  *                                               voter at this index on the roll
  *   p <election: 4> <trustee: 4> <part: 4>      one part of a trustee's incomplete shuffle or decryption

@@ -18,13 +18,13 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   type ChangeRequest,
+  chooseUnstrikeAct,
   companionOf,
   electionCeremony,
   memberUuid,
   NEWEST_VERSION,
   type PlanChange,
   seriesId,
-  unstrikeAct,
 } from '../../../core/ledger/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -133,7 +133,12 @@ function* play(
     } else if (act === 'unstrike' && strikers.size === 2) {
       if (undoers.has(by)) continue
       extend(chain, [
-        requestedBy(chain, `registrar ${by}`, uuid, unstrikeAct(recordOf(chain, uuid), [credentialOf(3)])),
+        requestedBy(
+          chain,
+          `registrar ${by}`,
+          uuid,
+          chooseUnstrikeAct(recordOf(chain, uuid), [credentialOf(3)]),
+        ),
       ])
       if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()
     } else if (act === 'unstrike') {

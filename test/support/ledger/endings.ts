@@ -3,6 +3,7 @@ import type { ElectionSeries, Provisions } from '../../../core/election/rules/in
 import {
   type AccompaniedDraft,
   type Act,
+  chooseUnstrikeAct,
   type ElectionDraft,
   type ElectionOffice,
   type ElectionRecord,
@@ -15,7 +16,6 @@ import {
   seriesId,
   statusOf,
   type Transaction,
-  unstrikeAct,
 } from '../../../core/ledger/index.ts'
 import { aVote, credentialOf } from './changes.ts'
 import { aDraftWith } from './companions.ts'
@@ -53,7 +53,7 @@ export const ACCEPT: RequestedAct = (record) => ({
 
 /** Returns the act that takes back the strikes of these test voters. */
 export function unstriking(...voters: readonly number[]): RequestedAct {
-  return (record) => unstrikeAct(record, voters.map(credentialOf))
+  return (record) => chooseUnstrikeAct(record, voters.map(credentialOf))
 }
 
 /** Returns the totals of paper ballots that all say no to the question of `aDraft`. */

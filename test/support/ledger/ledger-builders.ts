@@ -32,6 +32,7 @@ import {
   type Block,
   buildBlock,
   type Change,
+  chooseRequestToSign,
   closingOf,
   commitmentTo,
   draftBody,
@@ -59,7 +60,6 @@ import {
   type Release,
   type Request,
   type RequestPart,
-  requestToSign,
   restsUntil,
   type State,
   seatOf,
@@ -510,7 +510,7 @@ export function aRequestFor(
   const { time } = state.head
   const records = parts.flatMap(({ uuid }) => electionRecord(state, uuid) ?? [])
   const wanted = { parts, reason: 'The board has decided so', expiresAt: time - (time % DAY_MS) + 3 * DAY_MS }
-  return requestToSign(records, { ...wanted, ...more }, keyOf(name), time)
+  return chooseRequestToSign(records, { ...wanted, ...more }, keyOf(name), time)
 }
 
 /** Signs a request, or retracts the signature. */

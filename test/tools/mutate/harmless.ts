@@ -16,10 +16,10 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '5a7ab3770c': 'seatCandidates: readers treat a `tie` that is undefined like a missing one.',
   '015d6c6b1f': 'verifySkipping: every overlap but `quorum` means a third.',
   '7b30805150': 'eligibleWeight: an election with a result has a roll, whose weight is at least 1.',
-  '691b1ec936': 'sortedParts: no two parts of a request have the same uuid.',
+  e175901e23: 'sortPartsByUuid: no two parts of a request have the same uuid.',
   ddff106d01: 'recentIndexes: looking a group up again finds the same elections.',
   '1f735a3cbd': 'recentIndexes: looking a group up again finds the same elections.',
   '8eab6c4b03': 'evictEnded: isEvictable decides for each election. The test only saves look-ups.',
-  '3b4c1bb96f': 'ownWait: no election closes one millisecond after 1970 began.',
+  '1e5dc4e84f': 'computeMemberWait: no election closes one millisecond after 1970 began.',
   '6b570122bd': 'PAPER_STATEMENT: only the presence of isRecordOnly is read, and its type allows only true.',
 }

@@ -53,8 +53,8 @@ export const PLANTED: readonly PlantedMutant[] = [
   {
     id: 'removed-key-completes-strike',
     file: 'core/ledger/paper/waiting-strikes.ts',
-    find: '[...passed, ...by.vacant]',
-    replace: 'passed',
+    find: '[...passedOn, ...by.vacant]',
+    replace: 'passedOn',
     test: 'test/unit/ledger/ending/strikes.test.ts',
   },
   {

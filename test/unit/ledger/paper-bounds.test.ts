@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { type ElectionRecord, faultOfTotals, type PaperTotals } from '../../../core/ledger/index.ts'
 import { paperOf } from '../../../core/ledger/paper/paper.ts'
-import { agreementOf, areSameTotals } from '../../../core/ledger/paper/paper-totals.ts'
+import { areSameTotals, findOlderAgreement } from '../../../core/ledger/paper/paper-totals.ts'
 import { pilesError } from '../../../core/ledger/record/piles.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aFrozenElection, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -132,7 +132,7 @@ describe('paper totals for three voters', () => {
         number: registrar + 5,
         totals: totalsOf(count, [0, 0]),
       }))
-      return agreementOf({
+      return findOlderAgreement({
         ...frozen,
         draft: { ...frozen.draft, registrarThreshold },
         paper: { ...paperOf(frozen), totals },

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
-import { continueSorting, sortedBallots } from '../../../core/ledger/count/sorting.ts'
+import { continueSorting, countSortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
@@ -60,9 +60,9 @@ describe('a board without the ballots of voters struck off', () => {
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
-        const before = sortedBallots(election.record)
+        const before = countSortedBallots(election.record)
         election = continueSorting(election, room, AT)
-        assert.equal(sortedBallots(election.record), Math.min(before + room, 5))
+        assert.equal(countSortedBallots(election.record), Math.min(before + room, 5))
         boards.push(election.record.board && toHex(election.record.board.hash))
       }
       assert.equal(boards.length, Math.ceil(5 / room))

@@ -13,6 +13,7 @@ import {
 import {
   awaitsCount,
   companionOf,
+  countUnfinishedStrikes,
   type ElectionRecord,
   hasCountBegun,
   isCopy,
@@ -24,7 +25,6 @@ import {
   statusOf,
   uncertainBallots,
   undecidedStrikes,
-  unfinishedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
@@ -282,7 +282,7 @@ function unfinishedWork(
   const missing = uncarried?.get(uuid)?.length
   const count =
     missing === undefined
-      ? unfinishedStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
+      ? countUnfinishedStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
       : undecidedStrikes(record)
   const isCutOff = waitingActs([record], now).some(
     ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),

@@ -28,8 +28,8 @@ import {
   type Strike as List,
   provisionsOf,
   seatOf,
+  splitIntoStrikeActs,
   statusOf,
-  strikeActs,
   type Transaction,
   takesStrikes,
 } from '../../../../core/ledger/index.ts'
@@ -327,8 +327,13 @@ async function strikeOff(
   ]
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const lists = [
-    ...strikeActs(before, publicKey, 'strike', keysOf(credentials.filter((one) => !removed.includes(one)))),
-    ...strikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
+    ...splitIntoStrikeActs(
+      before,
+      publicKey,
+      'strike',
+      keysOf(credentials.filter((one) => !removed.includes(one))),
+    ),
+    ...splitIntoStrikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
   ]
   const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0

@@ -3,11 +3,11 @@
 import { reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
+  chooseUnstrikeAct,
   type ElectionRecord,
   firstCredential,
   takesStrikes,
   type Unstrike,
-  unstrikeAct,
 } from '../../../../core/ledger/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
@@ -51,7 +51,7 @@ export async function planUnstrike(
       for (const { voter } of own) found.add(voter)
       return [...new Map(own.map(({ key }) => [toHex(key), key])).values()]
     }
-    const change = unstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
+    const change = chooseUnstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
   const names = voters.filter((voter) => !found.has(voter)).map(({ name }) => name)

@@ -10,6 +10,7 @@ import {
   applies,
   type ChangeRequest,
   closingOf,
+  countMissingSignatures,
   type ElectionRecord,
   faultOfChange,
   isBeforeCount,
@@ -17,7 +18,6 @@ import {
   isSameAct,
   type MadeAct,
   madeChanges,
-  missingSignatures,
   type PlanChange,
   provisionsOf,
   registrarsOf,
@@ -93,7 +93,7 @@ export function pendingIn(record: ElectionRecord): readonly Pending[] {
   const newer = (record.requests?.waiting ?? []).map((one) => {
     const { id, elections, act: change, reason, expiresAt, signers, retracted } = one
     const request = { change, reason, expiresAt }
-    const missing = missingSignatures(record, one)
+    const missing = countMissingSignatures(record, one)
     return { record, request, whole: { id, elections }, signers, retracted, missing }
   })
   return [...older, ...newer]
@@ -145,13 +145,18 @@ export function outcomeOf<A extends WholeAct>(
   if (made !== undefined) return { ...common, state: 'made', signers: made.signers, missing: 0 }
   if (pending === undefined) {
     const unsigned = { act: request.change, signers: [], retracted: [] }
-    return { ...common, state: 'lapsed', signers: [], missing: missingSignatures(record, unsigned, vacant) }
+    return {
+      ...common,
+      state: 'lapsed',
+      signers: [],
+      missing: countMissingSignatures(record, unsigned, vacant),
+    }
   }
   const signers = supportersOf(pending)
   // The signers of a request for several elections may all have their seats in the other ones.
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
   const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
-  const missing = missingSignatures(record, { ...pending, act: request.change }, vacant)
+  const missing = countMissingSignatures(record, { ...pending, act: request.change }, vacant)
   return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing }
 }
 

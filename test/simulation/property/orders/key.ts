@@ -14,7 +14,7 @@ import {
   releaseFigures,
   resultFigures,
 } from '../../../../core/ledger/index.ts'
-import { strikeIn } from '../../../../core/ledger/paper/paper.ts'
+import { unpackStrikeEntry } from '../../../../core/ledger/paper/paper.ts'
 import { findElection } from '../../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../../core/ledger/trees/list-tree.ts'
 import { rollIndexesOf } from '../../../support/ledger/changes.ts'
@@ -80,7 +80,7 @@ export function keyOf(world: OrderWorld): StateKey {
   const records = ELECTORATES.map((electorate) => recordIn(world, electorate))
   const waiting = records.map((record) => waitingIn(world, record))
   const harbour = findElection(state, poll.uuids.Harbour)!
-  const strike = strikeIn(valueAt(harbour.strikes, ANNS_PLACE))
+  const strike = unpackStrikeEntry(valueAt(harbour.strikes, ANNS_PLACE))
   const { paper, safeguards } = harbour.record
 
   const nameOf = ({

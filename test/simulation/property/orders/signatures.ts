@@ -3,16 +3,16 @@ import { toHex } from '../../../../core/base/index.ts'
 import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type Act,
+  chooseRequestToSign,
+  chooseUnstrikeAct,
   electionRecord,
   isPlanChange,
   type PaperTotals,
   type Request,
   releaseFigures,
   requestId,
-  requestToSign,
   resultFigures,
   type Transaction,
-  unstrikeAct,
 } from '../../../../core/ledger/index.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../../support/ledger/ledger-builders.ts'
@@ -55,7 +55,7 @@ function actOf(
       return inHarbour({ kind: 'strike', voters: [subject === 'strike' ? ANN : SPARE], step })
     }
     case 'taking back':
-      return inHarbour(unstrikeAct(record, [ANN]))
+      return inHarbour(chooseUnstrikeAct(record, [ANN]))
     case 'totals':
       return inHarbour({ kind: 'totals', totals: paperTotals(1) })
     case 'totals of Hill':
@@ -97,7 +97,7 @@ export function signing(
   const requests =
     world.poll.version < 5
       ? parts.map((part) => ({ ...terms, parts: [part] }))
-      : [requestToSign(records, { ...terms, parts }, registrarKey(signer), world.state.head.time)]
+      : [chooseRequestToSign(records, { ...terms, parts }, registrarKey(signer), world.state.head.time)]
   return requests.flatMap((request) => {
     const { kind } = request.parts[0]!.act
     const effects = ELECTORATES.filter((one) =>

@@ -6,7 +6,7 @@ import {
   decodeRecord,
   type ElectionRecord,
   encodeRecord,
-  givingUpFrom,
+  giveUpTimeOf,
   restsUntil,
 } from '../../../../core/ledger/index.ts'
 import { MAX_CAUSE_PARTS, MAX_NAME_BYTES } from '../../../../core/ledger/limits.ts'
@@ -88,7 +88,7 @@ describe('a count that a trustee never finishes', () => {
   it('can be given up by the registrars after a day in which the network ran', async () => {
     const chain = opened()
     reach(chain, 20)
-    assert.equal(givingUpFrom(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
+    assert.equal(giveUpTimeOf(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
     reach(chain, 1624)
     const from = atSecond(1020) + DAY_MS
     runUntil(chain, from - 2)

@@ -151,7 +151,12 @@ describe('taking back a strike', () => {
     assertImpossible(chain, UUID, end.unstriking(0, 0), /twice/)
     for (const other of [1, 2, 3, 99])
       assertImpossible(chain, UUID, end.unstriking(0, other), /not struck off/)
-    assertImpossible(chain, UUID, (one) => ledger.unstrikeAct(one, [], [credentialOf(0)]), /not struck off/)
+    assertImpossible(
+      chain,
+      UUID,
+      (one) => ledger.chooseUnstrikeAct(one, [], [credentialOf(0)]),
+      /not struck off/,
+    )
   })
 
   it('has a limit on its voters, and on its repetitions', () => {
@@ -162,7 +167,7 @@ describe('taking back a strike', () => {
         unstrikes: Array(length).fill({ id: credentialOf(0), time: 0, signers: [] }),
       }
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
-      return ledger.actError(later, ledger.unstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
+      return ledger.actError(later, ledger.chooseUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
     }
     assert.equal(faultWith(128, 1023), undefined)
     assert.match(faultWith(129, 0)!, /129 voters/)
@@ -197,7 +202,7 @@ describe('taking back a strike', () => {
     tickets.nameTickets(chain, all)
     extend(chain, [])
     const [ticket] = tickets.openBatches(chain)[0]!.tickets
-    assertImpossible(chain, UUID, (one) => ledger.unstrikeAct(one, [], [ticket!]), /strike is final/)
+    assertImpossible(chain, UUID, (one) => ledger.chooseUnstrikeAct(one, [], [ticket!]), /strike is final/)
     const voter = tickets.credentialNumber(
       all.find((one) => tickets.ticketOf(one).join() === ticket!.join())!,
     )

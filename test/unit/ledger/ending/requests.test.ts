@@ -7,12 +7,12 @@ import {
   type Act,
   agreedTotals,
   checkTransaction,
+  chooseRequestToSign,
   decodeTransaction,
   encodeTransaction,
   MAX_CHANGE_ACTS,
   MAX_OTHER_REQUESTS,
   type Request,
-  requestToSign,
 } from '../../../../core/ledger/index.ts'
 import { MAX_REQUEST_PARTS } from '../../../../core/ledger/limits.ts'
 import { atSecond, published, RANGE } from '../../../support/ledger/changes.ts'
@@ -57,7 +57,7 @@ describe('a request', () => {
     const chain = opened()
     const waiting = requestFor(end.CANCEL)
     const toSign = (wanted: Request): Request =>
-      requestToSign([recordOf(chain, UUID)], wanted, keyOf('registrar 2'), chain.state.head.time)
+      chooseRequestToSign([recordOf(chain, UUID)], wanted, keyOf('registrar 2'), chain.state.head.time)
     extend(chain, [aRequestSignature(chain, 'registrar 1', waiting)])
     assert.deepEqual(toSign({ ...waiting, expiresAt: atSecond(99) }), waiting)
     assert.equal(toSign({ ...waiting, reason: 'Rain' }).reason, 'Rain')

@@ -107,8 +107,8 @@ export const CHANGES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/paper/paper.ts',
-        find: 'withoutVote(next, rollIndexes.current, tally)',
-        replace: 'withoutVote(next, rollIndexes.first, tally)',
+        find: 'withdrawVote(next, rollIndexes.current, tally)',
+        replace: 'withdrawVote(next, rollIndexes.first, tally)',
       },
       {
         file: 'core/ledger/loading/load-lists.ts',
@@ -151,7 +151,7 @@ export const CHANGES: readonly PlantedBug[] = [
   {
     name: 'partial-result',
     rule: 'a count waits for the other electorates and ballot papers',
-    edits: [{ file: 'core/ledger/changes/hold.ts', find: ', ...others.map(endOf)', replace: '' }],
+    edits: [{ file: 'core/ledger/changes/hold.ts', find: ', ...others.map(votingEndOf)', replace: '' }],
     convictedBy: ['closing'],
     profile: 'thief@4',
     seeds: SEEDS,

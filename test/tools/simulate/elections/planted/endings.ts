@@ -31,8 +31,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: REQUEST,
-        find: 'if (!isMade) return withWaiting',
-        replace: 'if (!isMade || i > 0) return withWaiting',
+        find: 'if (!isMade) return updateWaitingRequests',
+        replace: 'if (!isMade || election !== noted[0]!.election) return updateWaitingRequests',
       },
     ],
     convictedBy: ['consent', 'declaration', 'together'],
@@ -72,7 +72,9 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'count-before-late-strike',
     rule: 'a count waits while a strike is half signed',
-    edits: [{ file: CLOSED, find: "if (unfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' }],
+    edits: [
+      { file: CLOSED, find: "if (countUnfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' },
+    ],
     convictedBy: ['release'],
     profile: 'thief@5',
     seeds: seedsFrom(3),
@@ -143,7 +145,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'count-given-up-at-once',
     rule: 'registrars cannot give up a count that has just begun',
-    edits: [{ file: ALLOWED, find: 'time < (givingUpFrom(record) ?? 0)', replace: 'false' }],
+    edits: [{ file: ALLOWED, find: 'time < (giveUpTimeOf(record) ?? 0)', replace: 'false' }],
     convictedBy: ['cancelled'],
     profile: 'thief@5',
     seeds: seedsFrom(3),
@@ -151,7 +153,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'counts-begin-apart',
     rule: 'the counts of a poll or series begin in one block',
-    edits: [{ file: CLOSED, find: 'own.awaits === undefined && !areAllDue', replace: 'false' }],
+    edits: [{ file: CLOSED, find: 'wait.awaits === undefined && !areAllDue', replace: 'false' }],
     convictedBy: ['together'],
     profile: 'thief@5',
     seeds: seedsFrom(9),

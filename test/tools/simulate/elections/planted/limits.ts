@@ -11,7 +11,7 @@ export const LIMITS: readonly PlantedBug[] = [
       {
         file: 'core/ledger/paper/paper-totals.ts',
         find: 'return agreement?.totals',
-        replace: 'return agreementOf(record)?.totals',
+        replace: 'return findOlderAgreement(record)?.totals',
       },
     ],
     convictedBy: ['result'],

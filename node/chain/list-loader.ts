@@ -19,8 +19,8 @@ import {
 } from '../../core/ledger/index.ts'
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
+import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { JobLanes } from '../trustee/lanes.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
 

@@ -14,6 +14,7 @@ export {
   writeDirectly,
   writerOf,
 } from './files/durable-writes.ts'
+export { JobLanes } from './job-lanes.ts'
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
 export {
   createLogger,

@@ -32,7 +32,7 @@
  */
 
 import { type ElectionWithCeremony, leastToDecrypt, revealsVotes } from '../../client/index.ts'
-import { assert, concat, concatAll, reasonOf, shell, toHex } from '../../core/base/index.ts'
+import { assert, concat, concatAll, Mutex, reasonOf, shell, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
@@ -59,7 +59,6 @@ import type {
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
 import { TallyChecks } from './tally-checks.ts'
 
@@ -85,9 +84,10 @@ interface Dependencies {
 type WaitingDraft = { -readonly [K in keyof WaitingDecryption]: WaitingDecryption[K] }
 
 export class DecryptionGate {
+  /** The checks of the tallies. A shuffle needs them, too. */
+  readonly checks: TallyChecks
   readonly #options: Options
   readonly #dependencies: Dependencies
-  readonly #checks: TallyChecks
   /** The last log message about each election, by uuid. The empty uuid stands for no election. */
   readonly #lastLogged = new Map<string, string>()
   /**
@@ -99,8 +99,9 @@ export class DecryptionGate {
   /** The early requests for permission, and when they were listed. */
   #earlyRequests: readonly WaitingDecryption[] = []
   #earlyListedAt = Number.NEGATIVE_INFINITY
-  /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
-  readonly #files = new JobLanes()
+  /** Each record file has a lock, so that reading and rewriting it is atomic. */
+  readonly #waitingLock = new Mutex()
+  readonly #decryptedLock = new Mutex()
   #savedWaitingJson: string | undefined
   #isStopped = false
   /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
@@ -109,13 +110,13 @@ export class DecryptionGate {
   constructor(options: Options, dependencies: Dependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#checks = new TallyChecks(options.networkId, { ...dependencies, logOnce: this.#logOnce.bind(this) })
+    this.checks = new TallyChecks(options.networkId, { ...dependencies, logOnce: this.#logOnce.bind(this) })
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#closingTimer?.cancel()
-    await this.#checks.stop()
+    await this.checks.stop()
   }
 
   /**
@@ -129,12 +130,7 @@ export class DecryptionGate {
   async endPass(administrator: string): Promise<void> {
     this.#waiting.set(administrator, this.#waitingInPass.get(administrator) ?? [])
     this.#waitingInPass.delete(administrator)
-    await this.#files.run('waiting', () => this.#saveWaitingList())
-  }
-
-  /** Stops and discards all tally checks, except those for the given elections. */
-  retainChecks(elections: readonly ElectionWithCeremony[]): void {
-    this.#checks.retainOnly(elections)
+    await this.#waitingLock.runExclusive(() => this.#saveWaitingList())
   }
 
   /**
@@ -146,7 +142,7 @@ export class DecryptionGate {
       if (uuid !== '' && !uuids.has(uuid)) this.#lastLogged.delete(uuid)
     for (const administrator of this.#waiting.keys())
       if (!administrators.has(administrator)) this.#waiting.delete(administrator)
-    await this.#files.run('waiting', () => this.#saveWaitingList())
+    await this.#waitingLock.runExclusive(() => this.#saveWaitingList())
   }
 
   /** Lists the coming counts that this home's mark will hold up. Reads the mark only every few seconds. */
@@ -230,7 +226,7 @@ export class DecryptionGate {
    * in another batch, or if the disk fails.
    */
   recordTickets(batch: TicketDecryption): Promise<void> {
-    return this.#files.run('decrypted', () => this.#dependencies.decryptions.recordTickets(batch))
+    return this.#decryptedLock.runExclusive(() => this.#dependencies.decryptions.recordTickets(batch))
   }
 
   /**
@@ -260,18 +256,21 @@ export class DecryptionGate {
       return undefined
     }
 
-    const shuffledRows = election.record.mixing === undefined ? [] : this.pollCheckedRows(election)
+    const shuffledRows = election.record.mixing === undefined ? [] : this.checks.pollCheckedRows(election)
     if (shuffledRows === undefined) return undefined
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
-    if (board.isExecuted) this.pollCheckedRows(election)
+    if (board.isExecuted) this.checks.pollCheckedRows(election)
 
     const decryption = this.#describeDecryption(election, shuffledRows)
     try {
       const known = await decryptions.loadDecryption(decryption)
       if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
-      if (this.pollCheckedRows(election) === undefined || !(await this.#allowsTally(election, decryption)))
+      if (
+        this.checks.pollCheckedRows(election) === undefined ||
+        !(await this.#allowsTally(election, decryption))
+      )
         return undefined
-      await this.#files.run('decrypted', () => decryptions.record(decryption))
+      await this.#decryptedLock.runExclusive(() => decryptions.record(decryption))
       return shuffledRows
     } catch (error) {
       const fields = { reason: reasonOf(error) }
@@ -402,14 +401,6 @@ export class DecryptionGate {
     fields.command = shell`psephos trustee allow ${election} --home ${decryptions.home}`
     this.#logOnce(election, 'warn', WAITING_TEXTS[reason], fields)
     return false
-  }
-
-  /**
-   * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
-   * starts the verification in the background, and returns undefined.
-   */
-  pollCheckedRows(election: ElectionWithCeremony): FlatRows | undefined {
-    return this.#checks.pollCheckedRows(election)
   }
 
   /** Logs a message unless it repeats the last message about this election. */

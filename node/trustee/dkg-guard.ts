@@ -19,13 +19,13 @@ import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/bas
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
 import { deriveRecordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import { deriveAttemptSecrets } from './dkg-secrets.ts'
 import type { TrusteeDuty } from './duty.ts'
-import { JobLanes } from './lanes.ts'
-import { MAX_SETTLED_ELECTIONS } from './limits.ts'
+import { MAX_SETTLED_ELECTIONS, MAX_TRUSTEE_LANES } from './limits.ts'
 import type { DutyRejection, DutyResult, TrusteeIdentity } from './transactions.ts'
 import { draftHash, stepView } from './view-hashes.ts'
 
@@ -47,7 +47,7 @@ export class DkgGuard {
   /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
   readonly #ownCeremonies = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
-  readonly #files = new JobLanes()
+  readonly #files = new JobLanes(MAX_TRUSTEE_LANES)
 
   constructor(actor: TrusteeIdentity, dependencies: Dependencies) {
     this.#actor = actor

@@ -2,7 +2,6 @@
 
 export type { OpenBatch, TrusteeBoard } from './board.ts'
 export { deriveAttemptSecrets, hasPublished, type SecretHolder } from './dkg-secrets.ts'
-export { JobLanes } from './lanes.ts'
 export {
   LIGHT_SYNC_MS,
   MAX_KNOWN_EXCHANGES,
@@ -10,6 +9,7 @@ export {
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_REQUESTS,
+  MAX_TRUSTEE_LANES,
   TRUSTEE_READ_WAIT_MS,
   WHOLE_LIST_PASSES,
 } from './limits.ts'

@@ -34,11 +34,11 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
+import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeDuty } from './duty.ts'
-import { JobLanes } from './lanes.ts'
-import { TRUSTEE_RETRY_MS } from './limits.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Mixer } from './mixer.ts'
 import { type DutyRejection, deriveDecryptionKey, type TrusteeIdentity } from './transactions.ts'
 
@@ -71,7 +71,7 @@ export class MixnetPublications {
   readonly #publicKey: Uint8Array
   readonly #dependencies: Dependencies
   readonly #works = new Map<string, Work>()
-  readonly #lanes = new JobLanes()
+  readonly #lanes = new JobLanes(MAX_TRUSTEE_LANES)
 
   constructor(publicKey: Uint8Array, dependencies: Dependencies) {
     this.#publicKey = publicKey

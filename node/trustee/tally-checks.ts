@@ -6,11 +6,11 @@
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { FlatRows } from '../../core/ledger/index.ts'
+import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
-import { JobLanes } from './lanes.ts'
-import { RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
+import { MAX_TRUSTEE_LANES, RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
 import { tallyView } from './view-hashes.ts'
 
 interface Dependencies {
@@ -41,7 +41,7 @@ export class TallyChecks {
   /** The checks, keyed by election uuid. */
   readonly #checks = new Map<string, Check>()
   /** Runs each administrator's checks one at a time, because a check may have to verify 100,000 ballots. */
-  readonly #lanes = new JobLanes()
+  readonly #lanes = new JobLanes(MAX_TRUSTEE_LANES)
   #isStopped = false
 
   constructor(networkId: Uint8Array, dependencies: Dependencies) {

@@ -84,7 +84,7 @@ export class TrusteeTasks {
    */
   #cancelNeedlessWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap(this.#owedWork)
-    this.#gate.retainChecks(owed.map(({ election }) => election))
+    this.#gate.checks.retainOnly(owed.map(({ election }) => election))
     this.#publications.retainOnly(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
   }
 
@@ -185,7 +185,9 @@ export class TrusteeTasks {
     if (this.#publications.isRunning(work)) return undefined
     const gate = this.#gate
     const rows =
-      duty.kind === 'shuffle' ? gate.pollCheckedRows(election) : await gate.authoriseDecryption(election)
+      duty.kind === 'shuffle'
+        ? gate.checks.pollCheckedRows(election)
+        : await gate.authoriseDecryption(election)
     if (rows === undefined) return undefined
     if (duty.mixing === undefined) return await performDuty(actor, duty, election)
 

@@ -8,7 +8,11 @@
  *
  * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
  * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have
- * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
+ * their own queue of work, and the trustee keeps polling for new duties while that work runs.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An honest trustee can miss a deadline because of many invented trustees, four administrators' long counts
+ *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
  */
 import { AssertionFailure, assert, Mutex, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
@@ -16,14 +20,14 @@ import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { TrusteeKeys } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import { DecryptionGate } from './decryption-gate.ts'
 import { DkgGuard } from './dkg-guard.ts'
 import { DownloadCache } from './download-cache.ts'
-import { JobLanes } from './lanes.ts'
-import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
+import { MAX_ACTS_PER_ADMINISTRATOR, MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
@@ -68,7 +72,7 @@ export class Trustee {
   readonly #submissions = new Map<string, Submission>()
   /** For each task that could not be done, the earliest time of the next attempt. */
   readonly #retryAt = new Map<string, number>()
-  readonly #lanes = new JobLanes()
+  readonly #lanes = new JobLanes(MAX_TRUSTEE_LANES)
   /** The keys of all tasks that the latest read of the duties found. */
   #taskKeys: ReadonlySet<string> = new Set()
   /**

@@ -2,8 +2,8 @@
  * Runs a trustee's reads from the network, in a separate queue for each administrator's elections. Slow reads
  * go on in the background, and the trustee uses their results when it next polls.
  */
-import type { Clock } from '../../../../node/system/index.ts'
-import { JobLanes, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/index.ts'
+import { type Clock, JobLanes } from '../../../../node/system/index.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/index.ts'
 
 export interface QueuedRead {
   readonly administrator: string
@@ -13,7 +13,7 @@ export interface QueuedRead {
 
 export class ReadQueues {
   readonly #clock: Pick<Clock, 'setTimer'>
-  readonly #lanes = new JobLanes()
+  readonly #lanes = new JobLanes(MAX_TRUSTEE_LANES)
   #failure: { readonly error: unknown } | undefined
 
   constructor(clock: Pick<Clock, 'setTimer'>) {

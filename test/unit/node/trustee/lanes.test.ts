@@ -8,7 +8,7 @@ import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { JobLanes } from '../../../../node/trustee/lanes.ts'
+import { JobLanes } from '../../../../node/system/job-lanes.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 import { MixnetPublications } from '../../../../node/trustee/publications.ts'
 import { TallyChecks } from '../../../../node/trustee/tally-checks.ts'
@@ -128,7 +128,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
   })
 
   it('lets administrators take turns if too many have work, also after a failure', async () => {
-    const [lanes, clock] = [new JobLanes(), createManualClock(0)]
+    const [lanes, clock] = [new JobLanes(MAX_TRUSTEE_LANES), createManualClock(0)]
     const begun: string[] = []
     for (let i = 1; i < MAX_TRUSTEE_LANES; i++) void lanes.run(`endless ${i}`, never)
     const work = (by: string) => async () => {

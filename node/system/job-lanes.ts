@@ -1,14 +1,8 @@
 /**
- * Divides a trustee's time among the administrators of elections. Each administrator has a "lane": a queue
- * whose jobs run one after the other. The lanes run in parallel, so a slow job does not delay the jobs of
- * other administrators. If too many lanes have work, they take turns, one job each.
- *
- * Remaining risks (docs/security/risks.md):
- * - An honest trustee can miss a deadline because of many invented trustees, four administrators' long counts
- *   at once, or repeated restarts. An exchange soon excludes an offline trustee.
+ * Shares time among parties. Each party has a "lane": a queue whose jobs run one after the other. The lanes
+ * run in parallel, so a slow job does not delay the jobs of other parties. If more than `maxRunning` lanes have
+ * work, they take turns, one job each.
  */
-import { MAX_TRUSTEE_LANES } from './limits.ts'
-
 export class JobLanes {
   /** For each busy lane, a promise that resolves when its last job ends. */
   readonly #ends = new Map<string, Promise<void>>()
@@ -17,7 +11,7 @@ export class JobLanes {
   readonly #maxRunning: number
   #running = 0
 
-  constructor(maxRunning: number = MAX_TRUSTEE_LANES) {
+  constructor(maxRunning: number) {
     this.#maxRunning = maxRunning
   }
 

@@ -16,7 +16,7 @@ describe('LevelDB', () => {
       const database = await openLevelDatabase(path)
       await assert.rejects(openLevelDatabase(path), {
         code: 'locked',
-        message: /another process.*stop the psephos/,
+        message: /another process; stop its node/,
       })
       await database.close()
       await (await openLevelDatabase(path)).close()

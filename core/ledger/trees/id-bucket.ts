@@ -23,6 +23,7 @@ const CODES: number[] = Array.from({ length: ENTRY_BYTES }, () => 0)
 export function encodeEntry(id: Uint8Array, position: number): BucketEntry {
   assert(id.length === ROOT_BYTES, 'an id has 32 bytes')
   assert(position >= 0 && position < 2 ** (8 * POSITION_BYTES), 'a position has four bytes')
+
   for (let i = 0; i < ROOT_BYTES; i++) CODES[i] = id[i]!
   for (let i = 0; i < POSITION_BYTES; i++) CODES[ROOT_BYTES + i] = (position >>> (8 * i)) & 255
   return String.fromCharCode(...CODES)
@@ -40,43 +41,45 @@ export function splitEntries(bucket: IdBucket): readonly BucketEntry[] {
 
 /** Inserts an entry whose id is not in the bucket. */
 export function withEntry(bucket: IdBucket, entry: BucketEntry): IdBucket {
-  let at = 0
-  while (at < bucket.length && isLess(bucket, at, entry)) at += ENTRY_BYTES
+  let offset = 0
+  while (offset < bucket.length && isIdBefore(bucket, offset, entry)) offset += ENTRY_BYTES
+
   // `join` copies the parts, whereas the result of `+` would keep them all in memory. It does not copy
   // a single part, so a bucket of one entry may keep the full bucket that it was split from.
-  return [bucket.slice(0, at), entry, bucket.slice(at)].join('')
+  return [bucket.slice(0, offset), entry, bucket.slice(offset)].join('')
 }
 
-/** Whether the id at the character `at` of a bucket comes before the id of `entry`. */
-function isLess(bucket: IdBucket, at: number, entry: BucketEntry): boolean {
+function isIdBefore(bucket: IdBucket, offset: number, entry: BucketEntry): boolean {
   for (let i = 0; i < ROOT_BYTES; i++) {
-    const difference = bucket.charCodeAt(at + i) - entry.charCodeAt(i)
+    const difference = bucket.charCodeAt(offset + i) - entry.charCodeAt(i)
     if (difference !== 0) return difference < 0
   }
   return false
 }
 
 export function findPosition(bucket: IdBucket, id: Uint8Array): number | undefined {
-  for (let at = 0; at < bucket.length; at += ENTRY_BYTES) {
-    if (!hasIdAt(bucket, at, id)) continue
+  for (let offset = 0; offset < bucket.length; offset += ENTRY_BYTES) {
+    if (!hasIdAt(bucket, offset, id)) continue
+
     let position = 0
-    for (let i = ENTRY_BYTES - 1; i >= ROOT_BYTES; i--) position = 256 * position + bucket.charCodeAt(at + i)
+    for (let i = ENTRY_BYTES - 1; i >= ROOT_BYTES; i--)
+      position = 256 * position + bucket.charCodeAt(offset + i)
     return position
   }
   return undefined
 }
 
 /** Compares from the end, because the ids of a bucket begin alike. */
-function hasIdAt(bucket: IdBucket, at: number, id: Uint8Array): boolean {
-  for (let i = ROOT_BYTES - 1; i >= 0; i--) if (bucket.charCodeAt(at + i) !== id[i]) return false
+function hasIdAt(bucket: IdBucket, offset: number, id: Uint8Array): boolean {
+  for (let i = ROOT_BYTES - 1; i >= 0; i--) if (bucket.charCodeAt(offset + i) !== id[i]) return false
   return true
 }
 
 /** Copies the bucket's ids to the byte `to` of `target`, and returns where they end. */
 export function writeIds(bucket: IdBucket, target: Uint8Array, to: number): number {
   let end = to
-  for (let at = 0; at < bucket.length; at += ENTRY_BYTES)
-    for (let i = 0; i < ROOT_BYTES; i++) target[end++] = bucket.charCodeAt(at + i)
+  for (let offset = 0; offset < bucket.length; offset += ENTRY_BYTES)
+    for (let i = 0; i < ROOT_BYTES; i++) target[end++] = bucket.charCodeAt(offset + i)
   return end
 }
 

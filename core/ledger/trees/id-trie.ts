@@ -37,7 +37,7 @@ const BRANCH_TAG: Uint8Array = utf8('psephos/id-branch/1')
  * Buffer for hashing a bucket. All buckets share it, because allocating a new buffer would take longer than
  * the hash.
  */
-const BUCKET: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
+const BUCKET_BUFFER: Uint8Array = concat(BUCKET_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
 
 /** An inner node of the trie. The id's next four bits select one of its sixteen children. */
 interface Branch {
@@ -82,12 +82,12 @@ export interface AbsenceProof {
 export const MAX_TRIE_SIBLINGS: number = NIBBLES * (WIDTH - 1)
 export const MAX_BUCKET_IDS: number = WIDTH - 1
 
-function nibble(id: Uint8Array, level: number): number {
-  return halfOf(id[level >> 1]!, level)
+function nibbleAt(id: Uint8Array, level: number): number {
+  return nibbleOfByte(id[level >> 1]!, level)
 }
 
 /** Returns the high half of a byte on even levels, and the low half on odd levels. */
-function halfOf(byte: number, level: number): number {
+function nibbleOfByte(byte: number, level: number): number {
   return level % 2 === 0 ? byte >> 4 : byte & 15
 }
 
@@ -98,7 +98,8 @@ function isBucket(node: TrieNode): node is IdBucket {
 export function positionOf(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
-  for (let level = 0; node !== undefined && !isBucket(node); level++) node = node.children[nibble(id, level)]
+  for (let level = 0; node !== undefined && !isBucket(node); level++)
+    node = node.children[nibbleAt(id, level)]
   return node === undefined ? undefined : findPosition(node, id)
 }
 
@@ -113,19 +114,19 @@ export function withId(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
 export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
   const entries = ids.map((id, i) => encodeEntry(id, first + i))
-  return { node: grown(trie.node, 0, entries) }
+  return { node: insertEntries(trie.node, 0, entries) }
 }
 
 /**
- * Returns a new version of `node` that also contains the entries in `more`. `level` is the node's depth below
- * the root. Consecutive entries for the same child are added together.
+ * Returns a new version of `node` that also contains `entries`. `level` is the node's depth below the root.
+ * Consecutive entries for the same child are added together.
  */
-function grown(node: TrieNode | undefined, level: number, more: readonly BucketEntry[]): TrieNode {
+function insertEntries(node: TrieNode | undefined, level: number, entries: readonly BucketEntry[]): TrieNode {
   let branch = node ?? EMPTY_BUCKET
-  let below = more
+  let entriesBelow = entries
   if (isBucket(branch)) {
-    if (countEntries(branch) + more.length <= MAX_BUCKET_IDS) return more.reduce(withEntry, branch)
-    below = splitEntries(branch).concat(more)
+    if (countEntries(branch) + entries.length <= MAX_BUCKET_IDS) return entries.reduce(withEntry, branch)
+    entriesBelow = splitEntries(branch).concat(entries)
     branch = {
       children: new Array(WIDTH).fill(undefined),
       hasBranches: false,
@@ -135,17 +136,19 @@ function grown(node: TrieNode | undefined, level: number, more: readonly BucketE
     }
   }
   assert(level < NIBBLES, 'two ids differ somewhere')
-  const childOf = (slot: number): number => halfOf(below[slot]!.charCodeAt(level >> 1), level)
+
+  const slotOfEntry = (i: number): number => nibbleOfByte(entriesBelow[i]!.charCodeAt(level >> 1), level)
   const children = branch.children.slice()
   let { stale, hasBranches } = branch
-  for (let from = 0, to = 0; from < below.length; from = to) {
-    const at = childOf(from)
+  for (let from = 0, to = 0; from < entriesBelow.length; from = to) {
+    const slot = slotOfEntry(from)
     do to += 1
-    while (to < below.length && childOf(to) === at)
-    children[at] = grown(children[at], level + 1, below.slice(from, to))
-    hasBranches ||= !isBucket(children[at])
-    stale |= 1 << at
+    while (to < entriesBelow.length && slotOfEntry(to) === slot)
+    children[slot] = insertEntries(children[slot], level + 1, entriesBelow.slice(from, to))
+    hasBranches ||= !isBucket(children[slot])
+    stale |= 1 << slot
   }
+
   const { content } = branch
   // Copying `content` for nearly every new id would cost more than the hashing does. So if all children are
   // buckets, `content` is moved from the old version of the branch to the new one. If the old version is ever
@@ -161,49 +164,54 @@ function grown(node: TrieNode | undefined, level: number, more: readonly BucketE
 }
 
 export function trieRoot(trie: IdTrie): Uint8Array {
-  trie.root ??= nodeHash(trie.node)
+  trie.root ??= hashNode(trie.node)
   return trie.root
 }
 
-function nodeHash(node: TrieNode | undefined): Uint8Array {
-  return node === undefined ? ZERO_ROOT : sha256(hashedOf(node))
+function hashNode(node: TrieNode | undefined): Uint8Array {
+  return node === undefined ? ZERO_ROOT : sha256(encodeNode(node))
 }
 
 /** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
-function hashedOf(node: TrieNode): Uint8Array {
-  return isBucket(node) ? BUCKET.subarray(0, writeIds(node, BUCKET, BUCKET_TAG.length)) : contentOf(node)
+function encodeNode(node: TrieNode): Uint8Array {
+  return isBucket(node)
+    ? BUCKET_BUFFER.subarray(0, writeIds(node, BUCKET_BUFFER, BUCKET_TAG.length))
+    : refreshContent(node)
 }
 
-function contentOf(branch: Branch): Uint8Array {
+function refreshContent(branch: Branch): Uint8Array {
   if (branch.content !== undefined && branch.stale === 0) return branch.content
-  const kept = branch.isShared ? branch.content?.slice() : branch.content
-  const content = kept ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
-  for (let at = 0, stale = branch.stale; stale !== 0; at++, stale >>= 1) {
-    const child = (stale & 1) === 1 ? branch.children[at] : undefined
-    if (child !== undefined) writeSha256(content, hashSlot(at), hashedOf(child))
+
+  const reusable = branch.isShared ? branch.content?.slice() : branch.content
+  const content = reusable ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
+  for (let slot = 0, stale = branch.stale; stale !== 0; slot++, stale >>= 1) {
+    const child = (stale & 1) === 1 ? branch.children[slot] : undefined
+    if (child !== undefined) writeSha256(content, childHashOffset(slot), encodeNode(child))
   }
+
   branch.content = content
   branch.stale = 0
   branch.isShared = false
   return content
 }
 
-function hashSlot(at: number): number {
-  return BRANCH_TAG.length + at * ROOT_BYTES
+function childHashOffset(slot: number): number {
+  return BRANCH_TAG.length + slot * ROOT_BYTES
 }
 
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
 export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
   assert(positionOf(trie, id) === undefined, 'what is there is not proved to be absent')
+
   const siblings: Uint8Array[] = []
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++) {
-    const content = contentOf(node)
-    const own = nibble(id, level)
-    for (let at = 0; at < WIDTH; at++)
-      if (at !== own) siblings.push(content.slice(hashSlot(at), hashSlot(at + 1)))
-    node = node.children[own]
+    const content = refreshContent(node)
+    const pathSlot = nibbleAt(id, level)
+    for (let slot = 0; slot < WIDTH; slot++)
+      if (slot !== pathSlot) siblings.push(content.slice(childHashOffset(slot), childHashOffset(slot + 1)))
+    node = node.children[pathSlot]
   }
   return { siblings, bucket: decodeIds(node ?? EMPTY_BUCKET) }
 }
@@ -226,10 +234,11 @@ export function computeAbsenceRoot(
   if (id.length !== NIBBLES / 2 || !Number.isInteger(levels) || levels > NIBBLES) return undefined
   if (!areHashes(siblings, siblings.length) || !areHashes(bucket, bucket.length)) return undefined
   if (bucket.length > MAX_BUCKET_IDS || bucket.some((other) => equalBytes(other, id))) return undefined
+
   let hash = bucket.length === 0 ? ZERO_ROOT : sha256(concat(BUCKET_TAG, ...bucket))
   for (let level = levels - 1; level >= 0; level--) {
-    const others = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
-    hash = sha256(concat(BRANCH_TAG, ...others.toSpliced(nibble(id, level), 0, hash)))
+    const levelSiblings = siblings.slice(level * (WIDTH - 1), (level + 1) * (WIDTH - 1))
+    hash = sha256(concat(BRANCH_TAG, ...levelSiblings.toSpliced(nibbleAt(id, level), 0, hash)))
   }
   return hash
 }

@@ -24,7 +24,7 @@ const VALUE_WORDS: Int32Array = new Int32Array(VALUE.buffer)
  * A node that stores its root hash in eight number fields. A `Uint8Array` instead would add three heap
  * objects to each node, and reading each of them would cause a CPU cache miss.
  */
-class Rooted {
+class NodeWithRoot {
   hasRoot = false
   #w0 = 0
   #w1 = 0
@@ -71,7 +71,7 @@ class Rooted {
  * first ballot. Sharing is safe because a filled slot is never overwritten, and each version knows which
  * slots are filled in that version.
  */
-export class ListPage extends Rooted {
+export class ListPage extends NodeWithRoot {
   /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
   readonly #words: Int32Array
   /**
@@ -85,19 +85,17 @@ export class ListPage extends Rooted {
   /** `filled` is a bit mask of the slots that have a value. The caller must set these values. */
   constructor(filled: number, shared?: Int32Array) {
     super()
-    const count = bitsIn(filled)
+    const count = countBits(filled)
     this.#words = shared ?? new Int32Array(ROOT_WORDS * (count <= MAX_PACKED ? count : PAGE_SLOTS))
     this.#filled = filled
   }
 
-  /**
-   * Creates the next version of this page. `slots` is a bit mask of the values that the caller will then
-   * set.
-   */
-  next(slots: number): ListPage {
+  /** `slots` is a bit mask of the values that the caller will then set. */
+  createNextVersion(slots: number): ListPage {
     const canShare = !this.#isPacked() && !this.#isHandedOn && (this.#filled & slots) === 0
     this.#isHandedOn ||= canShare
     if (canShare) return new ListPage(this.#filled | slots, this.#words)
+
     const page = new ListPage(this.#filled | slots)
     this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_SLOTS)
     return page
@@ -117,24 +115,23 @@ export class ListPage extends Rooted {
 
   /** Copies the values of the first `count` slots to `HASHED`. `slot` is an offset in units of 32 bytes. */
   writeValues(slot: number, count: number): void {
-    const at = slot * ROOT_WORDS
+    const offset = slot * ROOT_WORDS
     if (count === PAGE_SLOTS && !this.#isPacked() && !this.#isHandedOn) {
-      HASHED_WORDS.set(this.#words, at)
+      HASHED_WORDS.set(this.#words, offset)
       return
     }
-    HASHED_WORDS.fill(0, at, at + count * ROOT_WORDS)
-    this.#copyValues(HASHED_WORDS, at, ALL_SLOTS)
+
+    HASHED_WORDS.fill(0, offset, offset + count * ROOT_WORDS)
+    this.#copyValues(HASHED_WORDS, offset, ALL_SLOTS)
   }
 
-  /**
-   * Copies all values to the word `at` of `target`, which has room for the slots in the bit mask `layout`.
-   */
-  #copyValues(target: Int32Array, at: number, layout: number): void {
-    const own = this.#words
+  /** Copies all values to the word `offset` of `target`, which has room for the slots set in `layout`. */
+  #copyValues(target: Int32Array, offset: number, layout: number): void {
+    const words = this.#words
     const isPacked = this.#isPacked()
-    for (let slot = 0, from = 0, to = at; slot < PAGE_SLOTS; slot++) {
+    for (let slot = 0, from = 0, to = offset; slot < PAGE_SLOTS; slot++) {
       const isFilled = this.#has(slot)
-      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = own[from + i]!
+      if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = words[from + i]!
       if (isFilled || !isPacked) from += ROOT_WORDS
       if (((layout >>> slot) & 1) === 1) to += ROOT_WORDS
     }
@@ -149,17 +146,17 @@ export class ListPage extends Rooted {
   }
 
   #offsetOf(slot: number): number {
-    return ROOT_WORDS * (this.#isPacked() ? bitsIn(this.#filled & ~(-1 << slot)) : slot)
+    return ROOT_WORDS * (this.#isPacked() ? countBits(this.#filled & ~(-1 << slot)) : slot)
   }
 }
 
-function bitsIn(mask: number): number {
+function countBits(mask: number): number {
   let count = 0
   for (let rest = mask; rest !== 0; rest &= rest - 1) count++
   return count
 }
 
-export class ListBranch extends Rooted {
+export class ListBranch extends NodeWithRoot {
   readonly left: ListSubtree
   readonly right: ListSubtree
 

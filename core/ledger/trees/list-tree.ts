@@ -53,30 +53,32 @@ function heightOf({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number
 }
 
 /**
- * Makes a list of `length` values by calling `value` for each index. If `value` returns undefined, the value
- * at that index is all zeros.
+ * Makes a list of `length` values by calling `getValue` for each index. If it returns undefined, the value at
+ * that index is all zeros.
  */
 export function buildList(
   depth: number,
   length: number,
-  value: (index: number) => Uint8Array | undefined,
+  getValue: (index: number) => Uint8Array | undefined,
 ): ListTree {
   assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
-  const built = (level: number, start: number): ListSubtree => {
+
+  const buildSubtree = (level: number, start: number): ListSubtree => {
     if (start >= length) return undefined
     if (level > PAGE_DEPTH) {
-      const left = built(level - 1, start)
-      const right = built(level - 1, start + 2 ** (level - 1))
+      const left = buildSubtree(level - 1, start)
+      const right = buildSubtree(level - 1, start + 2 ** (level - 1))
       return left === undefined && right === undefined ? undefined : new ListBranch(left, right)
     }
-    const found: [number, Uint8Array][] = []
+
+    const values: [number, Uint8Array][] = []
     for (let index = start; index < Math.min(length, start + 2 ** level); index++) {
-      const one = value(index)
-      if (one !== undefined) found.push([index, one])
+      const value = getValue(index)
+      if (value !== undefined) values.push([index, value])
     }
-    return replaced(undefined, level, found, 0, found.length)
+    return applyChanges(undefined, level, values, 0, values.length)
   }
-  return { depth, length, tree: built(heightOf({ depth, length }), 0), root: undefined }
+  return { depth, length, tree: buildSubtree(heightOf({ depth, length }), 0), root: undefined }
 }
 
 export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
@@ -97,6 +99,7 @@ export function viewAt(list: ListTree, index: number): Uint8Array {
 
 function pageOf(list: ListTree, index: number): ListPage | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
+
   let { tree } = list
   let level = heightOf(list)
   while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as ListBranch, index, --level)
@@ -109,10 +112,10 @@ function slotIn(level: number, index: number): number {
 }
 
 function childOf(branch: ListBranch, index: number, level: number): ListSubtree {
-  return isRight(index, level) ? branch.right : branch.left
+  return isRightChild(index, level) ? branch.right : branch.left
 }
 
-function isRight(index: number, level: number): boolean {
+function isRightChild(index: number, level: number): boolean {
   return ((index >>> level) & 1) === 1
 }
 
@@ -128,12 +131,18 @@ export function withValues(list: ListTree, changes: ListChanges): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
+
   const { depth, length, tree } = list
-  return { depth, length, tree: replaced(tree, heightOf(list), changes, 0, changes.length), root: undefined }
+  return {
+    depth,
+    length,
+    tree: applyChanges(tree, heightOf(list), changes, 0, changes.length),
+    root: undefined,
+  }
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
-function replaced(
+function applyChanges(
   tree: ListSubtree,
   level: number,
   changes: ListChanges,
@@ -141,19 +150,21 @@ function replaced(
   to: number,
 ): ListSubtree {
   if (from === to) return tree
+
   if (level <= PAGE_DEPTH) {
     let slots = 0
     for (let i = from; i < to; i++) slots |= 1 << slotIn(level, changes[i]![0])
-    const page = (tree as ListPage | undefined)?.next(slots) ?? new ListPage(slots)
+    const page = (tree as ListPage | undefined)?.createNextVersion(slots) ?? new ListPage(slots)
     for (let i = from; i < to; i++) page.set(slotIn(level, changes[i]![0]), changes[i]![1])
     return page
   }
+
   const branch = tree as ListBranch | undefined
   let split = from
-  while (split < to && !isRight(changes[split]![0], level - 1)) split++
+  while (split < to && !isRightChild(changes[split]![0], level - 1)) split++
   return new ListBranch(
-    replaced(branch?.left, level - 1, changes, from, split),
-    replaced(branch?.right, level - 1, changes, split, to),
+    applyChanges(branch?.left, level - 1, changes, from, split),
+    applyChanges(branch?.right, level - 1, changes, split, to),
   )
 }
 
@@ -201,7 +212,7 @@ export function hashLists(lists: readonly ListTree[]): void {
 /** Computes the roots of lists whose trees have the same height and depth, with one call a level. */
 function hashSameShape(lists: readonly ListTree[], height: number, depth: number): void {
   const tops = lists.map(({ tree }) => tree).filter((tree) => tree !== undefined)
-  addRoots(
+  hashNodes(
     tops.filter(({ hasRoot }) => !hasRoot),
     height,
   )
@@ -218,7 +229,7 @@ function hashSameShape(lists: readonly ListTree[], height: number, depth: number
   const view = new DataView(HASHED.buffer)
   for (const [slot, { length }] of lists.entries()) view.setUint32((2 * slot + 1) * ROOT_BYTES, length, true)
   hashInto(pairs, parents)
-  for (const [slot, list] of lists.entries()) list.root = readHashed(slot)
+  for (const [slot, list] of lists.entries()) list.root = copyHashedSlot(slot)
 }
 
 /** Moves each of the first `count` nodes in `HASHED` to twice its slot, and puts `sibling` after it. */
@@ -232,33 +243,35 @@ function pairEachWith(count: number, sibling: Uint8Array): void {
     }
 }
 
-function readHashed(slot: number): Uint8Array {
+function copyHashedSlot(slot: number): Uint8Array {
   return HASHED.slice(slot * ROOT_BYTES, (slot + 1) * ROOT_BYTES)
 }
 
-/** Returns a copy of a subtree's root. */
-function rootOf(tree: ListSubtree, level: number): Uint8Array {
+/** Returns a copy of a subtree's root, and computes that root if it is missing. */
+function hashSubtree(tree: ListSubtree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level).slice()
-  if (!tree.hasRoot) addRoots([tree], level)
+  if (!tree.hasRoot) hashNodes([tree], level)
   tree.writeRoot(0)
-  return readHashed(0)
+  return copyHashedSlot(0)
 }
 
 /**
  * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
  */
-function addRoots(nodes: readonly (ListPage | ListBranch)[], level: number): void {
+function hashNodes(nodes: readonly (ListPage | ListBranch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashEach(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
+    hashFromLeaves(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
     return
   }
-  const below: (ListPage | ListBranch)[] = []
+
+  const unhashedChildren: (ListPage | ListBranch)[] = []
   for (const { left, right } of nodes as readonly ListBranch[]) {
-    if (left !== undefined && !left.hasRoot) below.push(left)
-    if (right !== undefined && !right.hasRoot) below.push(right)
+    if (left !== undefined && !left.hasRoot) unhashedChildren.push(left)
+    if (right !== undefined && !right.hasRoot) unhashedChildren.push(right)
   }
-  if (below.length > 0) addRoots(below, level - 1)
-  hashEach(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
+  if (unhashedChildren.length > 0) hashNodes(unhashedChildren, level - 1)
+
+  hashFromLeaves(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
     writeRootOf(left, level - 1, slot)
     writeRootOf(right, level - 1, slot + 1)
   })
@@ -269,18 +282,16 @@ function writeRootOf(tree: ListSubtree, level: number, slot: number): void {
   else tree.writeRoot(slot)
 }
 
-/**
- * Computes each node's root from its 2^levels leaves. `write` copies a node's leaves to `slot` in `HASHED`.
- */
-function hashEach<N extends ListPage | ListBranch>(
+/** Computes each node's root from its 2^levels leaves, which `writeLeaves` copies to `slot` in `HASHED`. */
+function hashFromLeaves<N extends ListPage | ListBranch>(
   nodes: readonly N[],
   levels: number,
-  write: (node: N, slot: number) => void,
+  writeLeaves: (node: N, slot: number) => void,
 ): void {
   const width = ROOT_BYTES << levels
   for (let first = 0; first < nodes.length; first += HASHED.length / width) {
     const count = Math.min(HASHED.length / width, nodes.length - first)
-    for (let i = 0; i < count; i++) write(nodes[first + i]!, i << levels)
+    for (let i = 0; i < count; i++) writeLeaves(nodes[first + i]!, i << levels)
     for (let bytes = count * width; bytes > count * ROOT_BYTES; bytes /= 2)
       hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
     for (let i = 0; i < count; i++) nodes[first + i]!.readRoot(i)
@@ -293,26 +304,33 @@ function hashEach<N extends ListPage | ListBranch>(
  */
 export function buildListBranch(list: ListTree, index: number): readonly Uint8Array[] {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
-  const above: Uint8Array[] = []
+
+  const upperSiblings: Uint8Array[] = []
   let { tree } = list
   let level = list.depth
-  while (level > heightOf(list)) above.push(rootOf(undefined, --level))
+  while (level > heightOf(list)) upperSiblings.push(hashSubtree(undefined, --level))
   while (level > PAGE_DEPTH) {
     level -= 1
     const branch = tree as ListBranch | undefined
-    above.push(rootOf(isRight(index, level) ? branch?.left : branch?.right, level))
+    upperSiblings.push(hashSubtree(isRightChild(index, level) ? branch?.left : branch?.right, level))
     tree = branch && childOf(branch, index, level)
   }
+
   const page = tree as ListPage | undefined
-  return [...pageBranch(page, slotIn(level, index), level), ...above.reverse(), encodeLength(list.length)]
+  return [
+    ...buildPageBranch(page, slotIn(level, index), level),
+    ...upperSiblings.reverse(),
+    encodeLength(list.length),
+  ]
 }
 
-function pageBranch(page: ListPage | undefined, slot: number, level: number): readonly Uint8Array[] {
-  const siblings: Uint8Array[] = []
+function buildPageBranch(page: ListPage | undefined, slot: number, level: number): readonly Uint8Array[] {
   if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
   else page.writeValues(0, 1 << level)
+
+  const siblings: Uint8Array[] = []
   for (let index = slot, bytes = ROOT_BYTES << level; siblings.length < level; index >>= 1, bytes /= 2) {
-    siblings.push(readHashed(index ^ 1))
+    siblings.push(copyHashedSlot(index ^ 1))
     if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
   }
   return siblings

@@ -8,8 +8,8 @@ import { sha256 } from '../../crypto/index.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>
 
-export function checkProved(isProved: boolean, otherwise: string): ProofResult {
-  return isProved ? ok(undefined) : refuse('bad-proof', otherwise)
+export function checkProved(isProved: boolean, detail: string): ProofResult {
+  return isProved ? ok(undefined) : refuse('bad-proof', detail)
 }
 
 export const ROOT_BYTES = 32
@@ -26,9 +26,9 @@ export function hashPair(left: Uint8Array, right: Uint8Array): Uint8Array {
 export function hashLevel(nodes: Uint8Array, level: number): Uint8Array {
   const count = nodes.length / ROOT_BYTES
   const pairs = count % 2 === 0 ? nodes : concat(nodes, zeroHash(level))
-  const above = new Uint8Array(pairs.length / 2)
-  hashInto(pairs, above)
-  return above
+  const parents = new Uint8Array(pairs.length / 2)
+  hashInto(pairs, parents)
+  return parents
 }
 
 /** Returns the chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
@@ -67,8 +67,8 @@ export function isInList(
   leaf: Uint8Array,
   branch: readonly Uint8Array[],
 ): boolean {
-  const isPlace = Number.isSafeInteger(index) && index >= 0 && index < 2 ** depth
-  return isPlace && leaf.length === ROOT_BYTES && isValidBranch(root, depth + 1, index, leaf, branch)
+  const isValidIndex = Number.isSafeInteger(index) && index >= 0 && index < 2 ** depth
+  return isValidIndex && leaf.length === ROOT_BYTES && isValidBranch(root, depth + 1, index, leaf, branch)
 }
 
 /**

@@ -31,20 +31,22 @@ export function elementAt<T>(vector: PersistentVector<T>, index: number): T {
 /** Replaces the element at `index`, or appends the element if `index` equals the vector's length. */
 export function withElement<T>(vector: PersistentVector<T>, index: number, element: T): PersistentVector<T> {
   assert(index >= 0 && index <= vector.length, 'an index lies inside its vector or just behind it')
+
   const isFull = index === WIDTH ** vector.levels
   const levels = isFull ? vector.levels + 1 : vector.levels
   const root: Branch<T> = isFull ? [vector.root] : vector.root
   return {
     length: Math.max(vector.length, index + 1),
     levels,
-    root: replaced(root, levels - 1, index, element),
+    root: replaceInBranch(root, levels - 1, index, element),
   }
 }
 
-function replaced<T>(branch: Branch<T>, level: number, index: number, element: T): Branch<T> {
-  const at = (index >>> (level * BITS)) & (WIDTH - 1)
+function replaceInBranch<T>(branch: Branch<T>, level: number, index: number, element: T): Branch<T> {
+  const slot = (index >>> (level * BITS)) & (WIDTH - 1)
   const copy = [...branch]
-  copy[at] = level === 0 ? element : replaced((branch[at] ?? []) as Branch<T>, level - 1, index, element)
+  copy[slot] =
+    level === 0 ? element : replaceInBranch((branch[slot] ?? []) as Branch<T>, level - 1, index, element)
   return copy
 }
 
@@ -59,12 +61,12 @@ export function* elementsOf<T>(vector: PersistentVector<T>): IterableIterator<T>
 export function memoizeFold<T extends object>(
   merge: (parts: readonly T[]) => T,
 ): (vector: PersistentVector<T>) => T {
-  const known = new WeakMap<Branch<T>, T>()
+  const foldedBranches = new WeakMap<Branch<T>, T>()
   const fold = (branch: Branch<T>, level: number): T => {
     const merged =
-      known.get(branch) ??
+      foldedBranches.get(branch) ??
       merge(branch.map((child) => (level === 0 ? (child as T) : fold(child as Branch<T>, level - 1))))
-    known.set(branch, merged)
+    foldedBranches.set(branch, merged)
     return merged
   }
   return ({ root, levels }) => fold(root, levels - 1)
@@ -78,12 +80,13 @@ export function findChangedIndexes<T>(before: PersistentVector<T>, after: Persis
   const indexes: number[] = []
   const compare = (old: Branch<T> | undefined, branch: Branch<T>, level: number, first: number): void => {
     if (old === branch) return
-    for (const [at, child] of branch.entries()) {
-      const index = first + at * WIDTH ** level
-      if (level > 0) compare(old?.[at] as Branch<T> | undefined, child as Branch<T>, level - 1, index)
-      else if (child !== old?.[at]) indexes.push(index)
+    for (const [slot, child] of branch.entries()) {
+      const index = first + slot * WIDTH ** level
+      if (level > 0) compare(old?.[slot] as Branch<T> | undefined, child as Branch<T>, level - 1, index)
+      else if (child !== old?.[slot]) indexes.push(index)
     }
   }
+
   let root = before.root
   for (let levels = before.levels; levels < after.levels; levels++) root = [root]
   compare(root, after.root, after.levels - 1, 0)

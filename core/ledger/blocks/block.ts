@@ -33,19 +33,23 @@ const VERSIONED_HEADER_BYTES: number = HEADER_BYTES + 2
  */
 const VERSIONED_OFFSET = VERSIONED_HEADER_BYTES + 4
 
-interface Form {
+interface BlockCodecs {
   readonly headers: ssz.SszCodec<BlockHeader>
   readonly blocks: ssz.SszCodec<Block>
 }
-function formOf(header: ssz.SszSchema<BlockHeader>): Form {
+
+function createCodecs(header: ssz.SszSchema<BlockHeader>): BlockCodecs {
   const transactions = ssz.listOf(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), limits.MAX_BLOCK_TRANSACTIONS)
   return {
     headers: ssz.codecOf(header, VERSIONED_HEADER_BYTES),
     blocks: ssz.codecOf(ssz.container<Block>({ header, transactions }), limits.MAX_BLOCK_BYTES),
   }
 }
-const SHORT: Form = formOf(ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.SszSchema<BlockHeader>)
-const VERSIONED: Form = formOf(
+
+const UNVERSIONED: BlockCodecs = createCodecs(
+  ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.SszSchema<BlockHeader>,
+)
+const VERSIONED: BlockCodecs = createCodecs(
   ssz.converted(
     ssz.container<Required<BlockHeader>>({ ...FIELDS, version: ssz.UINT16 }),
     (header) => header as Required<BlockHeader>,
@@ -56,22 +60,24 @@ const VERSIONED: Form = formOf(
   ),
 )
 
-function formFor({ version }: BlockHeader): Form {
+function codecsFor({ version }: BlockHeader): BlockCodecs {
   assert(version === undefined || version > 1, 'a header of version 1 does not say so')
-  return version === undefined ? SHORT : VERSIONED
+  return version === undefined ? UNVERSIONED : VERSIONED
 }
+
 function isVersionedBlock(bytes: Uint8Array): boolean {
   return bytes[VERSIONED_HEADER_BYTES] === VERSIONED_OFFSET
 }
 
-export const encodeBlock: ssz.SszEncode<Block> = (block) => formFor(block.header).blocks.encode(block)
+export const encodeBlock: ssz.SszEncode<Block> = (block) => codecsFor(block.header).blocks.encode(block)
 export const decodeBlock: ssz.SszDecode<Block> = (bytes) =>
-  (isVersionedBlock(bytes) ? VERSIONED : SHORT).blocks.decode(bytes)
-export const encodeHeader: ssz.SszEncode<BlockHeader> = (header) => formFor(header).headers.encode(header)
+  (isVersionedBlock(bytes) ? VERSIONED : UNVERSIONED).blocks.decode(bytes)
+export const encodeHeader: ssz.SszEncode<BlockHeader> = (header) => codecsFor(header).headers.encode(header)
 export const decodeHeader: ssz.SszDecode<BlockHeader> = (bytes) =>
-  (bytes.length === VERSIONED_HEADER_BYTES ? VERSIONED : SHORT).headers.decode(bytes)
+  (bytes.length === VERSIONED_HEADER_BYTES ? VERSIONED : UNVERSIONED).headers.decode(bytes)
+
 export function blockId(header: BlockHeader): Uint8Array {
-  return formFor(header).headers.root(header)
+  return codecsFor(header).headers.root(header)
 }
 
 export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, CodedError<'malformed'>> {
@@ -83,15 +89,18 @@ export function checkHeader(state: State, header: BlockHeader): Result<void, Blo
   if (!equalBytes(header.networkId, networkId)) return refuse('wrong-network', 'of another network')
   if (header.height !== head.height + 1)
     return refuse('wrong-height', `height ${header.height} after ${head.height}`)
+
   const version = protocolVersionAt(state, header.height)
   if ((header.version ?? 1) !== version || rulesOf(state.release, version) === undefined)
     return refuse('wrong-version', `version ${header.version ?? 1}, where ${version} holds`)
+
   if (!equalBytes(header.parent, head.id)) return refuse('wrong-parent', 'does not continue the last block')
   if (!Number.isSafeInteger(header.time) || header.time <= head.time)
     return refuse('wrong-time', `time ${header.time} is not after the parent's ${head.time}`)
-  const own = validatorsRoot(validatorsAt(state, header.height))
-  const next = validatorsRoot(validatorsAt(state, header.height + 1))
-  if (!equalBytes(header.validatorsRoot, own) || !equalBytes(header.nextValidatorsRoot, next))
+
+  const currentRoot = validatorsRoot(validatorsAt(state, header.height))
+  const nextRoot = validatorsRoot(validatorsAt(state, header.height + 1))
+  if (!equalBytes(header.validatorsRoot, currentRoot) || !equalBytes(header.nextValidatorsRoot, nextRoot))
     return refuse('wrong-validators-root', 'not the roots of the validators of this height and the next')
   return ok(undefined)
 }

@@ -21,9 +21,7 @@ export interface BlockRoom {
   takes(transaction: Transaction, bytes: Uint8Array): boolean
 }
 
-/**
- * Returns the room in an empty block that follows `state`. The rules of that block's protocol version apply.
- */
+/** Returns the room in an empty block that follows `state`, under that block's protocol version. */
 export function createNextBlockRoom(state: State): BlockRoom {
   return blockRoom(applies('ceremonyCosts', nextBlock(state)) ? state : undefined)
 }
@@ -34,16 +32,17 @@ export function createNextBlockRoom(state: State): BlockRoom {
  */
 export function blockRoom(state?: State): BlockRoom {
   /** The number of `ceremonyKey` transactions in this block so far, by election. */
-  const keys = new Map<string, number>()
+  const ceremonyKeyCounts = new Map<string, number>()
   const { rollEntriesPerPoint = 1 } = (state && nextRules(state)) ?? {}
   const prices: CostFactors = {
     rollEntriesPerPoint,
-    ceremonyOf: (uuid) => state && ceremonySize(state, uuid, keys.get(uuid) ?? 0),
+    ceremonyOf: (uuid) => state && measureCeremony(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
   }
   const costOf = (transaction: Transaction): number => {
     const { cost } = kindOf(transaction.kind)
     return cost === 'none' ? 0 : cost(transaction, prices)
   }
+
   let count = 0
   let bytes = limits.BLOCK_OVERHEAD_BYTES
   let points = 0
@@ -53,10 +52,12 @@ export function blockRoom(state?: State): BlockRoom {
     points + costOf(transaction) <= limits.MAX_BLOCK_POINTS
   const takes: BlockRoom['takes'] = (transaction, encoded) => {
     if (!fits(transaction, encoded)) return false
+
     count += 1
     bytes += encoded.length + limits.TRANSACTION_OVERHEAD_BYTES
     points += costOf(transaction)
-    if (transaction.kind === 'ceremonyKey') keys.set(transaction.uuid, (keys.get(transaction.uuid) ?? 0) + 1)
+    if (transaction.kind === 'ceremonyKey')
+      ceremonyKeyCounts.set(transaction.uuid, (ceremonyKeyCounts.get(transaction.uuid) ?? 0) + 1)
     return true
   }
   return { fits, takes }
@@ -68,7 +69,7 @@ export function blockRoom(state?: State): BlockRoom {
  * If an attempt begins in this same block, `state` does not contain it yet, so its keys cost too little. That
  * does no harm: the block must then also contain the attempt's dealings, which cost more than the difference.
  */
-function ceremonySize(state: State, uuid: string, keysInBlock: number): CeremonySize {
+function measureCeremony(state: State, uuid: string, keysInBlock: number): CeremonySize {
   const election = findEntry(state, uuid)
   const members = election?.ceremony.members ?? []
   return {
@@ -84,17 +85,17 @@ export function checkArrangement(
   transactions: readonly Decoded[],
 ): Result<void, BlockRejection> {
   const room = createNextBlockRoom(state)
-  for (const [i, next] of transactions.entries()) {
-    if (!room.takes(next.transaction, next.bytes))
+  for (const [i, current] of transactions.entries()) {
+    if (!room.takes(current.transaction, current.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)
-    const before = transactions[i - 1]
-    if (before !== undefined && !isOrdered(before, next))
+    const previous = transactions[i - 1]
+    if (previous !== undefined && !isOrdered(previous, current))
       return refuse('wrong-order', `transaction ${i}: ballots come last, strictly ascending by id`)
   }
   return ok(undefined)
 }
 
-function isOrdered(before: Decoded, next: Decoded): boolean {
-  if (before.transaction.kind !== 'ballot') return true
-  return next.transaction.kind === 'ballot' && compareBytes(before.hash, next.hash) < 0
+function isOrdered(previous: Decoded, next: Decoded): boolean {
+  if (previous.transaction.kind !== 'ballot') return true
+  return next.transaction.kind === 'ballot' && compareBytes(previous.hash, next.hash) < 0
 }

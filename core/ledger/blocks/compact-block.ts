@@ -43,6 +43,7 @@ export function encodeReferring({ header, transactions }: WholeBlock): Uint8Arra
 export function decodeReferring(bytes: Uint8Array): Result<ReferringBlock, CodedError<'malformed'>> {
   const block = decodeBlock(bytes)
   if (!block.ok) return block
+
   const { header, transactions } = block.value
   const items: (Decoded | string)[] = []
   for (const [index, item] of transactions.entries()) {

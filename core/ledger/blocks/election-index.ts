@@ -42,6 +42,7 @@ export function subjectsOf(transactions: readonly Transaction[]): readonly Uint8
 export function subjectsOfBlock(bytes: Uint8Array): Result<readonly Uint8Array[], CodedError<'malformed'>> {
   const block = decodeBlock(bytes)
   if (!block.ok) return refuse('malformed', block.error.detail)
+
   const acts: Transaction[] = []
   for (const encoded of block.value.transactions) {
     if (isEncodedBallot(encoded)) continue

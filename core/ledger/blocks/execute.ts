@@ -86,6 +86,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withKeysAt(beginGovernance(state, log), state.head.height + 2)
   const touched: BlockWorkspace['touched'] = advanceTime(state, moment, log)
+
   const workspace: BlockWorkspace = {
     state: governed,
     versionRules: nextRules(state),
@@ -101,7 +102,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
       return election && (touched.get(election.index) ?? election)
     },
     touch: (election) => void touched.set(election.index, election),
-    tallyOf: (election) => tallyOf(workspace, election),
+    tallyOf: (election) => collectTallyChanges(workspace, election),
   }
   return workspace
 }
@@ -111,20 +112,23 @@ export function executeTransaction(workspace: BlockWorkspace, decoded: Decoded):
   const { transaction, id } = decoded
   const checked = checkIn(transaction, workspace)
   if (!checked.ok) return checked
+
   const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
   const verified = isVerified ? checked : verifyIn(transaction, workspace)
   if (!verified.ok) return verified
+
   assert(transaction.kind === 'ballot' || workspace.cast.size === 0, "a block's ballots come last")
-  return apply(workspace, decoded)
+  return applyTransaction(workspace, decoded)
 }
 
-function apply(workspace: BlockWorkspace, decoded: Decoded): Checked {
+function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction } = decoded
   const kind = kindOf(transaction.kind)
   if (kind.phases === 'none') {
     workspace.state = kind.apply(workspace.state, transaction, workspace, decoded)
     return ok(undefined)
   }
+
   const election = workspace.find(uuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
   const current = upgradeSafeguards(election, workspace)
@@ -132,14 +136,16 @@ function apply(workspace: BlockWorkspace, decoded: Decoded): Checked {
     ? kind.apply(current, transaction, workspace, decoded)
     : kind.apply(asLive(current), transaction, workspace, decoded)
   if (!applied.ok) return applied
+
   workspace.touch(applied.value)
   return ok(undefined)
 }
 
-function tallyOf({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry): TallyChanges {
+function collectTallyChanges({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry): TallyChanges {
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
-  const restore = (id: Uint8Array, weight: bigint): void => {
+
+  const addStoredBallot = (id: Uint8Array, weight: bigint): void => {
     const ballot = inputs.ballots.get(toHex(id))
     assert(ballot !== undefined, 'the ballots that neededBallots named are among the inputs')
     assert(equalBytes(ballotId(ballot), id), 'a ballot among the inputs is the one it is filed as')
@@ -147,8 +153,8 @@ function tallyOf({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry):
   }
   return {
     add: (ballot, weight, accelerator) => void changes.push({ ballot, weight, accelerator }),
-    withdraw: (id, weight) => restore(id, -weight),
-    restore,
+    withdraw: (id, weight) => addStoredBallot(id, -weight),
+    restore: addStoredBallot,
   }
 }
 
@@ -162,8 +168,9 @@ export function closeWorkspace(workspace: BlockWorkspace): State {
     .sort((a, b) => a.index - b.index)
     .map((election) => {
       const ballots = cast.get(election.index)
-      const voted = ballots === undefined ? election : applyBallots(asLoaded(election), ballots, workspace)
-      return withCounted(voted, counted.get(election.index) ?? [])
+      const withNewBallots =
+        ballots === undefined ? election : applyBallots(asLoaded(election), ballots, workspace)
+      return applyTallyChanges(withNewBallots, counted.get(election.index) ?? [])
     })
 
   const loaded = changed.filter(hasLists)
@@ -197,8 +204,9 @@ function saveElection(
   if (wasOpen && before.record.ballots > 0) log.remove(turnoutKey(index))
 }
 
-function withCounted(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {
+function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {
   if (ballots.length === 0) return entry
+
   const election = asLoaded(entry)
   assert(election.tally !== undefined, 'an open election has a tally')
   return copyWith(election, { tally: addBallots(election.tally, ballots) })
@@ -231,17 +239,19 @@ export function executeWholeBlock(
   if (!checked.ok) return checked
   const arranged = checkArrangement(state, transactions)
   if (!arranged.ok) return arranged
+
   const workspace = openWorkspace(state, header.time, inputs)
   for (const [i, decoded] of transactions.entries()) {
-    const admitted = executeTransaction(workspace, decoded)
-    if (!admitted.ok) {
-      const { code, detail } = admitted.error
+    const executed = executeTransaction(workspace, decoded)
+    if (!executed.ok) {
+      const { code, detail } = executed.error
       return refuse(
         'rejected-transaction',
         `transaction ${i} (${decoded.transaction.kind} ${decoded.id}): ${code}: ${detail}`,
       )
     }
   }
+
   const next = closeWorkspace(workspace)
   if (!equalBytes(stateRoot(next), header.stateRoot))
     return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
@@ -256,17 +266,17 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
   const needed = new Map<string, Uint8Array>()
   const find = createElectionFinder(state)
   for (const transaction of transactions) {
-    for (const id of withdrawnBy(transaction, find)) needed.set(toHex(id), id)
+    for (const id of findWithdrawnBallots(transaction, find)) needed.set(toHex(id), id)
   }
   return [...needed.values()]
 }
 
-function withdrawnBy(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
+function findWithdrawnBallots(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
   const kind = kindOf(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)
+
   const election = find(uuidOf(transaction))
-  return election === undefined || hasEnded(election.record)
-    ? []
-    : kind.withdraws(asLive(election), transaction)
+  if (election === undefined || hasEnded(election.record)) return []
+  return kind.withdraws(asLive(election), transaction)
 }

@@ -43,12 +43,13 @@ export function restTimesOf(state: State): RestTimes | undefined {
 export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
   if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
+
   const { head } = state
-  const quiet = agendaOf(state)
-  if (head.time < ballotsExpectedUntil(quiet.openedAt, quiet.ballotMinute, times)) return undefined
+  const agenda = agendaOf(state)
+  if (head.time < ballotsExpectedUntil(agenda.openedAt, agenda.ballotMinute, times)) return undefined
 
   // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
-  let until = Math.min(head.time + times.restMs, quiet.turnAt - times.restMs)
+  let until = Math.min(head.time + times.restMs, agenda.turnAt - times.restMs)
   for (const election of listActiveElections(state).map(asLive)) {
     if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
@@ -70,8 +71,8 @@ export function computeHeartbeatMs(state: State): number {
   const isUrgent = (election: ElectionEntry): boolean =>
     nextDeadlineOf(election) <= soon || isBusy(election, head.time)
   const isAnyUrgent = agendaOf(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
-  const isQuick = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
-  return isQuick ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
+  const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
+  return needsUsualHeartbeat ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
 }
 
 /**
@@ -80,15 +81,15 @@ export function computeHeartbeatMs(state: State): number {
  */
 export function isGoverning(state: State): boolean {
   const { motions, upgrade } = governance(state)
-  const isAhead = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
-  const next = state.head.height + 1
-  const isMoved = motions.some(
+  const hasPendingAmendment = state.inside.amendments.some(({ measure }) => measure.from > state.head.height)
+  const nextHeight = state.head.height + 1
+  const hasWaitingMotion = motions.some(
     ({ measure, approvals }) =>
       approvals.length > 1 ||
       !applies('overtaking', nextBlock(state)) ||
-      measure.from <= next + nearBlocks(genesisAt(state, next)),
+      measure.from <= nextHeight + nearBlocks(genesisAt(state, nextHeight)),
   )
-  return isMoved || upgrade !== undefined || isAhead
+  return hasWaitingMotion || upgrade !== undefined || hasPendingAmendment
 }
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
@@ -123,15 +124,15 @@ function ballotsExpectedUntil(openedAt: number, ballotMinute: number, { quietMs 
 }
 
 /** Returns the time at which a count stops waiting because of a standstill, if it does wait for that. */
-function calmOf({ ending, course }: ElectionRecord): number {
+function standstillWaitEndOf({ ending, course }: ElectionRecord): number {
   return ending?.awaits === 'standstill'
     ? Math.max(ending.calmAt ?? 0, course?.reopenUntil ?? 0)
     : Number.POSITIVE_INFINITY
 }
 
 function nextDeadlineOf({ record, ceremony }: ElectionEntry): number {
-  const isKeying = record.phase === 'draft' && ceremony.step !== 'done'
-  return isKeying
+  const isInCeremony = record.phase === 'draft' && ceremony.step !== 'done'
+  return isInCeremony
     ? Math.min(ceremony.deadline, record.draft.opensAt)
-    : Math.min(nextTurnOf(record), calmOf(record))
+    : Math.min(nextTurnOf(record), standstillWaitEndOf(record))
 }

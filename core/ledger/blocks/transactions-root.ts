@@ -19,7 +19,8 @@ assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'bot
 
 export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
   assert(transactions.length <= MAX_BLOCK_TRANSACTIONS, 'a block holds so many transactions')
-  let nodes = rootsOf(transactions)
+
+  let nodes = hashTransactions(transactions)
   for (let level = 0; level < LIST_DEPTH; level++) nodes = hashLevel(nodes, level)
   const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
   return hashPair(root, encodeLength(transactions.length))
@@ -29,16 +30,17 @@ export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Arra
  * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
  * are hashed together.
  */
-function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
+function hashTransactions(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (const [index, { length }] of transactions.entries()) {
     const indexes = byLength.get(length)
     if (indexes === undefined) byLength.set(length, [index])
     else indexes.push(index)
   }
+
   const roots = new Uint8Array(transactions.length * ROOT_BYTES)
   for (const [length, indexes] of byLength) {
-    const rows = rootsOfRows(
+    const rows = hashEqualLengths(
       indexes.map((index) => transactions[index]!),
       length,
     )
@@ -52,38 +54,38 @@ function rootsOf(transactions: readonly Uint8Array[]): Uint8Array {
  * Computes the roots of transactions that all have the same length. Each transaction starts as a row of
  * Merkle leaves. Each pass moves one level up the tree, and overwrites every row with its parent nodes.
  */
-function rootsOfRows(transactions: readonly Uint8Array[], length: number): Uint8Array {
+function hashEqualLengths(transactions: readonly Uint8Array[], length: number): Uint8Array {
   assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
+
   const rows = transactions.length
   let width = Math.max(1, Math.ceil(length / ROOT_BYTES))
   const nodes = new Uint8Array(rows * (width + (width % 2)) * ROOT_BYTES)
   for (const [row, transaction] of transactions.entries()) nodes.set(transaction, row * width * ROOT_BYTES)
+
   /**
    * Replaces the nodes in each row by their parents. If a row has an odd number of nodes, `neighbour` is
    * appended first.
    */
-  const rise = (neighbour: Uint8Array): void => {
-    if (width % 2 === 1) widen(nodes, rows, width, neighbour)
+  const hashRows = (neighbour: Uint8Array): void => {
+    if (width % 2 === 1) appendToEachRow(nodes, rows, width, neighbour)
     width = Math.ceil(width / 2)
-    const above = rows * width * ROOT_BYTES
-    hashInto(nodes.subarray(0, 2 * above), nodes.subarray(0, above))
+    const parentBytes = rows * width * ROOT_BYTES
+    hashInto(nodes.subarray(0, 2 * parentBytes), nodes.subarray(0, parentBytes))
   }
-  for (let level = 0; level < TRANSACTION_DEPTH; level++) rise(zeroHash(level))
-  rise(encodeLength(length))
+
+  for (let level = 0; level < TRANSACTION_DEPTH; level++) hashRows(zeroHash(level))
+  hashRows(encodeLength(length))
   return nodes.subarray(0, rows * ROOT_BYTES)
 }
 
-/**
- * Appends `node` to each row. Copies 32-bit words in a loop, which is faster than a copy method for so few
- * bytes.
- */
-function widen(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
+/** Copies 32-bit words in a loop, which is faster than a copy method for so few bytes. */
+function appendToEachRow(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)
-  const last = new Uint32Array(node.slice().buffer)
-  const rowWords = width * last.length
+  const appended = new Uint32Array(node.slice().buffer)
+  const rowWords = width * appended.length
   for (let row = rows - 1; row >= 0; row--) {
-    const to = row * (rowWords + last.length)
+    const to = row * (rowWords + appended.length)
     for (let i = rowWords - 1; i >= 0; i--) words[to + i] = words[row * rowWords + i]!
-    for (let i = 0; i < last.length; i++) words[to + rowWords + i] = last[i]!
+    for (let i = 0; i < appended.length; i++) words[to + rowWords + i] = appended[i]!
   }
 }

@@ -24,24 +24,26 @@ export function wholeBlock(
   header: BlockHeader,
   transactions: readonly Decoded[],
 ): Result<WholeBlock, BlockRejection> {
-  const counted = checkCount(transactions)
+  const counted = checkTransactionCount(transactions)
   if (!counted.ok) return counted
+
   const encoded = transactions.map(({ bytes }) => bytes)
   // Check the size before hashing, because a short message can repeat the id of one large transaction
   // thousands of times.
-  const content = encoded.reduce((sum, { length }) => sum + length, 0)
-  if (content > MAX_BLOCK_BYTES) return tooLarge(content)
+  const contentBytes = encoded.reduce((sum, { length }) => sum + length, 0)
+  if (contentBytes > MAX_BLOCK_BYTES) return refuseTooLarge(contentBytes)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
+
   const block = assembleUncheckedBlock(header, transactions)
-  return block.bytes.length > MAX_BLOCK_BYTES ? tooLarge(block.bytes.length) : ok(block)
+  return block.bytes.length > MAX_BLOCK_BYTES ? refuseTooLarge(block.bytes.length) : ok(block)
 }
 
-function tooLarge(bytes: number): Result<never, BlockRejection> {
+function refuseTooLarge(bytes: number): Result<never, BlockRejection> {
   return refuse('too-large', `${bytes} bytes, at most ${MAX_BLOCK_BYTES}`)
 }
 
-function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection> {
+function checkTransactionCount({ length }: readonly unknown[]): Result<void, BlockRejection> {
   return length <= MAX_BLOCK_TRANSACTIONS
     ? ok(undefined)
     : refuse('too-large', `${length} transactions, at most ${MAX_BLOCK_TRANSACTIONS}`)
@@ -52,39 +54,40 @@ function checkCount({ length }: readonly unknown[]): Result<void, BlockRejection
  * do.
  */
 export function assembleUncheckedBlock(header: BlockHeader, transactions: readonly Decoded[]): WholeBlock {
-  const bytes = encodeBlock({ header, transactions: transactions.map((one) => one.bytes) })
+  const bytes = encodeBlock({ header, transactions: transactions.map((decoded) => decoded.bytes) })
   return { id: toHex(blockId(header)), header, transactions, bytes }
 }
 
-const indexOf = memoize(
+const indexTransactions = memoize(
   ({ transactions }: WholeBlock): ReadonlyMap<string, Decoded> =>
     new Map(transactions.map((transaction) => [transaction.id, transaction])),
 )
 
 export function transactionIn(block: WholeBlock, id: string): Decoded | undefined {
-  return indexOf(block).get(id)
+  return indexTransactions(block).get(id)
 }
 
 /** Decodes a block, and calls `decode` for each of its transactions. */
 export function decodeWholeBlock(
   bytes: Uint8Array,
-  electionBy?: FindBelenios,
+  findElection?: FindBelenios,
   decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
   const block = decodeBlock(bytes)
-  return block.ok ? decodeTransactions(block.value, electionBy, decode) : block
+  return block.ok ? decodeTransactions(block.value, findElection, decode) : block
 }
 
 export function decodeTransactions(
   block: Block,
-  electionBy?: FindBelenios,
+  findElection?: FindBelenios,
   decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
-  const counted = checkCount(block.transactions)
+  const counted = checkTransactionCount(block.transactions)
   if (!counted.ok) return counted
+
   const transactions: Decoded[] = []
   for (const [index, encoded] of block.transactions.entries()) {
-    const decoded = decode(encoded, electionBy)
+    const decoded = decode(encoded, findElection)
     if (!decoded.ok) return refuse('malformed', `transaction ${index}: ${decoded.error.detail}`)
     transactions.push(decoded.value)
   }

@@ -44,9 +44,9 @@ export const BALLOT: KindRules<'ballot'> = {
   explainPhase: (phase) =>
     refuse('not-open', `the election is in phase ${phase}: ballots are taken while it is open`),
   check: checkBallot,
-  proofs: { verify: verifyVoter, isLasting: true },
+  proofs: { verify: verifyBallot, isLasting: true },
   apply: castBallot,
-  withdraws: replacedBallot,
+  withdraws: findReplacedBallot,
   cost: 'none',
 }
 
@@ -63,41 +63,46 @@ function checkBallot(
     return refuse('not-open', 'the voting has ended, unless the registrars reopen it')
   if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
     return refuse('wrong-election', 'the ballot was made for another election')
-  const place = roll && voterOf(roll, ballot)
-  if (place === undefined)
+
+  const rollIndex = roll && voterOf(roll, ballot)
+  if (rollIndex === undefined)
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
-  if (isStruckOff(election, place))
+  if (isStruckOff(election, rollIndex))
     return revocationOf(record, ballot.credential) === undefined
       ? refuse('struck-off', `the voter ${toHex(ballot.credential)} is struck off: voted on paper`)
       : refuse('revoked', `the registrars have revoked the credential ${toHex(ballot.credential)}`)
-  if (isUnusedSpare(record, place))
+  if (isUnusedSpare(record, rollIndex))
     return refuse('spare-unused', 'this is a spare code that the registrars have not given out')
+
   // A ballot's id is a hash that includes the credential. So the ballot can be a duplicate only if this voter
   // has voted before.
-  if (hasBit(election.voted, place)) {
+  if (hasBit(election.voted, rollIndex)) {
     const id = ballotId(ballot)
     if (boardPosition(election, id) !== undefined)
       return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
-    const further = checkFurtherBallot(election, place, replacement, at)
+    const further = checkFurtherBallot(election, rollIndex, replacement, at)
     if (!further.ok) return further
   } else if (replacement !== undefined)
     return refuse('other-ballot', 'this ballot names another one, but the credential has no ballot')
-  return checkRoom(election.ballots.length)
+
+  return checkBoardRoom(election.ballots.length)
 }
 
-function checkRoom(ballots: number): Checked {
+function checkBoardRoom(ballots: number): Checked {
   return ballots < MAX_BALLOTS
     ? ok(undefined)
     : refuse('board-full', `the board has ${MAX_BALLOTS} ballots and takes no more`)
 }
 
-function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
+function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
   const entry = find(ballot.uuid)
   const election = entry && asLoaded(entry).election
   if (election === undefined) return refuse('not-open', 'the election has no key yet')
+
   const proved = verifyAnyBallots(election, [ballot])[0]!
   const verified = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved
   if (verified.ok) return ok(undefined)
+
   const { code, detail, place } = verified.error
   return refuse('ballot-invalid', `${code}: ${detail}${formatLocation(place)}`)
 }
@@ -122,28 +127,33 @@ function castBallot(
   block: ApplyContext,
   decoded: Decoded,
 ): ApplyResult {
-  const place = election.roll && voterOf(election.roll, ballot)
-  assert(place !== undefined, "a checked ballot's credential is on a roll")
+  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  assert(rollIndex !== undefined, "a checked ballot's credential is on a roll")
   const cast: BlockBallots = block.cast.get(election.index) ?? { ballots: [], counts: new Map(), further: 0 }
-  const room = checkRoom(election.ballots.length + cast.ballots.length)
+  const room = checkBoardRoom(election.ballots.length + cast.ballots.length)
   if (!room.ok) return room
-  const own = cast.counts.get(place) ?? 0
-  if (own > 0 || hasBit(election.voted, place)) {
-    const further = checkFurtherBallot(election, place, replacement, block, cast)
+
+  const ballotsInBlock = cast.counts.get(rollIndex) ?? 0
+  if (ballotsInBlock > 0 || hasBit(election.voted, rollIndex)) {
+    const further = checkFurtherBallot(election, rollIndex, replacement, block, cast)
     if (!further.ok) return further
     cast.further += 1
   }
-  const inner = innerBallotId(decoded)
+
+  const innerId = innerBallotId(decoded)
   const { hash, id, accelerator } = decoded
-  cast.ballots.push({ ballot, hash: inner ?? hash, id: inner ? toHex(inner) : id, accelerator })
-  cast.counts.set(place, own + 1)
+  cast.ballots.push({ ballot, hash: innerId ?? hash, id: innerId ? toHex(innerId) : id, accelerator })
+  cast.counts.set(rollIndex, ballotsInBlock + 1)
   block.cast.set(election.index, cast)
   return ok(election)
 }
 
-function replacedBallot(election: ElectionState, { ballot }: TransactionOf<'ballot'>): readonly Uint8Array[] {
-  const place = election.roll && voterOf(election.roll, ballot)
-  const id = place === undefined ? undefined : findCountingBallot(election, place)
+function findReplacedBallot(
+  election: ElectionState,
+  { ballot }: TransactionOf<'ballot'>,
+): readonly Uint8Array[] {
+  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  const id = rollIndex === undefined ? undefined : findCountingBallot(election, rollIndex)
   // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
   // a proposer could make validators read many ballots from disk needlessly.
   return id === undefined || boardPosition(election, ballotId(ballot)) !== undefined ? [] : [id]
@@ -161,28 +171,32 @@ export function applyBallots(
   const tally = tallyOf(election)
   const { roll, record } = election
   assert(roll !== undefined && record.board !== undefined, 'an open election has a roll and a board')
-  const last = new Map<number, CheckedBallot>()
+
+  const lastBallots = new Map<number, CheckedBallot>()
   const rollIndexes = ballots.map((cast) => {
-    const place = voterOf(roll, cast.ballot)
-    assert(place !== undefined, "a checked ballot's credential is on the roll")
-    last.set(place, cast)
-    return place
+    const rollIndex = voterOf(roll, cast.ballot)
+    assert(rollIndex !== undefined, "a checked ballot's credential is on the roll")
+    lastBallots.set(rollIndex, cast)
+    return rollIndex
   })
-  let { voted, votedWeight } = record
+
   const { time } = moment
-  const kept = applies('replacements', record) ? undefined : counts
+  const recentCounts = applies('replacements', record) ? undefined : counts
   const since = periodOf(record, time).from
-  const recent = withRecentBallots(election.recent, kept, election.ballots.length, { time, since })
-  const next = withBallotNumbers(copyWith(election, { recent }), last, log)
-  for (const [place, { ballot, accelerator }] of last) {
-    const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, place)
-    const replaced = findCountingBallot(election, place)
+  const recent = withRecentBallots(election.recent, recentCounts, election.ballots.length, { time, since })
+  const next = withBallotNumbers(copyWith(election, { recent }), lastBallots, log)
+
+  let { voted, votedWeight } = record
+  for (const [rollIndex, { ballot, accelerator }] of lastBallots) {
+    const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, rollIndex)
+    const replaced = findCountingBallot(election, rollIndex)
     if (replaced === undefined) {
       voted += 1
       votedWeight += weight
     } else tally.withdraw(replaced, weight)
     tally.add(ballot, weight, accelerator)
   }
+
   const ids = ballots.map(({ hash }) => hash)
   const board = headAfterBallots(
     record.board,

@@ -15,7 +15,7 @@
  * - Within a week, 2,000 voters who keep voting can use up the room of slowed credentials, which limits
  *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
-import { equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
 import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../election/index.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -43,33 +43,41 @@ export function checkFurtherBallot(
   if (!applies('limits', at)) return PASSED
   if (provisionsOf(election.record).oneBallot)
     return refuse('already-voted', 'this credential has a ballot, and the election allows only one')
-  const inBlock = cast?.counts.get(rollIndex) ?? 0
-  const further = election.further.total + (cast?.further ?? 0)
+
+  const ballotsInBlock = cast?.counts.get(rollIndex) ?? 0
+  const furtherTotal = election.further.total + (cast?.further ?? 0)
   if (!applies('replacements', election.record)) {
-    const room = applies('auditableBoards', at) ? checkRoom(further, roomOf(election)) : PASSED
-    return room.ok ? checkMinute(inBlock + countRecentBallots(election.recent, rollIndex, at.time)) : room
+    const room = applies('auditableBoards', at)
+      ? checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election))
+      : PASSED
+    return room.ok
+      ? checkMinuteLimit(ballotsInBlock + countRecentBallots(election.recent, rollIndex, at.time))
+      : room
   }
-  if (inBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
-  const counting = findCountingBallot(election, rollIndex)!
+
+  if (ballotsInBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
+  const counting = findCountingBallot(election, rollIndex)
+  assert(counting !== undefined, 'a voter with a further ballot has a ballot that counts')
   if (replacement === undefined || !equalBytes(replacement.replaced, counting))
     return refuse(
       'other-ballot',
       `ballot ${tracker(counting)} counts for this credential, and the new ballot does not name it. To ` +
         'replace it, vote again; if that fails, reload the page or install a newer psephos',
     )
+
   if (1 + countFurtherBallots(election.further, rollIndex) < FREE_BALLOTS)
-    return checkRoom(further, roomOf(election))
-  const room = checkRoom(further, roomOf(election) / 2)
-  return room.ok ? checkPeriod(election, counting, at.time) : room
+    return checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election))
+  const room = checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election) / 2)
+  return room.ok ? checkSlowPeriod(election, counting, at.time) : room
 }
 
 /** Returns how many further ballots fit. The roll includes its spares, so no first ballot lacks room. */
-function roomOf({ roll }: ElectionState): number {
+function maxFurtherBallotsOf({ roll }: ElectionState): number {
   return MAX_ARCHIVE_BALLOTS - (roll?.voters ?? 0)
 }
 
-function checkRoom(further: number, room: number): Checked {
-  return further < room
+function checkFurtherRoom(furtherTotal: number, room: number): Checked {
+  return furtherTotal < room
     ? PASSED
     : refuse(
         'board-full',
@@ -77,7 +85,7 @@ function checkRoom(further: number, room: number): Checked {
       )
 }
 
-function checkMinute(recent: number): Checked {
+function checkMinuteLimit(recent: number): Checked {
   if (recent < MAX_BALLOTS_PER_MINUTE) return PASSED
   return refuse(
     'too-often',
@@ -85,9 +93,12 @@ function checkMinute(recent: number): Checked {
   )
 }
 
-function checkPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
+function checkSlowPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
   const { from, to } = periodOf(election.record, time)
-  if (!isInPeriod(election.recent, boardPosition(election, counting)!, from)) return PASSED
+  const position = boardPosition(election, counting)
+  assert(position !== undefined, 'a ballot that counts is on the board')
+  if (!isInPeriod(election.recent, position, from)) return PASSED
+
   const next = to < closingOf(election.record) ? `from ${isoTime(to)} on` : 'only if the closing is moved'
   return refuse(
     'slowed-down',
@@ -107,6 +118,7 @@ export function periodOf(
   const from = time - (time % SLOW_PERIOD_MS)
   const to = from + SLOW_PERIOD_MS
   if (applies('replacements', record) && to + SLOW_PERIOD_MS <= closingOf(record)) return { from, to }
+
   const minute = time - (time % MINUTE_MS)
   return { from: minute, to: minute + MINUTE_MS }
 }

@@ -17,12 +17,12 @@ export class DamagedImageError extends Error {
   override readonly name = 'Damage'
 }
 
-export function throwDamaged(what: string): never {
-  throw new DamagedImageError(what)
+export function throwDamaged(detail: string): never {
+  throw new DamagedImageError(detail)
 }
 
-export function unwrapOrDamaged<T>(what: string, decoded: Result<T, CodedError>): T {
-  return decoded.ok ? decoded.value : throwDamaged(`${what}: ${decoded.error.detail}`)
+export function unwrapOrDamaged<T>(subject: string, decoded: Result<T, CodedError>): T {
+  return decoded.ok ? decoded.value : throwDamaged(`${subject}: ${decoded.error.detail}`)
 }
 
 /** The stored entries of an election besides its lists. */
@@ -34,12 +34,13 @@ export interface EntryParts {
 }
 
 export function decodeStoredRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
-  const whole = unwrapOrDamaged('record', decodeRecord(record ?? throwDamaged('no record')))
-  if (turnout !== undefined && whole.phase !== 'open')
+  const older = unwrapOrDamaged('record', decodeRecord(record ?? throwDamaged('no record')))
+  if (turnout !== undefined && older.phase !== 'open')
     throwDamaged('an election that is not open has a turnout')
+
   const stored = turnout
-    ? withTurnout(whole, unwrapOrDamaged('turnout', turnoutCodec.decode(turnout)))
-    : whole
+    ? withTurnout(older, unwrapOrDamaged('turnout', turnoutCodec.decode(turnout)))
+    : older
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }
 }
@@ -90,22 +91,24 @@ export class BoardParts {
   }
 
   #put(position: number, ballot: Uint8Array): void {
-    const number = Math.floor(position / PAGE_SLOTS)
-    const page = this.#pages.get(number) ?? new Uint8Array(PAGE_SLOTS * SLOT_BYTES)
-    this.#pages.set(number, page)
-    const at = (position % PAGE_SLOTS) * SLOT_BYTES
-    if (page[at] === 1) throwDamaged(`two ballots at position ${position} of a board`)
+    const pageIndex = Math.floor(position / PAGE_SLOTS)
+    const page = this.#pages.get(pageIndex) ?? new Uint8Array(PAGE_SLOTS * SLOT_BYTES)
+    this.#pages.set(pageIndex, page)
+
+    const offset = (position % PAGE_SLOTS) * SLOT_BYTES
+    if (page[offset] === 1) throwDamaged(`two ballots at position ${position} of a board`)
     this.#length += 1
-    page[at] = 1
-    page.set(ballot, at + 1)
+    page[offset] = 1
+    page.set(ballot, offset + 1)
   }
 
-  at(position: number): { readonly id: Uint8Array; readonly place: number } | undefined {
+  at(position: number): { readonly id: Uint8Array; readonly rollIndex: number } | undefined {
     const page = this.#pages.get(Math.floor(position / PAGE_SLOTS))
-    const at = (position % PAGE_SLOTS) * SLOT_BYTES
-    if (page === undefined || page[at] === 0) return undefined
-    const place = new DataView(page.buffer).getUint32(at + SLOT_BYTES - 4)
-    return { id: page.subarray(at + 1, at + 33), place }
+    const offset = (position % PAGE_SLOTS) * SLOT_BYTES
+    if (page === undefined || page[offset] === 0) return undefined
+
+    const rollIndex = new DataView(page.buffer).getUint32(offset + SLOT_BYTES - 4)
+    return { id: page.subarray(offset + 1, offset + 33), rollIndex }
   }
 }
 
@@ -113,21 +116,22 @@ export class BoardParts {
 export class ImageParts {
   head: StoredHead | undefined
   readonly elections: Map<number, ElectionParts> = new Map()
-  readonly convicted: Map<number, Uint8Array> = new Map()
+  readonly convictions: Map<number, Uint8Array> = new Map()
   governance: Uint8Array | undefined
   amendments: Uint8Array | undefined
 
-  /** Adds an entry. Throws {@link Damage} if the entry cannot occur in a valid stored state. */
-  take(key: Uint8Array, value: Uint8Array): void {
+  /** Throws {@link DamagedImageError} if the entry cannot occur in a valid stored state. */
+  addEntry(key: Uint8Array, value: Uint8Array): void {
     const kind = String.fromCharCode(key[0] ?? 0)
     const view = new DataView(key.buffer, key.byteOffset, key.length)
     const index = key.length < 5 ? -1 : view.getUint32(1)
+
     if (kind === 'h' && key.length === 1) {
       const decoded = headCodec.decode(value)
       this.head = decoded.ok ? decoded.value : throwDamaged(`the head is malformed: ${decoded.error.detail}`)
     } else if (kind === 'g' && key.length === 1) this.governance = value
     else if (kind === 'a' && key.length === 1) this.amendments = value
-    else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
+    else if (kind === 'v' && key.length === 5) this.convictions.set(index, value)
     else if (kind === 'r' && key.length === 5) this.election(index).record = value
     else if (kind === 'u' && key.length === 5) this.election(index).turnout = value
     else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
@@ -159,6 +163,7 @@ export class ImageParts {
   election(index: number): ElectionParts {
     const known = this.elections.get(index)
     if (known !== undefined) return known
+
     const parts: ElectionParts = {
       chunks: new Map(),
       board: new BoardParts(),

@@ -51,32 +51,36 @@ export function* rebuildLists(
 ): SlicedWork<ElectionState> {
   const { draft, administrator, tally } = record
   unwrapOrDamaged('the draft', checkDraftForm(draft))
-  const rolls = yield* loadRolls(record, parts)
-  const loaded = withBelenios({
+
+  const rolls = yield* rebuildRolls(record, parts)
+  const lists: ElectionState = {
     ...newElection(index, draft, administrator, ceremony),
     record,
     ...rolls,
-    ...(yield* loadBoard(rolls.roll, parts, record)),
+    ...(yield* rebuildBoard(rolls.roll, parts, record)),
     ...(yield* rebuildNumbers(rolls.roll, parts)),
-    tickets: yield* loadTickets(parts),
-    ...(tally && { tally: unwrapOrDamaged('the tally', decodeTally(draft.questions, tally)) }),
-  })
+    tickets: yield* rebuildTicketBook(parts),
+  }
+  const decodedTally = tally && unwrapOrDamaged('the tally', decodeTally(draft.questions, tally))
+  const loaded = withBeleniosElection(decodedTally === undefined ? lists : { ...lists, tally: decodedTally })
+
   if (record.tickets === undefined && parts.tickets.size > 0) throwDamaged('tickets are named by nobody')
-  // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison checks
-  // them all.
+  // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison
+  // checks them all.
   if (!equalBytes(hashRecord(record), hashRecord(updateRoots(loaded).record)))
     throwDamaged('the record does not follow from the lists')
   return yield* rebuildMixnet(loaded, parts)
 }
 
-function* loadRolls(
+function* rebuildRolls(
   record: ElectionRecord,
   parts: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'rolls' | 'roll'>> {
   const expected = (record.roll === undefined ? 0 : 1) + record.rolls.length
   if (parts.chunks.size !== expected) throwDamaged(`${parts.chunks.size} rolls, not ${expected}`)
-  const rolls = record.rolls.map((progress) => loadPending(progress, parts))
+  const rolls = record.rolls.map((progress) => rebuildPendingRoll(progress, parts))
   if (record.roll === undefined) return { rolls }
+
   const { registrar, isWeighted } = record.roll
   const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamaged('the roll is missing')
   const ordered = Array.from(
@@ -85,10 +89,11 @@ function* loadRolls(
   )
   const hashed: HashedChunk[] = []
   for (const [i, chunk] of ordered.entries()) {
-    checkChunk(chunk, i, { count: ordered.length, isWeighted })
+    validateStoredChunk(chunk, i, { count: ordered.length, isWeighted })
     hashed.push(hashChunk(chunk))
     yield
   }
+
   const roll = buildRoll(hashed)
   if (!equalBytes(roll.root, record.roll.root)) throwDamaged('the roll has another root')
   return { rolls, roll }
@@ -98,35 +103,36 @@ function* loadRolls(
  * Checks the size and the weights of a roll's chunk. Every chunk must be full, except that the last may be
  * shorter but not empty. Each weight must be 1, or from 1 to `MAX_TOTAL_WEIGHT` on a weighted roll.
  */
-function checkChunk(
+function validateStoredChunk(
   bytes: Uint8Array,
   index: number,
   { count, isWeighted }: { readonly count: number; readonly isWeighted: boolean },
 ): void {
   const { length } = bytes
-  const full = CHUNK_ENTRIES * ENTRY_BYTES
-  const isLast = index === count - 1 && length > 0 && length < full && length % ENTRY_BYTES === 0
-  if (index >= count || !(length === full || isLast))
+  const fullBytes = CHUNK_ENTRIES * ENTRY_BYTES
+  const isShortLast = index === count - 1 && length > 0 && length < fullBytes && length % ENTRY_BYTES === 0
+  if (index >= count || !(length === fullBytes || isShortLast))
     throwDamaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
-  const max = isWeighted ? MAX_TOTAL_WEIGHT : 1n
+
+  const maxWeight = isWeighted ? MAX_TOTAL_WEIGHT : 1n
   for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
     const weight = unpackWeight(bytes, entry)
-    if (weight < 1n || weight > max) throwDamaged(`a weight of ${weight} on a roll`)
+    if (weight < 1n || weight > maxWeight) throwDamaged(`a weight of ${weight} on a roll`)
   }
 }
 
-function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll {
+function rebuildPendingRoll(progress: RollProgress, parts: ElectionParts): PendingRoll {
   const { registrar, hash, isWeighted, chunks: count, signers } = progress
-  const found = parts.chunks.get(toHex(registrar)) ?? throwDamaged('a roll without chunks')
+  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamaged('a roll without chunks')
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
-  for (const [index, bytes] of found) {
-    checkChunk(bytes, index, { count, isWeighted })
+  for (const [index, bytes] of chunks) {
+    validateStoredChunk(bytes, index, { count, isWeighted })
     pending = unwrapOrDamaged('a roll', withChunk(pending, index, bytes))
   }
   return pending
 }
 
-function* loadBoard(
+function* rebuildBoard(
   roll: StoredRoll | undefined,
   { board, strikes: strikers }: ElectionParts,
   record: ElectionRecord,
@@ -138,33 +144,38 @@ function* loadBoard(
 > {
   const { paper, safeguards } = record
   const voters = roll?.voters ?? 0
+
   /** By index on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
-  const last = new Uint32Array(voters)
+  const lastPositions = new Uint32Array(voters)
   const rollIndexes = new Uint32Array(board.length())
-  const again: number[] = []
+  const repeatVoters: number[] = []
   const ballots = yield* buildHashedList(BOARD_DEPTH, board.length(), (position) => {
     const ballot = board.at(position) ?? throwDamaged(`ballot ${position} is missing`)
-    if (ballot.place >= voters) throwDamaged('a ballot is from nobody on the roll')
-    if (last[ballot.place] !== 0) again.push(ballot.place)
-    last[ballot.place] = position + 1
-    rollIndexes[position] = ballot.place
+    if (ballot.rollIndex >= voters) throwDamaged('a ballot is from nobody on the roll')
+    if (lastPositions[ballot.rollIndex] !== 0) repeatVoters.push(ballot.rollIndex)
+    lastPositions[ballot.rollIndex] = position + 1
+    rollIndexes[position] = ballot.rollIndex
     return ballot.id
   })
   const idAt = (position: number): Uint8Array => board.at(position)!.id
-  const seen = yield* loadSeen(board)
+  const seen = yield* rebuildIdTrie(board)
+
   if (strikers.size > 0 && paper === undefined) throwDamaged('voters are struck off by nobody')
   for (const voter of strikers.keys()) if (voter >= voters) throwDamaged('nobody on the roll is struck off')
   const strikes = yield* buildHashedList(ROLL_DEPTH, voters, (voter) => {
-    const by = strikers.get(voter)
-    return by && concat(by, new Uint8Array(32 - by.length))
+    const strike = strikers.get(voter)
+    return strike && concat(strike, new Uint8Array(32 - strike.length))
   })
-  const marked = new Set<number>()
-  for (const place of roll ? markedIndexes(roll, record, strikers) : [])
-    if (marked.add(place).size % SLICE_VALUES === 0) yield
-  const lastOf = (voter: number) => (last[voter] === 0 ? undefined : idAt(last[voter]! - 1))
+
+  const struckOff = new Set<number>()
+  for (const rollIndex of roll ? iterateStruckOffIndexes(roll, record, strikers) : [])
+    if (struckOff.add(rollIndex).size % SLICE_VALUES === 0) yield
+  const lastBallotOf = (voter: number) =>
+    lastPositions[voter] === 0 ? undefined : idAt(lastPositions[voter]! - 1)
   const counting = yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
-    marked.has(voter) ? STRUCK_OFF : lastOf(voter),
+    struckOff.has(voter) ? STRUCK_OFF : lastBallotOf(voter),
   )
+
   const voterAt = (position: number): number => rollIndexes[position]!
   return {
     ballots,
@@ -177,24 +188,25 @@ function* loadBoard(
       board.length(),
       voterAt,
     ),
-    voted: withBits(EMPTY_BIT_SET, indexesIn(last)),
-    further: withFurtherBallots(NO_FURTHER_BALLOTS, again),
+    voted: withBits(EMPTY_BIT_SET, iterateVotedIndexes(lastPositions)),
+    further: withFurtherBallots(NO_FURTHER_BALLOTS, repeatVoters),
     strikes,
     withdrawn: yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
-      marked.has(voter) ? lastOf(voter) : undefined,
+      struckOff.has(voter) ? lastBallotOf(voter) : undefined,
     ),
   }
 }
 
 /** Builds the trie of a complete board. It adds ids by their first byte, so each part is hashed only once. */
-function* loadSeen(board: BoardParts): SlicedWork<IdTrie> {
+function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
   const byFirstByte: (number[] | undefined)[] = []
   for (let position = 0; position < board.length(); position++) {
-    const first = board.at(position)!.id[0]!
-    byFirstByte[first] ??= []
-    byFirstByte[first].push(position)
+    const firstByte = board.at(position)!.id[0]!
+    byFirstByte[firstByte] ??= []
+    byFirstByte[firstByte].push(position)
     if (position % SLICE_VALUES === 0) yield
   }
+
   let seen = EMPTY_TRIE
   for (const positions of byFirstByte) {
     if (positions === undefined) continue
@@ -210,35 +222,36 @@ function* loadSeen(board: BoardParts): SlicedWork<IdTrie> {
 }
 
 /** Yields the indexes of all credentials that are revoked, or whose voters are struck off. */
-function* markedIndexes(
+function* iterateStruckOffIndexes(
   roll: StoredRoll,
   record: ElectionRecord,
   strikers: ReadonlyMap<number, Uint8Array>,
 ): Generator<number> {
-  const place = (credential: Uint8Array | undefined): number =>
+  const findRollIndex = (credential: Uint8Array | undefined): number =>
     (credential && rollIndexOf(roll, credential)) ?? throwDamaged('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
-    if ('credential' in request.change) yield place(request.change.credential)
-  for (const [first, by] of strikers)
-    if (countSeats(unpackStrikeEntry(by).seats) >= record.draft.registrarThreshold)
-      yield place(currentCredential(record, rollEntryAt(roll, first).credential))
+    if ('credential' in request.change) yield findRollIndex(request.change.credential)
+  for (const [firstIndex, strike] of strikers)
+    if (countSeats(unpackStrikeEntry(strike).seats) >= record.draft.registrarThreshold)
+      yield findRollIndex(currentCredential(record, rollEntryAt(roll, firstIndex).credential))
 }
 
-function* indexesIn(last: Uint32Array): Generator<number> {
-  for (let place = 0; place < last.length; place++) if (last[place] !== 0) yield place
+function* iterateVotedIndexes(lastPositions: Uint32Array): Generator<number> {
+  for (let rollIndex = 0; rollIndex < lastPositions.length; rollIndex++)
+    if (lastPositions[rollIndex] !== 0) yield rollIndex
 }
 
-function* loadTickets({ tickets }: ElectionParts): SlicedWork<TicketBook> {
-  const known = new Set<string>()
+function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> {
+  const knownTickets = new Set<string>()
   let book = emptyBook()
   for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
       const bytes = tickets.get(number) ?? throwDamaged(`named ticket ${number} is missing`)
       const entry = unwrapOrDamaged(`named ticket ${number}`, decodeNamedTicket(bytes))
-      const text = toHex(entry.ticket)
-      if (known.has(text)) throwDamaged(`ticket ${number} is there twice`)
-      known.add(text)
+      const ticketHex = toHex(entry.ticket)
+      if (knownTickets.has(ticketHex)) throwDamaged(`ticket ${number} is there twice`)
+      knownTickets.add(ticketHex)
       entries.push([number, entry])
     }
     book = withTickets(book, entries)
@@ -247,7 +260,7 @@ function* loadTickets({ tickets }: ElectionParts): SlicedWork<TicketBook> {
   return book
 }
 
-function withBelenios(election: ElectionState): ElectionState {
+function withBeleniosElection(election: ElectionState): ElectionState {
   const { record, roll, ceremony } = election
   if (record.electionHash === undefined) return election
   if (roll === undefined || ceremony.step !== 'done') throwDamaged('frozen without all keys and the roll')

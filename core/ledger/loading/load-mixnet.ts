@@ -15,11 +15,12 @@ import { mixedQuestions } from '../record/preconditions.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
+import type { Mixing } from '../types.ts'
 import { type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
 import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /**
- * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
+ * Collects the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
 export function* rebuildNumbers(
@@ -31,14 +32,16 @@ export function* rebuildNumbers(
     if (rollIndex >= voters) throwDamaged('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) throwDamaged('the encrypted rankings differ in size')
+
   const numbersHashes = yield* buildHashedList(ROLL_DEPTH, voters, (rollIndex) => {
     const bytes = numbers.get(rollIndex)
     return bytes === undefined ? undefined : sha256(bytes)
   })
-  const all = [...numbers]
+
+  const entries = [...numbers]
   let table = NO_NUMBERS
-  for (let from = 0; from < all.length; from += SLICE_VALUES) {
-    table = withNumbersAt(table, all.slice(from, from + SLICE_VALUES))
+  for (let from = 0; from < entries.length; from += SLICE_VALUES) {
+    table = withNumbersAt(table, entries.slice(from, from + SLICE_VALUES))
     yield
   }
   return { numbers: table, numbersHashes }
@@ -56,48 +59,59 @@ export function* rebuildMixnet(
     if (mixed.size > 0 || parts.size > 0) throwDamaged('there are shuffles of no mixnet')
     return election
   }
+
   const rows = mixedQuestions(draft)
-  const lengths = tally.ciphertexts.map(({ length }, i) => (isNumbers(draft.questions[i]!) ? voted : length))
-  const read = (number: number, hash: Uint8Array): Uint8Array => {
+  const asksForNumbers = draft.questions.map(isNumbers)
+  const lengths = tally.ciphertexts.map(({ length }, i) => (asksForNumbers[i] ? voted : length))
+  const requireStored = (number: number, hash: Uint8Array): Uint8Array => {
     const bytes = mixed.get(number)
     return bytes !== undefined && equalBytes(sha256(bytes), hash)
       ? bytes
       : throwDamaged(`shuffle or decryption ${number} is missing or changed`)
   }
+
   const shuffles: Shuffle[] = []
   for (const [i, { hash }] of mixing.shuffles.entries()) {
-    shuffles.push(unwrapOrDamaged('a shuffle', decodeShuffle(read(i, hash), rows, voted)))
+    shuffles.push(unwrapOrDamaged('a shuffle', decodeShuffle(requireStored(i, hash), rows, voted)))
     yield
   }
+
   const decrypted: PartialDecryption[] = []
   for (const [i, { decryption }] of decryptions.entries()) {
     decrypted.push(
-      unwrapOrDamaged('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
+      unwrapOrDamaged(
+        'a decryption',
+        decodeLongDecryption(requireStored(shuffles.length + i, decryption), lengths),
+      ),
     )
     yield
   }
-  const pending = loadParts(mixing.publications, parts)
+
+  const pending = collectPendingParts(mixing.publications, parts)
   return {
     ...election,
     mixnet: { rows: castRows(election), shuffles, parts: pending, decryptions: decrypted },
   }
 }
 
-function loadParts(
-  publications: NonNullable<ElectionState['record']['mixing']>['publications'],
-  found: ElectionParts['parts'],
+function collectPendingParts(
+  publications: Mixing['publications'],
+  storedParts: ElectionParts['parts'],
 ): ReadonlyMap<number, readonly Uint8Array[]> {
-  if (found.size !== publications.length) throwDamaged('there are parts of no shuffle')
+  if (storedParts.size !== publications.length) throwDamaged('there are parts of no shuffle')
   return new Map(
     publications.map(({ owner, parts, digest }) => {
-      const ofTrustee = found.get(owner)
-      const all = Array.from(
+      const ofTrustee = storedParts.get(owner)
+      const ordered = Array.from(
         { length: parts },
         (_, i) => ofTrustee?.get(i) ?? throwDamaged('a part is missing'),
       )
-      const made = all.reduce<Uint8Array | undefined>((before, part) => nextDigest(before, part), undefined)
-      return made !== undefined && equalBytes(made, digest) && ofTrustee?.size === parts
-        ? [owner, all]
+      const computedDigest = ordered.reduce<Uint8Array | undefined>(
+        (before, part) => nextDigest(before, part),
+        undefined,
+      )
+      return computedDigest !== undefined && equalBytes(computedDigest, digest) && ofTrustee?.size === parts
+        ? [owner, ordered]
         : throwDamaged('the parts of a shuffle have another digest')
     }),
   )

@@ -46,10 +46,10 @@ export function loadState(
 ): Loaded {
   const parts = new ImageParts()
   try {
-    for (const [key, value] of entries) parts.take(key, value)
-    return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
+    for (const [key, value] of entries) parts.addEntry(key, value)
+    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addWithLists))
   } catch (error) {
-    return rejectionOf(error)
+    return refuseIfDamaged(error)
   }
 }
 
@@ -65,10 +65,10 @@ export async function loadStateFrom(
 ): Promise<Loaded> {
   const parts = new ImageParts()
   try {
-    for await (const [key, value] of entries) parts.take(key, value)
-    return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
+    for await (const [key, value] of entries) parts.addEntry(key, value)
+    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addWithLists))
   } catch (error) {
-    return rejectionOf(error)
+    return refuseIfDamaged(error)
   }
 }
 
@@ -87,9 +87,10 @@ export async function loadLiveState(
   cache: readonly StartCacheItem[] = [],
 ): Promise<Loaded> {
   try {
-    const { head } = await partsIn([headRange()], read)
-    const parts = await partsIn(rangesBesideLists(head?.elections ?? 0), read)
-    let state = load(genesisState(genesis, networkId, release), parts, addingWithoutLists(cache))
+    const { head } = await readParts([headRange()], read)
+    const parts = await readParts(rangesBesideLists(head?.elections ?? 0), read)
+    let state = rebuildState(genesisState(genesis, networkId, release), parts, createAdderWithoutLists(cache))
+
     for (const entry of elementsOf(state.inside.elections)) {
       if (isEvictable(state, entry)) continue
       const lists = await loadLists(state, entry.record.draft.uuid, read)
@@ -101,7 +102,7 @@ export async function loadLiveState(
     // A fault of the cache must not be taken for one of the database.
     if (error instanceof DamagedImageError && cache.length > 0)
       return loadLiveState(genesis, networkId, read, release)
-    return rejectionOf(error)
+    return refuseIfDamaged(error)
   }
 }
 
@@ -118,59 +119,62 @@ export async function loadLists(
   const entry = findEntry(state, uuid)
   assert(entry !== undefined, 'only an existing election has lists')
   try {
-    const parts = await partsIn(listRanges(entry.index), read)
+    const parts = await readParts(listRanges(entry.index), read)
     const work = rebuildLists(entry, parts.election(entry.index))
     return ok(pause === undefined ? runAtOnce(work) : await runInSlices(work, pause))
   } catch (error) {
-    return rejectionOf(namingElection(entry.index, error))
+    return refuseIfDamaged(withElectionPrefix(entry.index, error))
   }
 }
 
-async function partsIn(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
+async function readParts(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
   const parts = new ImageParts()
-  for (const range of ranges) for await (const [key, value] of read(range)) parts.take(key, value)
+  for (const range of ranges) for await (const [key, value] of read(range)) parts.addEntry(key, value)
   return parts
 }
 
-function namingElection(index: number, error: unknown): unknown {
+function withElectionPrefix(index: number, error: unknown): unknown {
   return error instanceof DamagedImageError
     ? new DamagedImageError(`election ${index}: ${error.message}`)
     : error
 }
 
-function rejectionOf(error: unknown): Loaded<never> {
+function refuseIfDamaged(error: unknown): Loaded<never> {
   if (error instanceof DamagedImageError) return refuse('state-damaged', error.message)
   throw error
 }
 
-function load(
-  before: State,
-  { head, elections, convicted, governance, amendments }: ImageParts,
-  add: AddElection,
+function rebuildState(
+  firstState: State,
+  { head, elections, convictions, governance, amendments }: ImageParts,
+  addElection: AddElection,
 ): State {
-  let state = before
+  let state = firstState
   if (head === undefined) {
-    if (elections.size > 0 || convicted.size > 0 || governance !== undefined || amendments !== undefined)
+    if (elections.size > 0 || convictions.size > 0 || governance !== undefined || amendments !== undefined)
       throwDamaged('there are elections, convictions or motions and no head')
     return state
   }
+
   for (let index = 0; index < head.elections; index++) {
     const parts = elections.get(index) ?? throwDamaged(`election ${index} is missing`)
     try {
-      state = add(state, index, parts)
+      state = addElection(state, index, parts)
     } catch (error) {
-      throw namingElection(index, error)
+      throw withElectionPrefix(index, error)
     }
   }
   if (elections.size !== head.elections) throwDamaged(`${elections.size} elections, not ${head.elections}`)
+
   const { height, id, time } = head
   if (amendments !== undefined)
     state = withInside(state, { amendments: unwrapOrDamaged('amendments', decodeAmendments(amendments)) })
-  state = loadConvictions(withKeysAt(state, height + 1), convicted)
+  state = restoreConvictions(withKeysAt(state, height + 1), convictions)
   // Motions and approvals are not checked again, because the state root covers them.
   if (governance !== undefined)
     state = withInside(state, { governance: unwrapOrDamaged('governance', decodeGovernance(governance)) })
-  if (height < 1 || time <= before.genesis.time) throwDamaged('the head is not after the genesis')
+
+  if (height < 1 || time <= firstState.genesis.time) throwDamaged('the head is not after the genesis')
   if (!equalBytes(stateRoot(state), head.stateRoot))
     throwDamaged(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
   return { ...state, head: { height, id, time } }
@@ -181,14 +185,15 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
 }
 
 /**
- * Loads the convictions without verifying the evidence again, because the state root covers them. A convicted
+ * Adds the convictions without verifying the evidence again, because the state root covers them. A convicted
  * key may be in no amendment, because a decision can drop an accepted admission [M6].
  */
-function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
-  if (convicted.size > MAX_VALIDATORS) throwDamaged(`there are ${convicted.size} convictions`)
+function restoreConvictions(state: State, stored: ReadonlyMap<number, Uint8Array>): State {
+  if (stored.size > MAX_VALIDATORS) throwDamaged(`there are ${stored.size} convictions`)
+
   let next = state
-  for (let index = 0; index < convicted.size; index++) {
-    const bytes = convicted.get(index) ?? throwDamaged(`conviction ${index} is missing`)
+  for (let index = 0; index < stored.size; index++) {
+    const bytes = stored.get(index) ?? throwDamaged(`conviction ${index} is missing`)
     const conviction = unwrapOrDamaged(`conviction ${index}`, decodeConviction(bytes))
     if (convictionOf(next, conviction.validator) !== undefined)
       throwDamaged(`conviction ${index} is of a key that is convicted already`)
@@ -197,8 +202,8 @@ function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array
   return next
 }
 
-/** Loads record and ceremony without verifying their content again, because the state root covers them. */
-function loadEntry(index: number, parts: ElectionParts): ElectionEntry {
+/** Decodes record and ceremony without verifying their content again, because the state root covers them. */
+function decodeEntry(index: number, parts: ElectionParts): ElectionEntry {
   const [record, ceremony] = [decodeStoredRecord(parts), decodeStoredCeremony(parts)]
   if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)) throwDamaged('the ceremony has another root')
   return { index, record, ceremony, rolls: [] }
@@ -207,17 +212,17 @@ function loadEntry(index: number, parts: ElectionParts): ElectionEntry {
 /** Adds the next election to a state. */
 type AddElection = (state: State, index: number, parts: ElectionParts) => State
 
-function addWhole(state: State, index: number, parts: ElectionParts): State {
-  return withElection(state, runAtOnce(rebuildLists(loadEntry(index, parts), parts)))
+function addWithLists(state: State, index: number, parts: ElectionParts): State {
+  return withElection(state, runAtOnce(rebuildLists(decodeEntry(index, parts), parts)))
 }
 
-function addingWithoutLists(cache: readonly StartCacheItem[]): AddElection {
+function createAdderWithoutLists(cache: readonly StartCacheItem[]): AddElection {
   const items = new Map(cache.map((item) => [item.index, item]))
   return (state, index, parts) => {
     const item = items.get(index)
     const entry = item && restoreCachedEntry(item, parts)
     return item && entry
       ? withElection(state, entry, item.root)
-      : withElection(state, loadEntry(index, parts))
+      : withElection(state, decodeEntry(index, parts))
   }
 }

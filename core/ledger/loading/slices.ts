@@ -28,14 +28,14 @@ export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<v
 export function* buildHashedList(
   depth: number,
   length: number,
-  value: (index: number) => Uint8Array | undefined,
+  getValue: (index: number) => Uint8Array | undefined,
 ): SlicedWork<ListTree> {
   let list = zeroList(depth, length)
   for (let from = 0; from < length; from += SLICE_VALUES) {
     const values: [number, Uint8Array][] = []
     for (let index = from; index < Math.min(length, from + SLICE_VALUES); index++) {
-      const one = value(index)
-      if (one !== undefined) values.push([index, one])
+      const value = getValue(index)
+      if (value !== undefined) values.push([index, value])
     }
     list = withValues(list, values)
     listRoot(list)

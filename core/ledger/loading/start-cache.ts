@@ -60,33 +60,40 @@ const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
 
 export const encodeStartCache: ssz.SszEncode<readonly StartCacheItem[]> = (items) => {
   const bytes = ITEMS.encode(items)
-  return concat(checksumOf(bytes), bytes)
+  return concat(computeChecksum(bytes), bytes)
 }
 
 export const decodeStartCache: ssz.SszDecode<readonly StartCacheItem[]> = (file) => {
   const bytes = file.subarray(ROOT_BYTES)
-  return equalBytes(file.subarray(0, ROOT_BYTES), checksumOf(bytes))
+  return equalBytes(file.subarray(0, ROOT_BYTES), computeChecksum(bytes))
     ? ITEMS.decode(bytes)
     : refuse('malformed', 'the checksum differs')
 }
 
-function checksumOf(bytes: Uint8Array): Uint8Array {
+function computeChecksum(bytes: Uint8Array): Uint8Array {
   return sha256(concat(utf8(FORMAT), bytes))
 }
 
-const items = new WeakMap<ElectionEntry, StartCacheItem>()
+const itemsByEntry = new WeakMap<ElectionEntry, StartCacheItem>()
 
 /** Returns the item of each evicted election. An unchanged election always has the same object. */
 export function buildStartCache({ inside: { elections, records } }: State): readonly StartCacheItem[] {
-  const newItem = (entry: ElectionEntry): StartCacheItem => {
+  const createItem = (entry: ElectionEntry): StartCacheItem => {
     const { index, ceremony } = entry
     const { companion, ...stored } = entry.record
-    const digest = digestOf({ record: encodeRecord(stored), ceremony: encodeCeremony(ceremony), companion })
+    const digest = hashEntryParts({
+      record: encodeRecord(stored),
+      ceremony: encodeCeremony(ceremony),
+      companion,
+    })
     const item = { ...briefOf(entry), index, root: valueAt(records, index), digest }
-    items.set(entry, item)
+    itemsByEntry.set(entry, item)
     return item
   }
-  return [...elementsOf(elections)].flatMap((one) => (hasLists(one) ? [] : (items.get(one) ?? newItem(one))))
+
+  return [...elementsOf(elections)].flatMap((entry) =>
+    hasLists(entry) ? [] : (itemsByEntry.get(entry) ?? createItem(entry)),
+  )
 }
 
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
@@ -95,16 +102,17 @@ export function restoreCachedEntry(
   { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {
   const parts = { record, ceremony, companion }
-  if (turnout !== undefined || !equalBytes(digestOf(parts), item.digest)) return undefined
+  if (turnout !== undefined || !equalBytes(hashEntryParts(parts), item.digest)) return undefined
+
   const entry = createLazyEntry(item.index, item, {
     record: () => decodeStoredRecord(parts),
     ceremony: () => decodeStoredCeremony(parts),
   })
-  items.set(entry, item)
+  itemsByEntry.set(entry, item)
   return entry
 }
 
-function digestOf({ record, ceremony, companion }: EntryParts): Uint8Array {
+function hashEntryParts({ record, ceremony, companion }: EntryParts): Uint8Array {
   const parts = [record, ceremony, companion === undefined ? undefined : utf8(companion)]
   return sha256(concat(...parts.map((part) => (part === undefined ? ZERO_ROOT : sha256(part)))))
 }

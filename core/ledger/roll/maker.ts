@@ -44,9 +44,11 @@ export function checkFingerprint(
     return fingerprint === undefined
       ? ok(undefined)
       : refuse('roll-invalid', 'the draft names no maker, so a signature names no register')
+
   if (fingerprint === undefined)
     return refuse('roll-invalid', 'the draft names a maker, so a signature must name the sealed register')
   if (equalBytes(registrar, maker)) return ok(undefined)
+
   if (lacksMakersSignature(record)) return refuse('roll-invalid', 'the maker of the codes must sign first')
   if (isRemoved(state, 'registrar', maker))
     return refuse('roll-invalid', "the validators have removed the maker's key; its seat needs a successor")

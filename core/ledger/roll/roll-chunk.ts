@@ -27,7 +27,7 @@ export const ROLL_CHUNK: KindRules<'rollChunk'> = {
   explainPhase: (_, election) => checkNoRoll(election),
   check: (election, chunk, at) => {
     const checked = checkRollChunk(election, chunk)
-    return checked.ok && applies('limits', at) ? checkRollShare(at.state, chunk.registrar) : checked
+    return checked.ok && applies('limits', at) ? checkPendingRoom(at.state, chunk.registrar) : checked
   },
   proofs: { verify: verifyChunk, isLasting: true },
   apply: applyRollChunk,
@@ -43,23 +43,23 @@ function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
 }
 
 function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>): Checked {
-  const vacant = checkNoRoll(election)
-  if (!vacant.ok) return vacant
+  const noRoll = checkNoRoll(election)
+  if (!noRoll.ok) return noRoll
   if (applies('completePolls', election.record) && awaitsItsPoll(election.record))
     return refuse('roll-invalid', INCOMPLETE_POLL)
-  const allowed = checkPublisher(election.record, chunk.registrar)
-  if (!allowed.ok) return allowed
+  const publisher = checkPublisher(election.record, chunk.registrar)
+  if (!publisher.ok) return publisher
+
   const form = checkChunk(chunk)
   if (!form.ok) return form
   const mixed = checkMixedRoll(election.record, chunk)
   if (!mixed.ok) return mixed
+
   const complete = election.rolls.find(
     ({ roll, hash }) => roll !== undefined && equalBytes(hash, chunk.rollHash),
   )
   if (complete !== undefined) return refuse('roll-exists', 'this roll is complete')
-  const pending = election.rolls.find(
-    ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
-  )
+
   const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
   const stepped = checkStep(chunk, step)
   if (!stepped.ok) return stepped
@@ -71,6 +71,10 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
           ? WITHOUT_MAKER
           : 'another registrar must publish this one'),
     )
+
+  const pending = election.rolls.find(
+    ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
+  )
   return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
 }
 
@@ -79,10 +83,10 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
  * maker may do so, because no other registrar can publish the correction [M1].
  */
 function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
-  const own = rolls.find((roll) => equalBytes(roll.registrar, registrar))
-  if (!applies('strictRolls', record) || own === undefined || isNamedMaker(record, registrar))
+  const earlierRoll = rolls.find((roll) => equalBytes(roll.registrar, registrar))
+  if (!applies('strictRolls', record) || earlierRoll === undefined || isNamedMaker(record, registrar))
     return ok(undefined)
-  return own.signers.every((signer) => equalBytes(signer, registrar))
+  return earlierRoll.signers.every((signer) => equalBytes(signer, registrar))
     ? ok(undefined)
     : refuse(
         'roll-invalid',
@@ -100,18 +104,19 @@ function checkMixedRoll(
 ): Checked {
   if (mixedQuestions(record.draft) === 0) return ok(undefined)
   if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
+
   const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
-  const max = maxMixedVoters(record)
-  return voters <= max
+  const maxVoters = maxMixedVoters(record)
+  return voters <= maxVoters
     ? ok(undefined)
-    : refuse('roll-invalid', `with rankings or grades, at most ${max} voters`)
+    : refuse('roll-invalid', `with rankings or grades, at most ${maxVoters} voters`)
 }
 
 /**
  * Counts the chunks in each registrar's pending rolls. The map's keys are the registrars' keys in
  * hexadecimal.
  */
-const pendingChunks = memoize(({ elections, live }: StateInternals): ReadonlyMap<string, number> => {
+const countPendingChunks = memoize(({ elections, live }: StateInternals): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>()
   for (const index of live)
     for (const { registrar, chunks } of elementAt(elections, index).rolls) {
@@ -125,8 +130,8 @@ const pendingChunks = memoize(({ elections, live }: StateInternals): ReadonlyMap
  * Checks that a registrar's pending rolls have room for another chunk. Chunks in the present block are not
  * counted yet. The limit exists because every node keeps a pending roll in memory.
  */
-function checkRollShare({ inside }: State, registrar: Uint8Array): Checked {
-  if ((pendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
+function checkPendingRoom({ inside }: State, registrar: Uint8Array): Checked {
+  if ((countPendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
   return refuse(
     'roll-invalid',
     `this registrar's rolls that wait for signatures take the room of ${MAX_PENDING_CHUNKS * CHUNK_ENTRIES} ` +
@@ -143,11 +148,13 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     if (error !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${error}`)
   }
+
   // If the roll has only one chunk, check the roll's hash here, before the chunk enters the mempool.
   // Otherwise each validator would keep an invalid roll in its mempool until it tried to put the roll into a
   // block.
-  const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, packEntries(entries)) : undefined
-  return whole?.ok === false ? whole : ok(undefined)
+  const wholeRoll =
+    chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, packEntries(entries)) : undefined
+  return wholeRoll?.ok === false ? wholeRoll : ok(undefined)
 }
 
 /**
@@ -163,20 +170,22 @@ function applyRollChunk(
   chunk: TransactionOf<'rollChunk'>,
   { log }: ApplyContext,
 ): ApplyResult {
-  const before = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
-  const isSame = before !== undefined && equalBytes(before.hash, chunk.rollHash)
+  const earlierRoll = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
+  const isSameRoll = earlierRoll !== undefined && equalBytes(earlierRoll.hash, chunk.rollHash)
   const bytes = packEntries(chunk.entries)
-  const next = withChunk(isSame ? before : newPendingRoll(chunk), chunk.index, bytes)
+  const next = withChunk(isSameRoll ? earlierRoll : newPendingRoll(chunk), chunk.index, bytes)
   if (!next.ok) {
-    if (!isSame || !applies('strictRolls', election.record)) return next
-    removeChunks(election, before, log)
-    return ok({ ...election, rolls: election.rolls.filter((roll) => roll !== before) })
+    if (!isSameRoll || !applies('strictRolls', election.record)) return next
+    removeChunks(election, earlierRoll, log)
+    return ok({ ...election, rolls: election.rolls.filter((roll) => roll !== earlierRoll) })
   }
-  if (before !== undefined && !isSame) removeChunks(election, before, log)
+
+  if (earlierRoll !== undefined && !isSameRoll) removeChunks(election, earlierRoll, log)
   log.put(chunkKey(election.index, chunk.registrar, chunk.index), bytes)
-  const rolls = isSame
-    ? election.rolls.map((roll) => (roll === before ? next.value : roll))
-    : [...election.rolls.filter((roll) => roll !== before), next.value]
+
+  const rolls = isSameRoll
+    ? election.rolls.map((roll) => (roll === earlierRoll ? next.value : roll))
+    : [...election.rolls.filter((roll) => roll !== earlierRoll), next.value]
   const published = { ...election, rolls }
-  return ok(isSame ? published : afterRollBegun(published, chunk.registrar, before !== undefined))
+  return ok(isSameRoll ? published : afterRollBegun(published, chunk.registrar, earlierRoll !== undefined))
 }

@@ -41,20 +41,23 @@ function checkRollSignature(
   signature: TransactionOf<'rollSignature'>,
   at: CheckContext,
 ): Checked {
-  const vacant = checkNoRoll(election)
-  if (!vacant.ok) return vacant
+  const noRoll = checkNoRoll(election)
+  if (!noRoll.ok) return noRoll
+
   const { registrar, rollHash, spares, fingerprint } = signature
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
   if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
   if (missingPieces(election.record) > 0)
     return refuse('files-missing', "the administrator has not published all of the election's files")
-  const aside = checkSpares(election.record, pending.roll, spares)
-  if (!aside.ok) return aside
-  const sealed = checkFingerprint(election.record, signature, at)
-  if (!sealed.ok) return sealed
+
+  const checkedSpares = checkSpares(election.record, pending.roll, spares)
+  if (!checkedSpares.ok) return checkedSpares
+  const checkedFingerprint = checkFingerprint(election.record, signature, at)
+  if (!checkedFingerprint.ok) return checkedFingerprint
   const error = copyError(election.record, at.find)
   if (error !== undefined) return refuse('roll-invalid', error)
+
   const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
   return isSigner && hasSignedSpares(election.record, registrar, spares, fingerprint)
     ? refuse('already-signed', 'this registrar has signed this roll already')
@@ -74,15 +77,19 @@ function applyRollSignature(
   const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares, fingerprint)
   const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
-  const all = [...pending.signers, registrar]
-  const signers = all.filter(
+
+  const allSigners = [...pending.signers, registrar]
+  const signers = allSigners.filter(
     (signer) =>
       hasSignedSpares(election.record, signer, spares, fingerprint) && !isRemoved(state, 'registrar', signer),
   )
   if (signers.length < election.record.draft.registrarThreshold) {
-    const rolls = election.rolls.map((other) => (other === pending ? { ...pending, signers: all } : other))
+    const rolls = election.rolls.map((other) =>
+      other === pending ? { ...pending, signers: allSigners } : other,
+    )
     return ok({ ...election, rolls })
   }
+
   for (const other of election.rolls) if (other !== pending) removeChunks(election, other, log)
   const { hash, isWeighted, roll } = pending
   const { root, voters, totalWeight } = roll
@@ -113,6 +120,7 @@ function applyRollSignature(
  */
 export function withoutSignature<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
   if (!applies('strictRolls', election.record)) return election
+
   const isMaker = isNamedMaker(election.record, registrar)
   const rolls = election.rolls.map((roll) => ({
     ...roll,

@@ -40,12 +40,12 @@ const AMENDMENT: ssz.SszSchema<Amendment> = ssz.container({
   decided: ssz.UINT64,
   isAccepted: ssz.BOOLEAN,
 })
-const amendmentsUpTo = (max: number): ssz.SszCodec<readonly Amendment[]> =>
+const createAmendmentsCodec = (max: number): ssz.SszCodec<readonly Amendment[]> =>
   ssz.codecOf(ssz.listOf(AMENDMENT, max), MAX_AMENDMENTS_BYTES)
-const amendments = amendmentsUpTo(MAX_AMENDMENTS_EVER)
+const amendmentsCodec = createAmendmentsCodec(MAX_AMENDMENTS_EVER)
 
-export const encodeAmendments: ssz.SszEncode<readonly Amendment[]> = amendments.encode
-export const decodeAmendments: ssz.SszDecode<readonly Amendment[]> = amendments.decode
+export const encodeAmendments: ssz.SszEncode<readonly Amendment[]> = amendmentsCodec.encode
+export const decodeAmendments: ssz.SszDecode<readonly Amendment[]> = amendmentsCodec.decode
 
 /**
  * Reads the amendments from the entries of a stored state. The amendments' key sorts first, so only the first
@@ -66,7 +66,7 @@ export async function amendmentsIn(
 export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = memoize((list) =>
   list.length === 0
     ? ZERO_ROOT
-    : (list.length > MAX_AMENDMENTS ? amendments : amendmentsUpTo(MAX_AMENDMENTS)).root(list),
+    : (list.length > MAX_AMENDMENTS ? amendmentsCodec : createAmendmentsCodec(MAX_AMENDMENTS)).root(list),
 )
 
 /** The part of a state that determines who holds an office. */
@@ -80,7 +80,7 @@ export interface Amended {
  * Caches amended genesis files. Each list of amendments has its own map, keyed by the number of amendments in
  * force.
  */
-const filesOf = memoize((_: readonly Amendment[]) => new Map<number, Genesis>())
+const amendedFilesOf = memoize((_: readonly Amendment[]) => new Map<number, Genesis>())
 
 /**
  * Returns the amended genesis file at a height. Up to two heights above the state's head, the result is
@@ -92,10 +92,12 @@ export function genesisAt({ genesis, inside }: Amended, height: number): Genesis
 
 export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: number): Genesis {
   if (list.length === 0) return genesis
+
   const inForce = list.filter(({ measure, isAccepted }) => isAccepted && measure.from <= height)
-  const files = filesOf(list)
-  const before = files.get(inForce.length)
-  if (before !== undefined) return before
+  const files = amendedFilesOf(list)
+  const cached = files.get(inForce.length)
+  if (cached !== undefined) return cached
+
   const file = inForce.reduce((amended, { measure }) => withMeasure(amended, measure), genesis)
   files.set(inForce.length, file)
   return file
@@ -104,30 +106,33 @@ export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: 
 export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   if (measure.kind === 'parameters')
     return { ...genesis, parameters: { ...genesis.parameters, ...measure.values } }
-  if (measure.kind === 'offices') return measure.changes.reduce(withChange, genesis)
-  const validators = genesis.validators.map((one) =>
-    equalBytes(one.publicKey, measure.validator) ? { ...one, addresses: measure.addresses } : one,
+  if (measure.kind === 'offices') return measure.changes.reduce(withOfficeChange, genesis)
+
+  const validators = genesis.validators.map((validator) =>
+    equalBytes(validator.publicKey, measure.validator)
+      ? { ...validator, addresses: measure.addresses }
+      : validator,
   )
   return { ...genesis, validators }
 }
 
-function withChange(genesis: Genesis, change: OfficeChange): Genesis {
+function withOfficeChange(genesis: Genesis, change: OfficeChange): Genesis {
   const { office } = change
   if (office === 'validator')
-    return { ...genesis, validators: changed(genesis.validators, change, (holder) => holder) }
-  return { ...genesis, [`${office}s`]: changed(holdersOf(genesis, office), change, partyOf) }
+    return { ...genesis, validators: changeSeats(genesis.validators, change, (holder) => holder) }
+  return { ...genesis, [`${office}s`]: changeSeats(holdersOf(genesis, office), change, partyOf) }
 }
 
 function partyOf({ name, publicKey }: GenesisValidator): Party {
   return { name, publicKey }
 }
 
-function changed<P extends Party>(
+function changeSeats<P extends Party>(
   seats: readonly P[],
   { leaving, joining }: OfficeChange,
-  seated: (holder: GenesisValidator) => P,
+  toSeat: (holder: GenesisValidator) => P,
 ): readonly P[] {
-  const newcomer = joining === undefined ? [] : [seated(joining)]
+  const newcomer = joining === undefined ? [] : [toSeat(joining)]
   if (leaving === undefined) return [...seats, ...newcomer]
   return seats.flatMap((seat) => (equalBytes(seat.publicKey, leaving) ? newcomer : [seat]))
 }

@@ -20,10 +20,10 @@ export function hasBit(set: BitSet, index: number): boolean {
 
 export function withBits(set: BitSet, indexes: Iterable<number>): BitSet {
   const parts = [...set]
-  for (const place of indexes) {
-    const index = Math.floor(place / PART_BITS)
-    if (parts[index] === set[index]) parts[index] = set[index]?.slice() ?? new Uint8Array(PART_BYTES)
-    parts[index]![(place % PART_BITS) >> 3]! |= 1 << (place & 7)
+  for (const index of indexes) {
+    const part = Math.floor(index / PART_BITS)
+    if (parts[part] === set[part]) parts[part] = set[part]?.slice() ?? new Uint8Array(PART_BYTES)
+    parts[part]![(index % PART_BITS) >> 3]! |= 1 << (index & 7)
   }
   return parts
 }

@@ -24,6 +24,7 @@ const briefs = new WeakMap<ElectionEntry, ElectionBrief>()
 export function briefOf(entry: ElectionEntry): ElectionBrief {
   const known = briefs.get(entry)
   if (known !== undefined) return known
+
   const { record } = entry
   const { draft, administrator, phase, ballots, voted, ending, course } = record
   return {

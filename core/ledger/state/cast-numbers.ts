@@ -15,16 +15,16 @@ export const NO_NUMBERS: CastNumbers = { entryBytes: 0, pages: [] }
 const NO_PAGE = new Uint8Array(0)
 
 /** Returns the offset of an index's entry, or the page's length if the index has none. */
-function offsetIn(page: Uint8Array, entryBytes: number, rollIndex: number): number {
-  let at = 0
-  while (at < page.length && page[at] !== rollIndex % PAGE_SLOTS) at += entryBytes
-  return at
+function findEntryOffset(page: Uint8Array, entryBytes: number, rollIndex: number): number {
+  let offset = 0
+  while (offset < page.length && page[offset] !== rollIndex % PAGE_SLOTS) offset += entryBytes
+  return offset
 }
 
 export function numbersAt({ entryBytes, pages }: CastNumbers, rollIndex: number): Uint8Array | undefined {
   const page = pages[Math.floor(rollIndex / PAGE_SLOTS)] ?? NO_PAGE
-  const at = offsetIn(page, entryBytes, rollIndex)
-  return at < page.length ? page.slice(at + 1, at + entryBytes) : undefined
+  const offset = findEntryOffset(page, entryBytes, rollIndex)
+  return offset < page.length ? page.slice(offset + 1, offset + entryBytes) : undefined
 }
 
 /** Sets the ciphertexts of these indexes. */
@@ -36,14 +36,15 @@ export function withNumbersAt(
   let { entryBytes } = before
   for (const [rollIndex, bytes] of cast) {
     entryBytes = 1 + bytes.length
-    const index = Math.floor(rollIndex / PAGE_SLOTS)
-    const old = pages[index] ?? NO_PAGE
-    const at = offsetIn(old, entryBytes, rollIndex)
-    const page = new Uint8Array(Math.max(old.length, at + entryBytes))
-    page.set(old)
-    page[at] = rollIndex % PAGE_SLOTS
-    page.set(bytes, at + 1)
-    pages[index] = page
+    const pageIndex = Math.floor(rollIndex / PAGE_SLOTS)
+    const oldPage = pages[pageIndex] ?? NO_PAGE
+    const offset = findEntryOffset(oldPage, entryBytes, rollIndex)
+
+    const page = new Uint8Array(Math.max(oldPage.length, offset + entryBytes))
+    page.set(oldPage)
+    page[offset] = rollIndex % PAGE_SLOTS
+    page.set(bytes, offset + 1)
+    pages[pageIndex] = page
   }
   return { entryBytes, pages }
 }
@@ -53,10 +54,10 @@ export function* iterateNumbers({
   entryBytes,
   pages,
 }: CastNumbers): Generator<readonly [number, Uint8Array]> {
-  for (const [index, page] of pages.entries()) {
+  for (const [pageIndex, page] of pages.entries()) {
     if (page === undefined) continue
     const offsets = Array.from({ length: page.length / entryBytes }, (_, i) => i * entryBytes)
-    for (const at of offsets.sort((a, b) => page[a]! - page[b]!))
-      yield [index * PAGE_SLOTS + page[at]!, page.subarray(at + 1, at + entryBytes)]
+    for (const offset of offsets.sort((a, b) => page[a]! - page[b]!))
+      yield [pageIndex * PAGE_SLOTS + page[offset]!, page.subarray(offset + 1, offset + entryBytes)]
   }
 }

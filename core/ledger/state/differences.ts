@@ -14,15 +14,15 @@ export interface ChangedElection {
 
 /** Returns the elections that differ between a state and a later state that was made from it. */
 export function findChangedElections(before: State, after: State): readonly ChangedElection[] {
-  const [old, now] = [before.inside.elections, after.inside.elections]
-  return findChangedIndexes(old, now).flatMap((index) => {
-    const { record } = elementAt(now, index)
-    const isNew = index >= old.length
+  const [oldElections, newElections] = [before.inside.elections, after.inside.elections]
+  return findChangedIndexes(oldElections, newElections).flatMap((index) => {
+    const { record } = elementAt(newElections, index)
+    const isNew = index >= oldElections.length
     // An eviction changes the entry, but not the record.
-    if (!isNew && elementAt(old, index).record === record) return []
+    if (!isNew && elementAt(oldElections, index).record === record) return []
     return {
       uuid: record.draft.uuid,
-      isCourseChanged: isNew || isCourseChanged(elementAt(old, index).record, record),
+      isCourseChanged: isNew || isCourseChanged(elementAt(oldElections, index).record, record),
     }
   })
 }

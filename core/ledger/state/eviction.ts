@@ -9,7 +9,7 @@
  *
  * Only a node evicts. Executing a block and `loadState` keep all lists.
  */
-import { copyWith } from '../../base/index.ts'
+import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { mixedQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
@@ -23,7 +23,10 @@ import { electionRecord, findEntry, type State } from './state.ts'
 export function isEvictable(state: State, entry: ElectionEntry): boolean {
   const brief = briefOf(entry)
   if (!brief.isExchange || !hasResult(brief)) return hasEnded(brief)
-  return hasEnded(electionRecord(state, exchangeIn(entry.record.draft.questions)!.election))
+
+  const exchange = exchangeIn(entry.record.draft.questions)
+  assert(exchange !== undefined, 'an exchange names its election')
+  return hasEnded(electionRecord(state, exchange.election))
 }
 
 /** Whether this election exists, and the state lacks its lists. */
@@ -33,7 +36,7 @@ export function isEvicted(state: State, uuid: string): boolean {
 }
 
 export function listEvictedUuids({ inside }: State): readonly string[] {
-  return [...elementsOf(inside.elections)].flatMap((one) => (hasLists(one) ? [] : briefOf(one).uuid))
+  return [...elementsOf(inside.elections)].flatMap((entry) => (hasLists(entry) ? [] : briefOf(entry).uuid))
 }
 
 /** Evicts the elections that have ended between two states. Returns the later state, and their lists. */
@@ -47,11 +50,18 @@ export function evictEnded(
   for (const index of findChangedIndexes(before.inside.elections, after.inside.elections)) {
     const { record } = elementAt(after.inside.elections, index)
     if (!hasEnded(record)) continue
+
     for (const uuid of [record.draft.uuid, ...exchangeUuidsWhile(record.draft.uuid, exists)]) {
-      const one = findEntry(state, uuid)!
-      if (!hasLists(one) || !isEvictable(state, one)) continue
-      evicted.push(one)
-      state = withEntry(state, { index: one.index, record: one.record, ceremony: one.ceremony, rolls: [] })
+      const entry = findEntry(state, uuid)
+      assert(entry !== undefined, 'an ended election and its exchanges are in the state')
+      if (!hasLists(entry) || !isEvictable(state, entry)) continue
+      evicted.push(entry)
+      state = withEntry(state, {
+        index: entry.index,
+        record: entry.record,
+        ceremony: entry.ceremony,
+        rolls: [],
+      })
     }
   }
   return { state, evicted }
@@ -74,12 +84,12 @@ const BYTES = { election: 32_768, voter: 64, ballot: 200, strike: 100, ticket: 1
 /** Estimates the memory that an election's lists take. */
 export function estimateListBytes(record: ElectionRecord): number {
   const { draft, roll, ballots, paper, tickets, mixing, review, decryptions } = record
-  const works = mixing === undefined || review ? 0 : 1 + mixing.shuffles.length + decryptions.length
+  const mixnetSteps = mixing === undefined || review ? 0 : 1 + mixing.shuffles.length + decryptions.length
   return (
     BYTES.election +
     BYTES.voter * (roll?.voters ?? 0) +
     BYTES.strike * (paper?.named ?? 0) +
     BYTES.ticket * (tickets?.named ?? 0) +
-    ballots * (BYTES.ballot + mixedQuestions(draft) * (BYTES.number + BYTES.mixed * works))
+    ballots * (BYTES.ballot + mixedQuestions(draft) * (BYTES.number + BYTES.mixed * mixnetSteps))
   )
 }

@@ -121,8 +121,8 @@ export function encodeSignedStatements(
   { slot, first, second }: Equivocation,
 ): readonly [Uint8Array, Uint8Array] {
   assert(networkId.length === 32, 'a network id has 32 bytes')
-  const place = concat(STATEMENT_TAG, networkId, slots.encode(slot))
-  return [concat(place, first.content), concat(place, second.content)]
+  const prefix = concat(STATEMENT_TAG, networkId, slots.encode(slot))
+  return [concat(prefix, first.content), concat(prefix, second.content)]
 }
 
 export const convictionsRoot: (list: readonly Conviction[]) => Uint8Array = memoize(convictionLists.root)

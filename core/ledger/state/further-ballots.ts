@@ -24,12 +24,12 @@ export function countFurtherBallots({ parts }: FurtherBallots, rollIndex: number
 /** Adds one further ballot for each entry of `rollIndexes`. */
 export function withFurtherBallots(before: FurtherBallots, rollIndexes: readonly number[]): FurtherBallots {
   if (rollIndexes.length === 0) return before
+
   const parts = [...before.parts]
   for (const rollIndex of rollIndexes) {
-    const [index, at] = [Math.floor(rollIndex / PART_SLOTS), rollIndex % PART_SLOTS]
-    if (parts[index] === before.parts[index])
-      parts[index] = parts[index]?.slice() ?? new Uint8Array(PART_SLOTS)
-    parts[index]![at] = Math.min(MAX_COUNT, parts[index]![at]! + 1)
+    const [part, slot] = [Math.floor(rollIndex / PART_SLOTS), rollIndex % PART_SLOTS]
+    if (parts[part] === before.parts[part]) parts[part] = parts[part]?.slice() ?? new Uint8Array(PART_SLOTS)
+    parts[part]![slot] = Math.min(MAX_COUNT, parts[part]![slot]! + 1)
   }
   return { total: before.total + rollIndexes.length, parts }
 }

@@ -70,8 +70,8 @@ export function newGovernance(version = 1): Governance {
  */
 export const governanceRoot: (governance: Governance) => Uint8Array = memoize((governance) => {
   const { decisions, version, upgrade, motions } = governance
-  const isNothing = decisions === 0 && version === 1 && upgrade === undefined && motions.length === 0
-  return isNothing ? ZERO_ROOT : governances.root(governance)
+  const isUntouched = decisions === 0 && version === 1 && upgrade === undefined && motions.length === 0
+  return isUntouched ? ZERO_ROOT : governances.root(governance)
 })
 
 /** Returns the protocol version at a height, according to these decisions. */

@@ -59,7 +59,7 @@ export const headCodec: ssz.SszCodec<StoredHead> = ssz.codecOf(
  * Builds a key from the letter for its kind, followed by `parts`. A part is either a number, written as four
  * big-endian bytes, or a registrar's key.
  */
-function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
+function encodeKey(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
   const bytes = [kind.charCodeAt(0)]
   for (const part of parts)
     if (typeof part === 'number') bytes.push(part >>> 24, part >>> 16, part >>> 8, part)
@@ -67,26 +67,28 @@ function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8A
   return new Uint8Array(bytes)
 }
 
-export const headKey = (): Uint8Array => keyOf('h')
-export const governanceKey = (): Uint8Array => keyOf('g')
+export const headKey = (): Uint8Array => encodeKey('h')
+export const governanceKey = (): Uint8Array => encodeKey('g')
 /**
  * Returns the key of the amendments. It sorts first, so that they can be read without the rest of the state.
  */
-export const amendmentsKey = (): Uint8Array => keyOf('a')
-export const recordKey = (election: number): Uint8Array => keyOf('r', election)
-export const turnoutKey = (election: number): Uint8Array => keyOf('u', election)
-export const companionKey = (election: number): Uint8Array => keyOf('o', election)
-export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election)
+export const amendmentsKey = (): Uint8Array => encodeKey('a')
+export const recordKey = (election: number): Uint8Array => encodeKey('r', election)
+export const turnoutKey = (election: number): Uint8Array => encodeKey('u', election)
+export const companionKey = (election: number): Uint8Array => encodeKey('o', election)
+export const ceremonyKey = (election: number): Uint8Array => encodeKey('k', election)
 export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
-  keyOf('c', election, registrar, chunk)
-export const boardKey = (election: number, position: number): Uint8Array => keyOf('b', election, position)
-export const strikeKey = (election: number, rollIndex: number): Uint8Array => keyOf('s', election, rollIndex)
-export const numbersKey = (election: number, rollIndex: number): Uint8Array => keyOf('n', election, rollIndex)
+  encodeKey('c', election, registrar, chunk)
+export const boardKey = (election: number, position: number): Uint8Array => encodeKey('b', election, position)
+export const strikeKey = (election: number, rollIndex: number): Uint8Array =>
+  encodeKey('s', election, rollIndex)
+export const numbersKey = (election: number, rollIndex: number): Uint8Array =>
+  encodeKey('n', election, rollIndex)
 export const partKey = (election: number, owner: number, part: number): Uint8Array =>
-  keyOf('p', election, owner, part)
-export const mixedKey = (election: number, number: number): Uint8Array => keyOf('m', election, number)
-export const ticketKey = (election: number, number: number): Uint8Array => keyOf('t', election, number)
-export const convictionKey = (rollIndex: number): Uint8Array => keyOf('v', rollIndex)
+  encodeKey('p', election, owner, part)
+export const mixedKey = (election: number, number: number): Uint8Array => encodeKey('m', election, number)
+export const ticketKey = (election: number, number: number): Uint8Array => encodeKey('t', election, number)
+export const convictionKey = (number: number): Uint8Array => encodeKey('v', number)
 
 /** The keys from `from` up to, but not including, `to`. Without `to`, the range has no end. */
 export interface KeyRange {
@@ -97,15 +99,15 @@ export interface KeyRange {
 /** The kinds of key that hold an election's lists, ascending. */
 const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
-export const headRange = (): KeyRange => ({ from: headKey(), to: keyOf('i') })
-export const turnoutRange = (): KeyRange => ({ from: keyOf('u'), to: keyOf('v') })
+export const headRange = (): KeyRange => ({ from: headKey(), to: encodeKey('i') })
+export const turnoutRange = (): KeyRange => ({ from: encodeKey('u'), to: encodeKey('v') })
 
 /** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
 export function listRanges(
   first: number,
   end: number = first + 1,
 ): readonly (KeyRange & { readonly to: Uint8Array })[] {
-  return LIST_KINDS.map((kind) => ({ from: keyOf(kind, first), to: keyOf(kind, end) }))
+  return LIST_KINDS.map((kind) => ({ from: encodeKey(kind, first), to: encodeKey(kind, end) }))
 }
 
 /** Returns the index of the election to which a key in {@link listRanges} belongs. */
@@ -115,8 +117,8 @@ export function electionIndexOfKey(key: Uint8Array): number {
 
 /** Returns the ranges of all keys that are not in the {@link listRanges} of this many elections. */
 export function rangesBesideLists(elections: number): readonly KeyRange[] {
-  const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => keyOf(kind, elections))]
-  const ends = LIST_KINDS.map((kind) => keyOf(kind, 0))
+  const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => encodeKey(kind, elections))]
+  const ends = LIST_KINDS.map((kind) => encodeKey(kind, 0))
   return starts.map((from, i) => ({ from, to: ends[i] }))
 }
 
@@ -127,11 +129,12 @@ export function boardEntries(ids: readonly Uint8Array[], rollIndexes: readonly n
   for (const [i, id] of ids.entries()) {
     bytes.set(id, i * BOARD_ENTRY_BYTES)
     // A `DataView` would make V8 move a short array off its heap, which is slow.
-    for (let at = 1; at <= 4; at++)
-      bytes[(i + 1) * BOARD_ENTRY_BYTES - at] = (rollIndexes[i] ?? 0) >>> (8 * at - 8)
+    for (let fromEnd = 1; fromEnd <= 4; fromEnd++)
+      bytes[(i + 1) * BOARD_ENTRY_BYTES - fromEnd] = (rollIndexes[i] ?? 0) >>> (8 * fromEnd - 8)
   }
   return bytes
 }
+
 /** Collects a block's changes to the stored state, keeping only the last value of each key. */
 export interface ChangeLog {
   put(key: Uint8Array, value: Uint8Array): void

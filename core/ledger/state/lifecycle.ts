@@ -71,13 +71,14 @@ const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
 }
 
 /** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
-function moved<E extends ElectionEntry>(
+function makeMove<E extends ElectionEntry>(
   election: E,
   move: LifecycleMove,
   update: (election: E) => E = (same) => same,
 ): E {
   const { from, to } = LIFECYCLE[move]
   assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
+
   const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
   const record = copyWith(updated.record, { phase: PHASES[to] })
   assert(statusOf(record) === to, 'a move leads to its status')
@@ -95,7 +96,7 @@ interface Transition {
 }
 
 /** Says what time does next to an election; undefined if only transactions can move it. */
-function transitionOf(record: ElectionRecord, hasKey: boolean): Transition | undefined {
+function findNextTransition(record: ElectionRecord, hasKey: boolean): Transition | undefined {
   const { phase, draft, course } = record
   const opensByHand = course?.awaitsOpening === true
   switch (phase) {
@@ -123,17 +124,20 @@ export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
   return needsSorting && fatalShortage(record) === undefined ? 'sort' : 'count'
 }
 
-type Living = Pick<ElectionState, 'record' | 'ceremony'>
+type ClockedElection = Pick<ElectionState, 'record' | 'ceremony'>
 
 /** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
-export function findDueMove({ record, ceremony }: Living, time: number): Transition['move'] | undefined {
+export function findDueMove(
+  { record, ceremony }: ClockedElection,
+  time: number,
+): Transition['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
-  const turn = transitionOf(record, ceremony.step === 'done')
-  return turn !== undefined && time >= turn.at ? turn.move : undefined
+  const transition = findNextTransition(record, ceremony.step === 'done')
+  return transition !== undefined && time >= transition.at ? transition.move : undefined
 }
 
 /** Returns an election's phase after the moves that are due at `time`, even if no block has made them yet. */
-export function phaseAt(election: Living, time: number): Phase {
+export function phaseAt(election: ClockedElection, time: number): Phase {
   const { record, ceremony } = election
   const move = findDueMove(election, time)
   if (move === undefined) return record.phase
@@ -142,7 +146,7 @@ export function phaseAt(election: Living, time: number): Phase {
 
 /** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
 export function nextTurnOf(record: ElectionRecord): number {
-  return transitionOf(record, true)?.at ?? Number.POSITIVE_INFINITY
+  return findNextTransition(record, true)?.at ?? Number.POSITIVE_INFINITY
 }
 
 /**
@@ -152,62 +156,67 @@ export function nextTurnOf(record: ElectionRecord): number {
 export function freezeIfReady(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
+
   const error = structureError(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
   if (error !== undefined) return failElection(election, error)
+
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
-  const computed = electionWith(record.draft, publicKey)
-  const fields = { electionKey: encodePoint(publicKey), electionHash: computed.hash }
-  return moved(withRecord({ ...election, election: computed }, fields), 'freeze')
+  const beleniosElection = electionWith(record.draft, publicKey)
+  const fields = { electionKey: encodePoint(publicKey), electionHash: beleniosElection.hash }
+  return makeMove(withRecord({ ...election, election: beleniosElection }, fields), 'freeze')
 }
 
 /** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
 export function openElection(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
   const mixing = newMixing(election)
-  const fields = { board: computeSetupHead(election), ...(mixing && { mixing }) }
-  return moved(withRecord({ ...election, tally }, fields), 'open')
+  const board = computeSetupHead(election)
+  const fields = mixing === undefined ? { board } : { board, mixing }
+  return makeMove(withRecord({ ...election, tally }, fields), 'open')
 }
 
 /** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
 function newMixing(election: ElectionState): Mixing | undefined {
-  return mixedQuestions(election.record.draft) === 0
-    ? undefined
-    : {
-        numbersRoot: listRoot(election.numbersHashes),
-        turn: 0,
-        deadline: 0,
-        shuffles: [],
-        faults: [],
-        publications: [],
-      }
+  if (mixedQuestions(election.record.draft) === 0) return undefined
+  return {
+    numbersRoot: listRoot(election.numbersHashes),
+    turn: 0,
+    deadline: 0,
+    shuffles: [],
+    faults: [],
+    publications: [],
+  }
 }
 
 /** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
 export function holdCount(election: ElectionState, heldUntil: number): ElectionState {
   const { course, ending } = election.record
   if (course?.heldUntil === heldUntil) return election
-  const wait = (one: ElectionState): ElectionState => withCourse(one, { heldUntil })
-  return course?.heldUntil === undefined ? moved(election, ending ? 'close' : 'hold', wait) : wait(election)
+
+  const setHeldUntil = (entry: ElectionState): ElectionState => withCourse(entry, { heldUntil })
+  return course?.heldUntil === undefined
+    ? makeMove(election, ending ? 'close' : 'hold', setHeldUntil)
+    : setHeldUntil(election)
 }
 
 /** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
 export function endCountWait(election: ElectionState): ElectionState {
-  return election.record.course?.heldUntil === undefined ? election : moved(election, 'resume')
+  return election.record.course?.heldUntil === undefined ? election : makeMove(election, 'resume')
 }
 
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
 export function beginSorting(election: ElectionState, time: number): ElectionState {
-  return moved(withRecord(counting(election, time), { board: computeSetupHead(election) }), 'sort')
+  return makeMove(withRecord(withCountBegun(election, time), { board: computeSetupHead(election) }), 'sort')
 }
 
 /** Hands the election to its trustees. From now on, the ballots that count are fixed. */
 export function beginDecrypting(election: ElectionState, time: number): ElectionState {
-  return moved(counting(election, time), 'count')
+  return makeMove(withCountBegun(election, time), 'count')
 }
 
-function counting(election: ElectionState, time: number): ElectionState {
+function withCountBegun(election: ElectionState, time: number): ElectionState {
   const { record } = election
   const count = record.ending?.count ?? { begunAt: time, failsAt: time + countMsOf(record) }
   return withEnding({ ...election, recent: NO_RECENT_BALLOTS }, { count })
@@ -216,7 +225,7 @@ function counting(election: ElectionState, time: number): ElectionState {
 /** Gives the election its result. `file` is the hash of the result's JSON. */
 export function recordResult(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
-  const next = moved(withRecord(election, { result, board }), 'tally')
+  const next = makeMove(withRecord(election, { result, board }), 'tally')
   // A signature for a cancellation must not help to void a result that its signer has not seen.
   return applies('reconciliation', next.record)
     ? withRequestsSpent(next, ({ kind }) => kind === 'cancel')
@@ -230,14 +239,14 @@ export function declareResult<E extends ElectionEntry>(
   isAccepted?: true,
 ): E {
   const noted = isAccepted ? withReconciliation(election, () => ({ isAccepted })) : election
-  return moved(noted, 'declare', (one) => withEnding(one, { declaration }))
+  return makeMove(noted, 'declare', (entry) => withEnding(entry, { declaration }))
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
 export function cancelElection<E extends ElectionEntry>(election: E, reason: string, time: number): E {
   const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
-  return moved(withCause(election, causeOf('cancelled', { reason })), move, (one) =>
-    withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
+  return makeMove(withCause(election, causeOf('cancelled', { reason })), move, (entry) =>
+    withCourse(entry, { reopenUntil: undefined, cancelledAt: time }),
   )
 }
 
@@ -245,9 +254,9 @@ export function cancelElection<E extends ElectionEntry>(election: E, reason: str
 export function failElection<E extends ElectionEntry>(election: E, cause: Cause): E {
   const { phase, ending } = election.record
   const ended = withCause(election, cause)
-  if (ending === undefined || (phase !== 'open' && phase !== 'sorting' && phase !== 'decrypting'))
-    return moved(ended, 'abandon')
-  return moved(ended, 'fail', (one) => withEnding(one, { failedIn: phase }))
+  const hasOpened = phase === 'open' || phase === 'sorting' || phase === 'decrypting'
+  if (ending === undefined || !hasOpened) return makeMove(ended, 'abandon')
+  return makeMove(ended, 'fail', (entry) => withEnding(entry, { failedIn: phase }))
 }
 
 function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {

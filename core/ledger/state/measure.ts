@@ -80,27 +80,28 @@ const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
       return value === undefined ? [] : [{ parameter, value }]
     }),
   (values) => {
-    const read: { -readonly [K in keyof Parameters]?: number } = {}
+    const parameters: { -readonly [K in keyof Parameters]?: number } = {}
     for (const [i, { parameter, value }] of values.entries()) {
       const name = PARAMETER_NAMES[parameter]
       if (name === undefined) throw new ssz.SszDecodeError(`no parameter is numbered ${parameter}`)
-      if (i > 0 && values[i - 1]!.parameter >= parameter)
+      const previous = values[i - 1]
+      if (previous !== undefined && previous.parameter >= parameter)
         throw new ssz.SszDecodeError('parameters out of order')
-      read[name] = value
+      parameters[name] = value
     }
-    return read
+    return parameters
   },
 )
 
 type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K }>, 'kind' | 'isLatest'>
-const bodyOf = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
+const createBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
 
 const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
-  upgrade: bodyOf({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
-  offices: bodyOf({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),
-  parameters: bodyOf({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
-  addresses: bodyOf({ validator: ssz.BYTES32, addresses: ADDRESSES, from: ssz.SAFE_UINT64 }),
+  upgrade: createBodyCodec({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
+  offices: createBodyCodec({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),
+  parameters: createBodyCodec({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
+  addresses: createBodyCodec({ validator: ssz.BYTES32, addresses: ADDRESSES, from: ssz.SAFE_UINT64 }),
 }
 /** The order determines a measure's first byte, so add new kinds at the end and never remove one. */
 const KINDS: readonly Measure['kind'][] = ['upgrade', 'offices', 'parameters', 'addresses', 'offices']
@@ -114,16 +115,19 @@ export function isMovable(measure: Measure): boolean {
 }
 
 export function encodeMeasure(measure: Measure): Uint8Array {
-  const first = isMovable(measure) ? LATEST_OFFICES : KINDS.indexOf(measure.kind) + FIRST_KIND
-  return concat(Uint8Array.of(first), BODIES[measure.kind].encode(measure as never))
+  const kindByte = isMovable(measure) ? LATEST_OFFICES : KINDS.indexOf(measure.kind) + FIRST_KIND
+  return concat(Uint8Array.of(kindByte), BODIES[measure.kind].encode(measure as never))
 }
 
 export const decodeMeasure: ssz.SszDecode<Measure> = (bytes) => {
   const kind = KINDS[(bytes[0] ?? 0) - FIRST_KIND]
   if (kind === undefined) return refuse('malformed', `no kind of measure is numbered ${bytes[0] ?? 'so'}`)
+
   const body = BODIES[kind].decode(bytes.slice(1))
   if (!body.ok) return body
-  return ok({ kind, ...body.value, ...(bytes[0] === LATEST_OFFICES && { isLatest: true }) } as Measure)
+
+  const measure = { kind, ...body.value }
+  return ok((bytes[0] === LATEST_OFFICES ? { ...measure, isLatest: true } : measure) as Measure)
 }
 
 export const MEASURE: ssz.SszSchema<Measure> = ssz.converted(

@@ -18,7 +18,7 @@ export function hasLeftOffice(
   height: number,
 ): boolean {
   if (isRegistered(holdersOf(genesisAt(network, height), office), key)) return false
-  return office !== 'trustee' || trusteeChanges(network, height).some((change) => isLeaving(change, key))
+  return office !== 'trustee' || listTrusteeChanges(network, height).some((change) => isLeaving(change, key))
 }
 
 /** Whether the next block refuses the signatures of this key. */
@@ -48,14 +48,14 @@ export function decidedOffices(network: Amended): Genesis {
  */
 export function findReplacementTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
-  for (const change of trusteeChanges(network, Number.POSITIVE_INFINITY))
+  for (const change of listTrusteeChanges(network, Number.POSITIVE_INFINITY))
     if (key !== undefined && isLeaving(change, key)) key = change.joining?.publicKey
   return decidedOffices(network).trustees.find(
     ({ publicKey }) => key !== undefined && equalBytes(publicKey, key),
   )
 }
 
-function trusteeChanges({ inside }: Amended, height: number): readonly OfficeChange[] {
+function listTrusteeChanges({ inside }: Amended, height: number): readonly OfficeChange[] {
   return inside.amendments
     .flatMap(({ measure, isAccepted }) =>
       isAccepted && measure.kind === 'offices' && measure.from <= height ? measure.changes : [],

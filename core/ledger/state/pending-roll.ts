@@ -8,6 +8,7 @@
  * slightly more than any other chunk.
  */
 import {
+  assert,
   equalBytes,
   ok,
   type Result,
@@ -89,8 +90,10 @@ export function checkChunk(chunk: Unsigned<Chunk>): Checked {
     return refuse('roll-invalid', `${entries.length} entries in a chunk, allowed are 1 to ${CHUNK_ENTRIES}`)
   if (index < count - 1 && entries.length < CHUNK_ENTRIES)
     return refuse('roll-invalid', `only the last chunk may have fewer than ${CHUNK_ENTRIES} entries`)
+
   for (const [i, { credential, weight }] of entries.entries()) {
-    if (i > 0 && compareCredentials(entries[i - 1]!.credential, credential) >= 0)
+    const previous = i > 0 ? entries[i - 1] : undefined
+    if (previous !== undefined && compareCredentials(previous.credential, credential) >= 0)
       return refuse('roll-invalid', `entry ${i} of chunk ${index} does not ascend: unsorted or twice there`)
     if (weight < 1n || weight > MAX_TOTAL_WEIGHT || (!isWeighted && weight !== 1n))
       return refuse('roll-invalid', `entry ${i} of chunk ${index} has a wrong weight`)
@@ -103,19 +106,19 @@ export function checkNextChunk(pending: PendingRoll, chunk: Chunk): Checked {
     return refuse('roll-invalid', 'number of chunks or weighting differs from the other chunks')
   if (pending.chunks.has(chunk.index))
     return refuse('roll-exists', `chunk ${chunk.index} of this roll is there already`)
-  const before = pending.chunks.get(chunk.index - 1)
-  const after = pending.chunks.get(chunk.index + 1)
-  if (before && compareCredentials(lastOf(before), chunk.entries[0]!.credential) >= 0)
+
+  const [first, last] = [chunk.entries[0], chunk.entries.at(-1)]
+  assert(first !== undefined && last !== undefined, 'a checked chunk has entries')
+  const previousChunk = pending.chunks.get(chunk.index - 1)
+  const nextChunk = pending.chunks.get(chunk.index + 1)
+  if (previousChunk && compareCredentials(lastCredentialOf(previousChunk), first.credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend from the one before`)
-  if (
-    after &&
-    compareCredentials(chunk.entries.at(-1)!.credential, unpackEntry(after.bytes, 0).credential) >= 0
-  )
+  if (nextChunk && compareCredentials(last.credential, unpackEntry(nextChunk.bytes, 0).credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend to the one after`)
   return ok(undefined)
 }
 
-function lastOf({ bytes }: HashedChunk): Uint8Array {
+function lastCredentialOf({ bytes }: HashedChunk): Uint8Array {
   return unpackEntry(bytes, bytes.length / ENTRY_BYTES - 1).credential
 }
 
@@ -130,12 +133,12 @@ export function withChunk(
 ): Result<PendingRoll, Rejection> {
   const chunks = new Map(pending.chunks).set(index, hashChunk(bytes))
   const hashes = withValue(pending.hashes, index, sha256(bytes))
-  const prefix = extended(pending.prefix, chunks, pending.isWeighted)
+  const prefix = extendPrefix(pending.prefix, chunks, pending.isWeighted)
   const next = { ...pending, chunks, hashes, prefix }
-  return chunks.size < pending.count ? ok(next) : completed(next)
+  return chunks.size < pending.count ? ok(next) : completeRoll(next)
 }
 
-function extended(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted: boolean): ListPrefix {
+function extendPrefix(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted: boolean): ListPrefix {
   let { next, hash } = prefix
   for (let chunk = chunks.get(next); chunk !== undefined; chunk = chunks.get(next)) {
     const lines = formatCredentials(chunk.bytes, isWeighted)
@@ -145,11 +148,16 @@ function extended(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted:
   return { next, hash }
 }
 
-function completed(pending: PendingRoll): Result<PendingRoll, Rejection> {
-  const chunks = Array.from({ length: pending.count }, (_, index) => pending.chunks.get(index)!)
+function completeRoll(pending: PendingRoll): Result<PendingRoll, Rejection> {
+  const chunks = Array.from({ length: pending.count }, (_, index) => {
+    const chunk = pending.chunks.get(index)
+    assert(chunk !== undefined, 'a complete roll has all its chunks')
+    return chunk
+  })
   const roll = buildRoll(chunks)
   if (roll.totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('roll-invalid', `total weight ${roll.totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
+
   const hash = pending.prefix.hash.with(']').digest()
   if (!equalBytes(hash, pending.hash))
     return refuse('roll-invalid', `the whole roll has hash ${toHex(hash)}, not the promised one`)

@@ -35,7 +35,7 @@ export function countRecentBallots(
   time: number,
 ): number {
   if (minute !== minuteOf(time)) return 0
-  return counts.reduce((sum, ofBlock) => sum + (ofBlock.get(rollIndex) ?? 0), 0)
+  return counts.reduce((sum, blockCounts) => sum + (blockCounts.get(rollIndex) ?? 0), 0)
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
@@ -70,6 +70,7 @@ export function rebuildRecentBallots(
   voterAt: (position: number) => number,
 ): RecentBallots {
   if (minute === 0) return NO_RECENT_BALLOTS
+
   const counts = new Map<number, number>()
   for (let position = from; position < length; position++) {
     const rollIndex = voterAt(position)

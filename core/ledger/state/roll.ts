@@ -114,11 +114,11 @@ const TEXT_ENTRIES = 1024
  * in memory.
  */
 export function* formatRoll({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
-  let before = '['
+  let separator = '['
   for (const { bytes } of chunks)
     for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
-      yield before + formatCredentials(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
-      before = ','
+      yield separator + formatCredentials(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
+      separator = ','
     }
   yield ']'
 }
@@ -129,6 +129,7 @@ export function measureRollText({ voters, chunks }: StoredRoll, isWeighted: bool
   const separators = voters + 1
   let length = voters * (digits + 2) + separators
   if (!isWeighted) return length
+
   for (const { bytes } of chunks)
     for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++)
       length += 1 + String(unpackWeight(bytes, rollIndex)).length
@@ -151,7 +152,9 @@ function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
 export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== CREDENTIAL_BYTES) return undefined
   const rollIndex = rollLowerBound(roll, credential)
-  return rollIndex < roll.voters && compareAt(roll, rollIndex, credential) === 0 ? rollIndex : undefined
+  return rollIndex < roll.voters && compareCredentialAt(roll, rollIndex, credential) === 0
+    ? rollIndex
+    : undefined
 }
 
 /** Returns the index of a ballot's voter; undefined if the credential is not on the roll. */
@@ -163,7 +166,7 @@ export function voterOf(roll: StoredRoll, ballot: AnyBallot): number | undefined
  * Compares the credential at an index on the roll with `credential`. Searches call this function very often,
  * so it avoids allocating a subarray.
  */
-function compareAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
+function compareCredentialAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
   return compareCredentials(
     chunkOf(roll, rollIndex).bytes,
     credential,
@@ -181,7 +184,7 @@ export function rollLowerBound(roll: StoredRoll, credential: Uint8Array): number
   let high = roll.sections[section + 1]!
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (compareAt(roll, middle, credential) < 0) low = middle + 1
+    if (compareCredentialAt(roll, middle, credential) < 0) low = middle + 1
     else high = middle
   }
   return low
@@ -196,7 +199,7 @@ function sectionOf(bytes: Uint8Array, at: number, count: number): number {
   return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
 }
 
-function sectionsOf(chunks: readonly HashedChunk[], voters: number): Uint32Array {
+function buildSections(chunks: readonly HashedChunk[], voters: number): Uint32Array {
   const count = Math.ceil(voters / SECTION_ENTRIES)
   const sections = new Uint32Array(count + 1)
   for (const { bytes } of chunks)
@@ -230,14 +233,16 @@ export function buildRoll(chunks: readonly HashedChunk[]): StoredRoll {
   )
   const voters = chunks.reduce((sum, { bytes }) => sum + bytes.length, 0) / ENTRY_BYTES
   assert(voters >= 1 && voters <= MAX_VOTERS, 'a roll has its limits')
+
   const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
   for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(hashLevel(tops.at(-1)!, depth))
   const root = hashPair(tops.at(-1)!, encodeLength(voters))
-  const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumOfWeights(bytes), 0n)
-  return { voters, totalWeight, chunks, tops, root, sections: sectionsOf(chunks, voters) }
+
+  const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumWeights(bytes), 0n)
+  return { voters, totalWeight, chunks, tops, root, sections: buildSections(chunks, voters) }
 }
 
-function sumOfWeights(bytes: Uint8Array): bigint {
+function sumWeights(bytes: Uint8Array): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   let sum = 0n
   for (let at = CREDENTIAL_BYTES; at < bytes.length; at += ENTRY_BYTES) sum += view.getBigUint64(at, true)
@@ -245,7 +250,7 @@ function sumOfWeights(bytes: Uint8Array): bigint {
 }
 
 /** Returns the root of each entry. Appends all-zero roots until there are `length` roots. */
-function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
+function hashEntries(bytes: Uint8Array, length: number): Uint8Array {
   const roots = new Uint8Array(length * ROOT_BYTES)
   writeEntryRoots(bytes, new Uint8Array(2 * roots.length), roots)
   return roots
@@ -268,23 +273,25 @@ function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Arra
 export function buildRollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8Array[] {
   const { bytes, nodes } = chunkOf(roll, rollIndex)
   const branch: Uint8Array[] = []
-  const take = (level: Uint8Array, index: number): void => {
+  const pushSibling = (level: Uint8Array, index: number): void => {
     const at = (index ^ 1) * ROOT_BYTES
     branch.push(at < level.length ? level.slice(at, at + ROOT_BYTES) : zeroHash(branch.length).slice())
   }
-  const inChunk = rollIndex % CHUNK_ENTRIES
-  const group = Math.floor(inChunk / GROUP_ENTRIES)
-  let level = entryRoots(
+
+  const indexInChunk = rollIndex % CHUNK_ENTRIES
+  const group = Math.floor(indexInChunk / GROUP_ENTRIES)
+  let level = hashEntries(
     bytes.subarray(group * GROUP_ENTRIES * ENTRY_BYTES, (group + 1) * GROUP_ENTRIES * ENTRY_BYTES),
     GROUP_ENTRIES,
   )
-  for (let index = inChunk % GROUP_ENTRIES; branch.length < GROUP_DEPTH; index >>= 1) {
-    take(level, index)
+  for (let index = indexInChunk % GROUP_ENTRIES; branch.length < GROUP_DEPTH; index >>= 1) {
+    pushSibling(level, index)
     level = hashLevel(level, branch.length)
   }
-  for (let node = GROUPS + group; node > 1; node >>= 1) take(nodes, node)
+
+  for (let node = GROUPS + group; node > 1; node >>= 1) pushSibling(nodes, node)
   for (const [depth, top] of roll.tops.entries())
-    if (depth < roll.tops.length - 1) take(top, Math.floor(rollIndex / CHUNK_ENTRIES) >> depth)
+    if (depth < roll.tops.length - 1) pushSibling(top, Math.floor(rollIndex / CHUNK_ENTRIES) >> depth)
   return [...branch, encodeLength(roll.voters)]
 }
 
@@ -297,5 +304,5 @@ export function isOnRoll(
 ): boolean {
   if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
     return false
-  return isInList(root, ROLL_DEPTH, rollIndex, entryRoots(packEntries([entry]), 1), branch)
+  return isInList(root, ROLL_DEPTH, rollIndex, hashEntries(packEntries([entry]), 1), branch)
 }

@@ -127,10 +127,10 @@ export const GOVERNANCE_NODE = 3
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
-const keysUpTo = (limit: number): SszCodec<readonly Uint8Array[]> =>
+const createKeysCodec = (limit: number): SszCodec<readonly Uint8Array[]> =>
   codecOf(listOf(BYTES32, limit), 32 * limit)
-const validatorKeys = keysUpTo(MAX_VALIDATORS)
-const partyKeys = keysUpTo(MAX_PARTIES)
+const validatorKeys = createKeysCodec(MAX_VALIDATORS)
+const partyKeys = createKeysCodec(MAX_PARTIES)
 
 export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
   return validatorKeys.root(keys)
@@ -160,10 +160,10 @@ export function firstState(genesis: Genesis, networkId: Uint8Array, release: Rel
 }
 
 const keyRootsOf = memoize(({ validators, administrators, registrars }: Genesis): KeyRoots => {
-  const keys = (parties: Genesis['registrars']): Uint8Array[] => parties.map((party) => party.publicKey)
+  const keysOf = (parties: Genesis['registrars']): Uint8Array[] => parties.map((party) => party.publicKey)
   return {
-    left: hashPair(validatorsRoot(keys(validators)), partyKeys.root(keys(administrators))),
-    registrars: partyKeys.root(keys(registrars)),
+    left: hashPair(validatorsRoot(keysOf(validators)), partyKeys.root(keysOf(administrators))),
+    registrars: partyKeys.root(keysOf(registrars)),
   }
 })
 
@@ -175,7 +175,7 @@ export function withKeysAt(state: State, height: number): State {
 
 /** Computes the SSZ root of the state: the 32 bytes that a block's header certifies. */
 export function stateRoot(state: State): Uint8Array {
-  return hashPair(firstFields(state), lastFields(state))
+  return hashPair(hashFirstFields(state), hashLastFields(state))
 }
 
 /**
@@ -185,7 +185,7 @@ export function stateRoot(state: State): Uint8Array {
  */
 export function buildRecordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
-  return [...buildListBranch(records, index), keyRoots.registrars, keyRoots.left, lastFields(state)]
+  return [...buildListBranch(records, index), keyRoots.registrars, keyRoots.left, hashLastFields(state)]
 }
 
 /**
@@ -208,15 +208,15 @@ export function isRecordIn(
 }
 
 export function buildConvictionsBranch(state: State): readonly Uint8Array[] {
-  return [uuidsRoot(state), governanceNode(state), firstFields(state)]
+  return [uuidsRoot(state), hashGovernanceNode(state), hashFirstFields(state)]
 }
 
 export function buildUuidsBranch(state: State): readonly Uint8Array[] {
-  return [convictionsRoot(state.inside.convictions), governanceNode(state), firstFields(state)]
+  return [convictionsRoot(state.inside.convictions), hashGovernanceNode(state), hashFirstFields(state)]
 }
 
 export function buildGovernanceBranch(state: State): readonly Uint8Array[] {
-  return [hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)), firstFields(state)]
+  return [hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)), hashFirstFields(state)]
 }
 
 function uuidsRoot(state: State): Uint8Array {
@@ -224,19 +224,19 @@ function uuidsRoot(state: State): Uint8Array {
 }
 
 /** Computes the node above the first four of the state's eight fields. */
-function firstFields({ inside: { keyRoots, records } }: State): Uint8Array {
+function hashFirstFields({ inside: { keyRoots, records } }: State): Uint8Array {
   return hashPair(keyRoots.left, hashPair(keyRoots.registrars, listRoot(records)))
 }
 
 /** Computes the node above the last four fields. */
-function lastFields(state: State): Uint8Array {
+function hashLastFields(state: State): Uint8Array {
   return hashPair(
     hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)),
-    governanceNode(state),
+    hashGovernanceNode(state),
   )
 }
 
-function governanceNode({ inside }: State): Uint8Array {
+function hashGovernanceNode({ inside }: State): Uint8Array {
   return hashPair(governanceRoot(inside.governance), amendmentsRoot(inside.amendments))
 }
 
@@ -244,31 +244,33 @@ function governanceNode({ inside }: State): Uint8Array {
  * Caches the SHA-256 of each uuid, because processing a ballot needs that hash several times. The cache is
  * cleared when it is full.
  */
-const uuidKeys = new Map<string, Uint8Array>()
+const uuidHashes = new Map<string, Uint8Array>()
 
 export function hashUuid(uuid: string): Uint8Array {
-  const known = uuidKeys.get(uuid)
+  const known = uuidHashes.get(uuid)
   if (known !== undefined) return known
-  const key = sha256(uuid)
-  if (uuidKeys.size >= MAX_LIVE_ELECTIONS) uuidKeys.clear()
-  uuidKeys.set(uuid, key)
-  return key
+
+  const hash = sha256(uuid)
+  if (uuidHashes.size >= MAX_LIVE_ELECTIONS) uuidHashes.clear()
+  uuidHashes.set(uuid, hash)
+  return hash
 }
 
 /**
  * Index of the election that the most recent lookup found, in whichever state. The next lookup is nearly
  * always for the same election.
  */
-let lastFound = 0
+let lastFoundIndex = 0
 
 export function findEntry(state: State, uuid: string): ElectionEntry | undefined {
   const { elections, places } = state.inside
-  const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
-  if (likely?.record.draft.uuid === uuid) return likely
-  const at = positionOf(places, hashUuid(uuid))
-  if (at === undefined) return undefined
-  lastFound = at
-  return elementAt(elections, at)
+  const lastFound = lastFoundIndex < elections.length ? elementAt(elections, lastFoundIndex) : undefined
+  if (lastFound?.record.draft.uuid === uuid) return lastFound
+
+  const index = positionOf(places, hashUuid(uuid))
+  if (index === undefined) return undefined
+  lastFoundIndex = index
+  return elementAt(elections, index)
 }
 
 /** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
@@ -303,24 +305,23 @@ export function withElections(state: State, changed: readonly ElectionEntry[]): 
 function putElection(inside: StateInternals, election: ElectionEntry): StateInternals {
   const { elections, places, live, agendas, usedPlaces } = inside
   const { index } = election
-  const brief = index === elections.length ? briefOf(election) : undefined
-  const isLive = !hasEnded(brief ?? election.record)
-  const wasLive = brief === undefined && !hasEnded(elementAt(elections, index).record)
+  const newBrief = index === elections.length ? briefOf(election) : undefined
+  const isLive = !hasEnded(newBrief ?? election.record)
+  const wasLive = newBrief === undefined && !hasEnded(elementAt(elections, index).record)
   // The record of an ended election may not be decoded yet (brief.ts).
   const agenda = isLive ? agendaOfElection(index, election.record) : EMPTY_AGENDA
-  const isSameAgenda = brief === undefined && isSameValue(agenda, elementAt(agendas, index))
+  const isSameAgenda = newBrief === undefined && isSameValue(agenda, elementAt(agendas, index))
+
+  let nextLive = live
+  if (isLive && !wasLive) nextLive = [...live, index].sort((a, b) => a - b)
+  if (wasLive && !isLive) nextLive = live.filter((other) => other !== index)
 
   return copyWith(inside, {
     agendas: isSameAgenda ? agendas : withElement(agendas, index, agenda),
     elections: withElement(elections, index, election),
-    places: brief ? withId(places, hashUuid(brief.uuid), index) : places,
-    usedPlaces: brief ? withQuotaUsed(usedPlaces, brief) : usedPlaces,
-    live:
-      isLive === wasLive
-        ? live
-        : isLive
-          ? [...live, index].sort((a, b) => a - b)
-          : live.filter((other) => other !== index),
+    places: newBrief ? withId(places, hashUuid(newBrief.uuid), index) : places,
+    usedPlaces: newBrief ? withQuotaUsed(usedPlaces, newBrief) : usedPlaces,
+    live: nextLive,
   })
 }
 

@@ -57,7 +57,7 @@ const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 
 /** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function codec(isLong: boolean): ssz.SszCodec<NamedTicket> {
+function selectCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
   if (codecs === undefined) {
     const fields: ssz.SszFields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
@@ -70,21 +70,22 @@ function codec(isLong: boolean): ssz.SszCodec<NamedTicket> {
       lapsesAt: ssz.UINT64,
       successions: ssz.UINT8,
     })
-    const max = 64 + 33 * MAX_REGISTRARS
+    const maxBytes = 64 + 33 * MAX_REGISTRARS
     codecs = {
-      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), max),
+      short: ssz.codecOf(ssz.container<Omit<NamedTicket, 'waiting'>>(fields), maxBytes),
       long: ssz.codecOf(
         ssz.container<Required<NamedTicket>>({ ...fields, waiting }) as ssz.SszSchema<NamedTicket>,
-        max,
+        maxBytes,
       ),
     }
   }
   return isLong ? codecs.long : codecs.short
 }
+
 export const encodeNamedTicket: ssz.SszEncode<NamedTicket> = (entry) =>
-  codec(entry.waiting !== undefined).encode(entry)
+  selectCodec(entry.waiting !== undefined).encode(entry)
 export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
-  codec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
+  selectCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
   return positionOf(positions, ticket)
@@ -104,13 +105,16 @@ export function withTickets(
     const isNew = position === entries.length
     const wasWaiting = !isNew && elementAt(entries, position).standing === 'waiting'
     const isWaiting = entry.standing === 'waiting'
+
     const hash = sha256(encodeNamedTicket(entry))
     if (isNew) positions = withId(positions, entry.ticket, position)
     hashes = isNew ? withAppended(hashes, hash) : withValue(hashes, position, hash)
     entries = withElement(entries, position, entry)
+
     if (isWaiting && !wasWaiting) added.push(position)
     if (wasWaiting && !isWaiting) removed.add(position)
   }
+
   if (removed.size > 0) waiting = waiting.filter((position) => !removed.has(position))
   if (added.length > 0) waiting = [...waiting, ...added].sort((a, b) => a - b)
   return { entries, positions, hashes, waiting }
@@ -118,7 +122,7 @@ export function withTickets(
 
 /** Whether a registrar has named this ticket. */
 export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
-  return by.some((one) => one.registrar === registrar)
+  return by.some((naming) => naming.registrar === registrar)
 }
 
 /** Returns the ids of the transactions that named any of these tickets, without duplicates. */

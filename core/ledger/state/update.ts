@@ -109,8 +109,9 @@ export function withRequestsSpent(
 ): ElectionState {
   const dropped = requestsOf(election.record).waiting.filter(({ act }) => isOutdated(act))
   if (dropped.length === 0) return election
+
   return withRequests(election, ({ waiting, spent }) => ({
-    waiting: waiting.filter((one) => !dropped.includes(one)),
+    waiting: waiting.filter((request) => !dropped.includes(request)),
     spent: [...spent, ...dropped.map(({ id, expiresAt }) => ({ id, expiresAt }))],
   }))
 }
@@ -123,16 +124,19 @@ export function voidRequestSignatures(
   election: ElectionState,
   kinds: readonly PlanChange['kind'][],
 ): ElectionState {
-  const isVoid = (kind: string): boolean => kinds.some((one) => one === kind)
+  const isVoid = (kind: string): boolean => kinds.some((voidKind) => voidKind === kind)
   const { ending, requests } = election.record
-  if (ending !== undefined && requests === undefined) return election
-  if (ending !== undefined)
-    return withRequests(election, ({ waiting }) => ({
-      waiting: waiting.map((one) => (isVoid(one.act.kind) ? { ...one, retracted: one.signers } : one)),
+  if (ending === undefined)
+    return withChanges(election, ({ pending }) => ({
+      pending: pending.map((entry) =>
+        isVoid(entry.request.change.kind) ? { ...entry, retracted: entry.signers } : entry,
+      ),
     }))
-  return withChanges(election, ({ pending }) => ({
-    pending: pending.map((one) =>
-      isVoid(one.request.change.kind) ? { ...one, retracted: one.signers } : one,
+
+  if (requests === undefined) return election
+  return withRequests(election, ({ waiting }) => ({
+    waiting: waiting.map((entry) =>
+      isVoid(entry.act.kind) ? { ...entry, retracted: entry.signers } : entry,
     ),
   }))
 }

@@ -28,23 +28,23 @@ export function voterAt(voters: ListTree, position: number): number {
 export function withVoters(voters: ListTree, position: number, rollIndexes: readonly number[]): ListTree {
   const length = position + rollIndexes.length
   const first = Math.floor(position / INDEXES)
-  const rollIndex = (at: number): number =>
+  const rollIndexAt = (at: number): number =>
     at < position ? voterAt(voters, at) : rollIndexes[at - position]!
   const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
-    eightIndexes(first + i, length, rollIndex),
+    packIndexes(first + i, length, rollIndexAt),
   )
   return withValuesFrom(voters, first, values)
 }
 
-export function buildVoterIndexes(length: number, rollIndex: (position: number) => number): ListTree {
+export function buildVoterIndexes(length: number, rollIndexAt: (position: number) => number): ListTree {
   return buildList(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
-    eightIndexes(index, length, rollIndex),
+    packIndexes(index, length, rollIndexAt),
   )
 }
 
-function eightIndexes(index: number, length: number, rollIndex: (position: number) => number): Uint8Array {
+function packIndexes(index: number, length: number, rollIndexAt: (position: number) => number): Uint8Array {
   VALUE.fill(0)
-  for (let at = 0; at < INDEXES && index * INDEXES + at < length; at++)
-    VALUE_VIEW.setUint32(at * INDEX_BYTES, rollIndex(index * INDEXES + at))
+  for (let slot = 0; slot < INDEXES && index * INDEXES + slot < length; slot++)
+    VALUE_VIEW.setUint32(slot * INDEX_BYTES, rollIndexAt(index * INDEXES + slot))
   return VALUE.slice()
 }

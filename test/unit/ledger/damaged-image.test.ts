@@ -155,8 +155,8 @@ describe('a board that is being loaded', () => {
     assert.deepEqual(
       [board.at(1023), board.at(1024)],
       [
-        { id: ids[0], place: 70_000 },
-        { id: ids[1], place: 0 },
+        { id: ids[0], rollIndex: 70_000 },
+        { id: ids[1], rollIndex: 0 },
       ],
     )
     for (const position of [0, 1022, 1025, 2048]) assert.equal(board.at(position), undefined)

@@ -53,7 +53,7 @@ export const CHANGES: readonly PlantedBug[] = [
     name: 'old-request-revived',
     rule: 'a new closing or a standstill voids the signatures that meant the old situation',
     edits: [
-      { file: 'core/ledger/state/update.ts', find: 'isVoid(one.request.change.kind)', replace: 'false' },
+      { file: 'core/ledger/state/update.ts', find: 'isVoid(entry.request.change.kind)', replace: 'false' },
     ],
     convictedBy: ['consent'],
     profile: 'lone-registrar@4',
@@ -93,7 +93,7 @@ export const CHANGES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: 'if (isUnusedSpare(record, place))',
+        find: 'if (isUnusedSpare(record, rollIndex))',
         replace: 'if (false)',
       },
     ],
@@ -112,8 +112,8 @@ export const CHANGES: readonly PlantedBug[] = [
       },
       {
         file: 'core/ledger/loading/load-lists.ts',
-        find: 'yield place(currentCredential(record, rollEntryAt(roll, first).credential))',
-        replace: 'yield first',
+        find: 'yield findRollIndex(currentCredential(record, rollEntryAt(roll, firstIndex).credential))',
+        replace: 'yield firstIndex',
       },
     ],
     convictedBy: ['one-vote'],
@@ -140,7 +140,7 @@ export const CHANGES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: 'if (own > 0 || hasBit(election.voted, place))',
+        find: 'if (ballotsInBlock > 0 || hasBit(election.voted, rollIndex))',
         replace: 'if (false)',
       },
     ],

@@ -10,7 +10,13 @@ import { isNamedMaker } from '../record/maker.ts'
 import { mixedQuestions } from '../record/preconditions.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { chunkKey } from '../state/image.ts'
-import { checkChunk, checkNextChunk, newPendingRoll, withChunk } from '../state/pending-roll.ts'
+import {
+  checkChunk,
+  checkNextChunk,
+  findCompleteRoll,
+  newPendingRoll,
+  withChunk,
+} from '../state/pending-roll.ts'
 import { packEntries } from '../state/roll.ts'
 import type { State, StateInternals } from '../state/state.ts'
 import { removeChunks } from '../state/update.ts'
@@ -55,10 +61,8 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   const mixed = checkMixedRoll(election.record, chunk)
   if (!mixed.ok) return mixed
 
-  const complete = election.rolls.find(
-    ({ roll, hash }) => roll !== undefined && equalBytes(hash, chunk.rollHash),
-  )
-  if (complete !== undefined) return refuse('roll-exists', 'this roll is complete')
+  if (findCompleteRoll(election.rolls, chunk.rollHash) !== undefined)
+    return refuse('roll-exists', 'this roll is complete')
 
   const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
   const stepped = checkStep(chunk, step)

@@ -10,6 +10,7 @@ import { missingPieces } from '../record/preconditions.ts'
 import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import { isRemoved } from '../state/offices.ts'
+import { findCompleteRoll } from '../state/pending-roll.ts'
 import { removeChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
 import { cappedCost, polynomialsPoints } from '../transactions/kind.ts'
@@ -45,7 +46,7 @@ function checkRollSignature(
   if (!noRoll.ok) return noRoll
 
   const { registrar, rollHash, spares, fingerprint } = signature
-  const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
+  const pending = findCompleteRoll(election.rolls, rollHash)
   if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
   if (missingPieces(election.record) > 0)
@@ -75,7 +76,7 @@ function applyRollSignature(
 ): ApplyResult {
   const { state, log } = block
   const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares, fingerprint)
-  const pending = election.rolls.find(({ roll, hash }) => roll !== undefined && equalBytes(hash, rollHash))
+  const pending = findCompleteRoll(election.rolls, rollHash)
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
 
   const allSigners = [...pending.signers, registrar]

@@ -164,6 +164,11 @@ function completeRoll(pending: PendingRoll): Result<PendingRoll, Rejection> {
   return ok({ ...pending, roll })
 }
 
+/** Finds the complete roll with this hash, whichever registrar has published it. */
+export function findCompleteRoll(rolls: readonly PendingRoll[], hash: Uint8Array): PendingRoll | undefined {
+  return rolls.find((pending) => pending.roll !== undefined && equalBytes(pending.hash, hash))
+}
+
 export function progressOf(pending: PendingRoll): RollProgress {
   return {
     registrar: pending.registrar,

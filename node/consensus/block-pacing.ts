@@ -12,10 +12,10 @@
  */
 import { memoize } from '../../core/base/index.ts'
 import {
-  activeElections,
   agendaOf,
   type ElectionRecord,
   hasOutdatedWait,
+  listActiveElections,
   MAX_BLOCK_BYTES,
   nextTurnOf,
   type Parameters,
@@ -54,7 +54,7 @@ export interface BlockPacerDependencies {
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
 const electionsDueAt = memoize((state: State): number => {
   if (hasOutdatedWait(state)) return 0
-  const active = activeElections(state).map(({ record }) => record)
+  const active = listActiveElections(state).map(({ record }) => record)
   return Math.min(agendaOf(state).turnAt, earliestTurnOf(active))
 })
 

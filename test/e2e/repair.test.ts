@@ -70,7 +70,7 @@ describe('a validator', () => {
 
   it('T31 whose home is damaged is refused, repaired, and votes again without contradicting itself', async () => {
     const home = town.homes[VICTIM] ?? ''
-    await expectFailure(['repair', '--home', home], 'home-in-use', /stop the psephos/)
+    await expectFailure(['repair', '--home', home], 'home-in-use', /stop its node first/)
     for (const one of BREAKS) await breakAndRepair(town, home, one)
     await loseEverything(town, home)
     await expectNoContradiction(town)

@@ -62,7 +62,7 @@ import { type Clock, systemClock } from './system/time/clock.ts'
 import { fetchNtpState, type MachineTime } from './system/time/machine-time.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { refuseApiWhileBehind } from './web/api/catching-up.ts'
-import { otherHosts } from './web/hosts.ts'
+import { chooseOtherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 import { STOP_GRACE_MS } from './web/limits.ts'
 import { PortOpener } from './web/port-opener.ts'
@@ -180,7 +180,7 @@ export async function startDaemon(options: {
     }
 
     if (settings.pages !== undefined) {
-      const pages = { ...settings.pages, hosts: otherHosts(settings.pages, genesis) }
+      const pages = { ...settings.pages, hosts: chooseOtherHosts(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
       const parts = { startThread, registry: metrics?.registry, socketShare: shares.pages }
       web = await startWeb({
@@ -217,7 +217,7 @@ export async function startDaemon(options: {
     const tellPages = (): void => {
       if (web === undefined) return
       assert(settings.pages !== undefined, 'only a node with the setting pages serves them')
-      web.setValidators({ hosts: otherHosts(settings.pages, genesis), checkpoint: checkpoints.file() })
+      web.setValidators({ hosts: chooseOtherHosts(settings.pages, genesis), checkpoint: checkpoints.file() })
     }
     checkpoints.update(running).then(tellPages, lifetime.fail)
   }
@@ -274,7 +274,7 @@ function createDaemonReadings(
     ...parts,
     isShortOfFiles,
     droppedLogLines,
-    closedPorts: () => [...(web()?.closedPorts() ?? []), ...opener.closed()],
+    closedPorts: () => [...(web()?.closedPorts() ?? []), ...opener.listClosedPorts()],
     refusedVisitors: () => web()?.refusedVisitors() ?? 0,
   })
   return () => ({

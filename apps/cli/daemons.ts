@@ -7,7 +7,7 @@ import { close, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { type CodedError, jsonOf } from '../../core/base/index.ts'
-import { type ClosedPort, closedPortText } from '../../node/web/index.ts'
+import { type ClosedPort, describeClosedPort } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { unwritable } from '../office/files/read-write.ts'
 import { DAEMON_START_TIMEOUT_MS, DAEMON_STOP_TIMEOUT_MS } from './limits.ts'
@@ -137,7 +137,7 @@ async function awaitReady({ node, child, ended }: Running): Promise<void> {
       lines.once('line', (line) => {
         const { ready, error, closedPorts: [closed] = [] } = (jsonOf(line) ?? {}) as FirstLine
         // The printed address of the pages would lead to another program.
-        if (closed) fail(refusalText(node, { code: 'address-in-use', detail: closedPortText(closed) }))
+        if (closed) fail(refusalText(node, { code: 'address-in-use', detail: describeClosedPort(closed) }))
         else if (ready) resolve()
         else fail(refusalText(node, error))
       })

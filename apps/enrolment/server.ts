@@ -214,8 +214,8 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   return (request, body) => {
     const held = { host: hostOf(request), end: () => void body.destroy() }
     return readJson(body, isFormType(request.headers['content-type']), (bytes) =>
-      room.take(held, bytes),
-    ).finally(() => room.give(held))
+      room.reserve(held, bytes),
+    ).finally(() => room.release(held))
   }
 }
 

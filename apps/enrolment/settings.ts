@@ -9,7 +9,7 @@ import { isUuid } from '../../core/election/index.ts'
 import { webAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/index.ts'
 import { LOG_FORMATS } from '../../node/system/index.ts'
-import { pagesSettingErrors, parseHttpListen } from '../../node/web/index.ts'
+import { findPagesSettingErrors, parseHttpListen } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { readText } from '../office/files/read-write.ts'
 import { isThisMachine } from '../office/output/mail/server.ts'
@@ -210,7 +210,7 @@ export function parseSettings(text: string, path: string): EnrolmentSettings {
   if (secretFile === undefined && (authentication !== undefined || omit?.includes('pkce')))
     throw wrong('provider.secretFile: is missing, but this kind, authentication or omit needs it')
   const { listen, address, certificate, certificateKey: key } = settings
-  for (const [fieldPath, reason] of pagesSettingErrors({ listen, address, certificate, key })) {
+  for (const [fieldPath, reason] of findPagesSettingErrors({ listen, address, certificate, key })) {
     const setting = fieldPath[0] === 'key' ? 'certificateKey' : fieldPath.join('.')
     throw wrong(`${setting}: ${reason}`)
   }

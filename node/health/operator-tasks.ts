@@ -15,7 +15,7 @@ import { causeText, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { blockName } from '../repair/consent.ts'
-import { closedPortText } from '../web/closed-port.ts'
+import { describeClosedPort } from '../web/closed-port.ts'
 import { clockDoubtText } from './checks.ts'
 import type { CopyReport } from './copies.ts'
 import type { Diagnostics } from './diagnostics.ts'
@@ -243,7 +243,7 @@ function listClockTasks({ node, atHome }: Facts): Tasks {
 function listPortTasks({ node, atHome }: Facts): Tasks {
   return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
     urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
-    text: `The node keeps trying, but ${closedPortText(closed)}.`,
+    text: `The node keeps trying, but ${describeClosedPort(closed)}.`,
     command:
       closed.code === 'EADDRINUSE'
         ? shell`ss -ltnp sport eq ${closed.port}`

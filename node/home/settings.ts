@@ -17,7 +17,12 @@ import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../syste
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
 import { httpSockets, parseHttpListen } from '../web/listen-address.ts'
-import { challengeAddress, PAGES_SETTINGS, type PagesSettings, pagesSettingErrors } from '../web/settings.ts'
+import {
+  challengeAddressOf,
+  findPagesSettingErrors,
+  PAGES_SETTINGS,
+  type PagesSettings,
+} from '../web/settings.ts'
 import {
   MAX_LISTEN_ADDRESSES,
   MAX_NAME_LENGTH,
@@ -221,14 +226,14 @@ function* findContradictions({
       ['httpListen'],
       `${httpListen} can be reached from other machines, which needs a token: set httpTokenFile, or listen on 127.0.0.1`,
     ]
-  for (const [path, reason] of pages === undefined ? [] : pagesSettingErrors(pages))
+  for (const [path, reason] of pages === undefined ? [] : findPagesSettingErrors(pages))
     yield [['pages', ...path], reason]
 
   const listeners = [
     ...listen.map((address, i) => ({ path: ['listen', i], sockets: [listenSocket(address)] })),
     { path: ['httpListen'], sockets: httpSockets(httpListen) },
     { path: ['pages', 'listen'], sockets: httpSockets(pages?.listen) },
-    { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengeAddress(pages)) },
+    { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengeAddressOf(pages)) },
   ]
   for (const [i, { path, sockets }] of listeners.entries()) {
     const isTaken = (earlier: (typeof listeners)[number]): boolean =>

@@ -2,7 +2,7 @@
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
-import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
+import { CERTIFICATE_CHECK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import {
   type CertificateError,
   type CertificateSettings,
@@ -10,11 +10,13 @@ import {
   readCertificate,
 } from './tls-certificate.ts'
 
+const DAY_MS = 24 * 3_600_000
+
 /** A TLS certificate that is reloaded when its files change. */
 export interface WatchedCertificate {
   readonly current: DatedCertificate
   /** Calls back with each new certificate. */
-  onRenewal(use: (certificate: DatedCertificate) => void): void
+  onRenewal(listener: (certificate: DatedCertificate) => void): void
   /** Stops watching the files. */
   stop(): void
 }
@@ -39,54 +41,74 @@ export async function watchCertificate(
   directory: string,
   settings: CertificateSettings,
   log: CertificateLog,
-  everyMs: number = CERTIFICATE_LOOK_MS,
+  everyMs: number = CERTIFICATE_CHECK_MS,
 ): Promise<Result<WatchedCertificate | undefined, CertificateError>> {
-  const read = await readCertificate(directory, settings)
-  if (!read.ok) return read
-  if (read.value === undefined) return ok(undefined)
-  let current = read.value
-  let use = (_: DatedCertificate): void => undefined
-  const files = [settings.certificate!, settings.key!].map((file) => resolve(directory, file))
-  const changedAt = async (): Promise<string> =>
-    (await Promise.all(files.map(async (file) => (await stat(file)).mtimeMs))).join()
-  let used = await changedAt().catch(() => '')
-  let seen = used
-  let refused: string | undefined
+  const first = await readCertificate(directory, settings)
+  if (!first.ok) return first
+  if (first.value === undefined) return ok(undefined)
+  let current = first.value
+  let renewalListener = (_: DatedCertificate): void => undefined
+
   let warnedAt = 0
-  const look = async (): Promise<void> => {
+  const warnIfExpiring = (): void => {
     const now = Date.now()
-    const isLate = current.expiresAt < now + CERTIFICATE_WARNING_MS
-    if (isLate && now > warnedAt + CERTIFICATE_WARNING_MS / 14) {
-      warnedAt = now
-      log.expiring(new Date(current.expiresAt))
-    }
+    const isExpiring = current.expiresAt < now + CERTIFICATE_WARNING_MS
+    if (!isExpiring || now <= warnedAt + DAY_MS) return
+    warnedAt = now
+    log.expiring(new Date(current.expiresAt))
+  }
+
+  // The modification times of the files: those in use, those at the last check, and those last refused.
+  let usedTimes = await readModificationTimes(directory, settings).catch(() => '')
+  let seenTimes = usedTimes
+  let refusedTimes: string | undefined
+  const reloadIfChanged = async (): Promise<void> => {
     // Files might be missing or incomplete while they are being replaced, so wait until two checks in a row
     // find the same modification times.
-    const latest = await changedAt().catch(() => used)
-    const isWritten = latest === seen
-    seen = latest
-    if (latest === used || !isWritten) return
+    const times = await readModificationTimes(directory, settings).catch(() => usedTimes)
+    const isSettled = times === seenTimes
+    seenTimes = times
+    if (times === usedTimes || !isSettled) return
+
     const next = await readCertificate(directory, settings)
     if (!next.ok) {
       // The next check tries again, because the files may become readable or valid without being modified.
-      if (latest !== refused) log.refused(next.error)
-      refused = latest
-    } else if (next.value !== undefined && latest !== used) {
-      used = latest
-      current = next.value
-      use(current)
-      log.renewed(new Date(current.expiresAt))
+      if (times !== refusedTimes) log.refused(next.error)
+      refusedTimes = times
+      return
     }
+    if (next.value === undefined || times === usedTimes) return
+
+    usedTimes = times
+    current = next.value
+    renewalListener(current)
+    log.renewed(new Date(current.expiresAt))
   }
-  void look()
-  const timer = setInterval(() => void look(), everyMs).unref()
+
+  const checkFiles = (): void => {
+    warnIfExpiring()
+    void reloadIfChanged()
+  }
+  checkFiles()
+  const timer = setInterval(checkFiles, everyMs).unref()
+
   return ok({
     get current() {
       return current
     },
-    onRenewal: (next) => {
-      use = next
+    onRenewal: (listener) => {
+      renewalListener = listener
     },
     stop: () => clearInterval(timer),
   })
+}
+
+/** Returns the times of the certificate's file and the key's file as one text, which is only compared. */
+async function readModificationTimes(
+  directory: string,
+  { certificate, key }: CertificateSettings,
+): Promise<string> {
+  const files = [certificate, key].filter((file) => file !== undefined)
+  const stats = await Promise.all(files.map((file) => stat(resolve(directory, file))))
+  return stats.map(({ mtimeMs }) => mtimeMs).join()
 }

@@ -8,19 +8,24 @@ export interface ClosedPort {
   readonly code: string
 }
 
+const SERVICE_NAMES: Readonly<Record<ClosedPort['setting'], string>> = {
+  'pages.listen': 'pages',
+  'pages.acme.listen': 'ACME challenges',
+  httpListen: 'metrics',
+}
+
 /** Says what is wrong and what to do. */
-export function closedPortText({ setting, port, code }: ClosedPort): string {
-  const what = setting === 'httpListen' ? 'metrics' : setting === 'pages.listen' ? 'pages' : 'ACME challenges'
-  const start = `the ${what} cannot be served on port ${port}`
-  const other = `set another ${setting}`
+export function describeClosedPort({ setting, port, code }: ClosedPort): string {
+  const problem = `the ${SERVICE_NAMES[setting]} cannot be served on port ${port}`
+  const alternative = `set another ${setting}`
   switch (code) {
     case 'EADDRINUSE':
-      return `${start}, which another program uses: stop that program, or ${other}`
+      return `${problem}, which another program uses: stop that program, or ${alternative}`
     case 'EACCES':
-      return `${start}, which this user may not open: grant CAP_NET_BIND_SERVICE, or ${other}`
+      return `${problem}, which this user may not open: grant CAP_NET_BIND_SERVICE, or ${alternative}`
     case 'failed':
-      return `${start}: the node's log gives the cause`
+      return `${problem}: the node's log gives the cause`
     default:
-      return `${start} (${code}): check that this machine has the address, or ${other}`
+      return `${problem} (${code}): check that this machine has the address, or ${alternative}`
   }
 }

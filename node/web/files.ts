@@ -12,7 +12,7 @@ import { checkpointFile, NO_CHANGES } from '../../client/index.ts'
 import { CHECKPOINT_FILE, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 import { equalBytes, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
-import { cachingOf, type HttpHeaders, siteHeaders } from './headers.ts'
+import { buildSiteHeaders, cacheControlOf, type HttpHeaders } from './headers.ts'
 
 /** The name under which the site serves the genesis file. */
 export const GENESIS_FILE = 'genesis.json'
@@ -55,54 +55,63 @@ const BROTLI = '.br'
 export const SITE_WITH_GENESIS_BYTES_MAX = 32_768
 
 /** Returns the files of a site by name, each with its headers. */
-export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
-  const { site, genesis, checkpoint, address, directory = pagesDirectory() } = options
-  const built = await readBuilt(directory)
+export async function loadSiteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
+  const { site, genesis, checkpoint, address, directory = findPagesDirectory() } = options
+  const built = await readAllFiles(directory)
   const contents = new Map([
     ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
-    [SITE_FILE, siteFile(options)] as const,
+    [SITE_FILE, encodeSiteFile(options)] as const,
     [GENESIS_FILE, genesis] as const,
     [CHECKPOINT_FILE, checkpoint ?? checkpointFile(networkIdOf(genesis), NO_CHANGES)] as const,
   ])
-  const common = siteHeaders({
+
+  // The headers allow only the policies and style sheets that the pages have.
+  const siteHeaders = buildSiteHeaders({
     site,
     address,
-    trustedTypes: policiesIn(contents),
-    styles: stylesIn(contents),
+    trustedTypes: findTrustedTypesPolicies(contents),
+    styles: hashInlineStyles(contents),
   })
-  const fileOf = (name: string, content: Uint8Array): SiteFile => {
+
+  const files = new Map<string, SiteFile>()
+  for (const [name, content] of contents) {
     const type = TYPES[extname(name)] ?? 'application/octet-stream'
-    const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
-    const headers = { 'content-type': type, 'cache-control': cachingOf(name), ...common }
-    return { name, content, headers, etag, brotli: built.get(`${name}${BROTLI}`) }
+    const headers = { 'content-type': type, 'cache-control': cacheControlOf(name), ...siteHeaders }
+    const brotli = built.get(`${name}${BROTLI}`)
+    files.set(name, { name, content, headers, etag: computeEtag(content), brotli })
   }
-  return new Map([...contents].map(([name, content]) => [name, fileOf(name, content)]))
+  return files
+}
+
+/** Returns the value of {@link SiteFile.etag}. */
+export function computeEtag(content: Uint8Array): string {
+  return `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
 }
 
 /** Returns `site.json`, with the genesis file if it fits, and if its text gives the same bytes again. */
-function siteFile({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
+function encodeSiteFile({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
   const settings: SiteSettings = { ...site, hasCheckpoint: checkpoint && true }
-  const text = fromUtf8(genesis) ?? ''
-  const whole = utf8(JSON.stringify({ ...settings, genesis: text }))
-  const fits = whole.length <= SITE_WITH_GENESIS_BYTES_MAX && equalBytes(utf8(text), genesis)
-  return fits ? whole : utf8(JSON.stringify(settings))
+  const genesisText = fromUtf8(genesis) ?? ''
+  const withGenesis = utf8(JSON.stringify({ ...settings, genesis: genesisText }))
+
+  const fits = withGenesis.length <= SITE_WITH_GENESIS_BYTES_MAX && equalBytes(utf8(genesisText), genesis)
+  return fits ? withGenesis : utf8(JSON.stringify(settings))
 }
 
-/**
- * Finds the directory of the built pages: next to the built `psephos` command, or in a checkout's `dist/`.
- */
-function pagesDirectory(): string {
-  const places = ['../pages', '../../dist/pages'].map((place) =>
-    fileURLToPath(new URL(place, import.meta.url)),
+/** Looks for the built pages next to the built `psephos` command, and in a checkout's `dist/`. */
+function findPagesDirectory(): string {
+  const candidates = ['../pages', '../../dist/pages'].map((path) =>
+    fileURLToPath(new URL(path, import.meta.url)),
   )
-  const found = places.find((place) => existsSync(join(place, 'manifest.json')))
-  if (found !== undefined) return found
+  const directory = candidates.find((candidate) => existsSync(join(candidate, 'manifest.json')))
+  if (directory !== undefined) return directory
+
   throw new Error(
-    `there are no pages in ${places[0]}: build them with npm run build, or install psephos again`,
+    `there are no pages in ${candidates[0]}: build them with npm run build, or install psephos again`,
   )
 }
 
-async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
+async function readAllFiles(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const names = (await readdir(directory)).sort()
   const files = names.map(
     async (name) => [name, new Uint8Array(await readFile(join(directory, name)))] as const,
@@ -110,24 +119,26 @@ async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Ar
   return new Map(await Promise.all(files))
 }
 
-/** Returns the SHA-256 hashes of the style sheets inside the pages, so that the headers allow only these. */
-function stylesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  return [...files]
-    .filter(([name]) => name.endsWith('.html'))
-    .flatMap(([, content]) => [...(fromUtf8(content) ?? '').matchAll(/<style[^>]*>(.*?)<\/style>/gs)])
-    .map((found) => createHash('sha256').update(found[1]!).digest('base64'))
+/** Returns SHA-256 hashes in Base64. */
+function hashInlineStyles(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
+  const styles = searchFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
+  return styles.map((style) => createHash('sha256').update(style).digest('base64'))
 }
 
-/**
- * Finds the names of the Trusted Types policies that the scripts create, so that the headers allow only these
- * policies.
- */
-function policiesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  const scripts = [...files].filter(([name]) => name.endsWith('.js'))
-  const names = scripts.flatMap(([, content]) =>
-    [...(fromUtf8(content) ?? '').matchAll(/\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)].map(
-      (found) => found[1]!,
-    ),
-  )
+/** Returns the names of the policies that the scripts create. */
+function findTrustedTypesPolicies(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
+  const names = searchFiles(files, '.js', /\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)
   return [...new Set(names)].sort()
+}
+
+/** Returns the first group of each match in the files that have this extension. */
+function searchFiles(
+  files: ReadonlyMap<string, Uint8Array>,
+  extension: string,
+  pattern: RegExp,
+): readonly string[] {
+  return [...files]
+    .filter(([name]) => name.endsWith(extension))
+    .flatMap(([, content]) => [...(fromUtf8(content) ?? '').matchAll(pattern)])
+    .map(([, group = '']) => group)
 }

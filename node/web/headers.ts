@@ -18,11 +18,10 @@ export interface HeaderOptions {
   readonly styles?: readonly string[] | undefined
 }
 
-/** One year in seconds. */
-const LONG_S = 31_536_000
+const YEAR_S = 31_536_000
 
 /** Device features that no page needs. */
-const DENIED: readonly string[] = [
+const DENIED_FEATURES: readonly string[] = [
   'accelerometer',
   'browsing-topics',
   'camera',
@@ -41,43 +40,44 @@ const DENIED: readonly string[] = [
 ]
 
 /** Returns the headers that a site sends with every response. */
-export function siteHeaders({ site, address, trustedTypes = [], styles = [] }: HeaderOptions): HttpHeaders {
-  return {
-    'content-security-policy': contentPolicy(
-      [...site.hosts, ...(site.enrolment ?? [])],
-      trustedTypes,
-      styles,
-    ),
+export function buildSiteHeaders({
+  site,
+  address,
+  trustedTypes = [],
+  styles = [],
+}: HeaderOptions): HttpHeaders {
+  const hosts = [...site.hosts, ...(site.enrolment ?? [])]
+  const headers: Record<string, string> = {
+    'content-security-policy': buildContentSecurityPolicy(hosts, trustedTypes, styles),
     'cross-origin-opener-policy': 'same-origin',
     'cross-origin-resource-policy': 'same-origin',
-    'permissions-policy': DENIED.map((name) => `${name}=()`).join(', '),
+    'permissions-policy': DENIED_FEATURES.map((name) => `${name}=()`).join(', '),
     'referrer-policy': 'no-referrer',
-    ...(hasOwnHost(address) && { 'strict-transport-security': `max-age=${LONG_S}` }),
-    'x-content-type-options': 'nosniff',
   }
+  if (isRootOfHttpsHost(address)) headers['strict-transport-security'] = `max-age=${YEAR_S}`
+  headers['x-content-type-options'] = 'nosniff'
+  return headers
 }
 
 /**
  * Returns the `cache-control` header of a file. A file with a hash in its name may be cached for a year,
  * because its content never changes. `no-transform` keeps proxies from adding their own scripts.
  */
-export function cachingOf(name: string): string {
-  return /-[A-Z0-9]{8}\.\w+$/.test(name)
-    ? `public, max-age=${LONG_S}, immutable, no-transform`
-    : 'no-cache, no-transform'
+export function cacheControlOf(name: string): string {
+  const hasHash = /-[A-Z0-9]{8}\.\w+$/.test(name)
+  return hasHash ? `public, max-age=${YEAR_S}, immutable, no-transform` : 'no-cache, no-transform'
 }
 
 /**
- * Returns the content security policy. It allows only this site's scripts, styles and workers. It allows
- * connections only to this site and to `hosts` (other nodes and enrolment servers). It forbids `eval`, frames
- * and forms.
+ * The policy allows only this site's scripts, styles and workers. It allows connections only to this site and
+ * to `hosts` (other nodes and enrolment servers). It forbids `eval`, frames and forms.
  */
-function contentPolicy(
+function buildContentSecurityPolicy(
   hosts: readonly string[],
   trustedTypes: readonly string[],
   styles: readonly string[],
 ): string {
-  const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
+  const origins = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
   return [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",
@@ -85,7 +85,7 @@ function contentPolicy(
     // The icon is inside the page. A picture in a `data:` address runs no script and makes no request.
     "img-src 'self' data:",
     "worker-src 'self'",
-    `connect-src ${[...new Set(["'self'", ...others])].join(' ')}`,
+    `connect-src ${[...new Set(["'self'", ...origins])].join(' ')}`,
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",
@@ -94,11 +94,8 @@ function contentPolicy(
   ].join('; ')
 }
 
-/**
- * Whether the pages are at the root of an HTTPS host. If they are under a subpath,
- * `strict-transport-security` is not sent, because it would also affect the host's other pages.
- */
-function hasOwnHost(address: string | undefined): boolean {
+/** Pages under a subpath send no `strict-transport-security`, which would affect the host's other pages. */
+function isRootOfHttpsHost(address: string | undefined): boolean {
   return address !== undefined && /^https:\/\/[^/]+\/?$/i.test(address)
 }
 

@@ -6,15 +6,16 @@ import { MAX_HOSTS } from './limits.ts'
 import type { PagesSettings } from './settings.ts'
 
 /** Returns the setting `hosts`, or by default the web addresses on the other validators' cards. */
-export function otherHosts(
+export function chooseOtherHosts(
   { hosts, address = '' }: Pick<PagesSettings, 'hosts' | 'address'>,
   { validators }: { readonly validators: readonly Pick<GenesisValidator, 'addresses'>[] },
 ): readonly string[] {
   if (hosts !== undefined) return hosts
-  const own = webAddress(address)
+
+  const ownPage = webAddress(address)
   // Browsers do not ask a host without TLS from a page with TLS.
-  const isUsable = (page: string): boolean => page.startsWith('https:') || !own?.startsWith('https:')
+  const isUsable = (page: string): boolean => page.startsWith('https:') || !ownPage?.startsWith('https:')
   return validatorPages(validators)
-    .filter((page) => page !== own && isUsable(page))
+    .filter((page) => page !== ownPage && isUsable(page))
     .slice(0, MAX_HOSTS)
 }

@@ -6,10 +6,10 @@ export { AcmeStore } from './acme/store.ts'
 export { blockView } from './api/chain.ts'
 export type { BlockDetails } from './api/chain-types.ts'
 export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
-export { type ClosedPort, closedPortText } from './closed-port.ts'
-export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
+export { type ClosedPort, describeClosedPort } from './closed-port.ts'
+export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './files.ts'
 export type { HttpHeaders } from './headers.ts'
-export { otherHosts } from './hosts.ts'
+export { chooseOtherHosts } from './hosts.ts'
 export { MAX_HOSTS } from './limits.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen-address.ts'
 export { MemoryQuota, RequestQueue } from './request-queue.ts'
@@ -17,12 +17,12 @@ export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { ServerCloser } from './server-closer.ts'
 export {
   type AcmeSettings,
-  challengeAddress,
+  challengeAddressOf,
+  findPagesSettingErrors,
   hostOf,
   LETS_ENCRYPT,
   PAGES_SETTINGS,
   type PagesSettings,
-  pagesSettingErrors,
 } from './settings.ts'
 export { type CertificateError, loadRoots, readCertificate } from './tls-certificate.ts'
 export { createTlsServer } from './tls-server.ts'

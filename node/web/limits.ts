@@ -220,9 +220,9 @@ export const THREAD_OLD_MIB = 1024
 export const RESTART_MS = 1000
 export const RESTART_MAX_MS = 60_000
 /** How often the web server's thread reports its metrics. */
-export const FIGURES_MS = 1000
+export const MEASUREMENTS_MS = 1000
 /** How often the certificate's files are checked for changes. */
-export const CERTIFICATE_LOOK_MS = 60_000
+export const CERTIFICATE_CHECK_MS = 60_000
 /**
  * How long before a certificate expires the server starts to log warnings. Let's Encrypt renews a certificate
  * 30 days before it expires, so if only 14 days are left, the renewal has probably failed.

@@ -1,5 +1,6 @@
 /** Parses the HTTP addresses in settings. */
 import { isIP } from 'node:net'
+import { assert } from '../../core/base/index.ts'
 import type { SocketAddress } from '../../network/multiaddrs.ts'
 
 export interface HttpAddress extends SocketAddress {
@@ -10,14 +11,23 @@ export interface HttpAddress extends SocketAddress {
 
 /** Parses `HOST:PORT`. An IPv6 host must be in brackets. Returns undefined if the text has any other form. */
 export function parseHttpListen(text: string): HttpAddress | undefined {
-  const [, v6, other, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text) ?? []
-  const host = v6 ?? other
+  const [, v6, nameOrV4, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text) ?? []
+  const host = v6 ?? nameOrV4
   const port = Number(digits)
   if (host === undefined || port > 65_535 || (v6 !== undefined && isIP(v6) !== 6)) return undefined
+
   const isName = /^[\p{L}\p{M}\w.-]+$/u.test(host) && !/^\d+(?:\.\d+){3,}$/.test(host)
   if (!isName && isIP(host) === 0) return undefined
+
   const isLoopback = host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'))
   return { host, port, isLoopback }
+}
+
+/** Splits a `HOST:PORT` that the schema of the settings has already accepted. */
+export function splitListenAddress(text: string): HttpAddress {
+  const address = parseHttpListen(text)
+  assert(address !== undefined, 'an address in the settings has the form HOST:PORT')
+  return address
 }
 
 /**
@@ -27,8 +37,11 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
 export function httpSockets(listenAddress: string | undefined): readonly SocketAddress[] {
   const address = listenAddress === undefined ? undefined : parseHttpListen(listenAddress)
   if (address === undefined) return []
-  const { host, port } = address
+  return expandHost(address.host).map((host) => ({ host, port: address.port }))
+}
+
+function expandHost(host: string): readonly string[] {
   // Unlike libp2p, an HTTP server that listens on `::` also listens on all IPv4 addresses.
-  const hosts = host === '::' ? ['::', '0.0.0.0'] : host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
-  return hosts.map((one) => ({ host: one, port }))
+  if (host === '::') return ['::', '0.0.0.0']
+  return host === 'localhost' ? ['127.0.0.1', '::1'] : [host]
 }

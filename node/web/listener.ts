@@ -5,6 +5,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
+import { assert } from '../../core/base/index.ts'
 import { guardRequests } from '../../network/index.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
@@ -18,7 +19,7 @@ import {
   PLAIN_CHUNK_BYTES,
   TLS_CHUNK_BYTES,
 } from './limits.ts'
-import { parseHttpListen } from './listen-address.ts'
+import { splitListenAddress } from './listen-address.ts'
 import { refuseBusy } from './rpc.ts'
 import { acceptedSocketOf, ServerCloser } from './server-closer.ts'
 import type { TlsCertificate } from './tls-certificate.ts'
@@ -26,12 +27,11 @@ import { createTlsServer } from './tls-server.ts'
 
 export interface WebListener {
   readonly port: number
-  /** Counts the open connections. */
-  readonly connections: () => number
+  readonly countConnections: () => number
   /** Counts the connections that were closed for lack of room since the last call. */
-  readonly takeRefused: () => number
+  readonly takeRefusedCount: () => number
   /** Switches to another TLS certificate for new connections. */
-  readonly renew: (certificate: TlsCertificate) => void
+  readonly setCertificate: (certificate: TlsCertificate) => void
   /** Closes the port (`server-closer.ts`). Requests that have no response in time are refused as busy. */
   readonly close: (graceMs?: number) => Promise<void>
 }
@@ -44,10 +44,10 @@ export async function listen(
   address: string,
   certificate: TlsCertificate | 'awaited' | undefined,
   handler: CallHandler,
-  changes: Partial<ConnectionLimits> = {},
+  overrides: Partial<ConnectionLimits> = {},
 ): Promise<WebListener> {
-  const limits = { ...CONNECTION_LIMITS, ...changes }
-  const { host, port } = parseHttpListen(address)!
+  const limits = { ...CONNECTION_LIMITS, ...overrides }
+  const { host, port } = splitListenAddress(address)
   const options = {
     maxHeaderSize: MAX_HEADER_BYTES,
     headersTimeout: Math.min(limits.headersMs, limits.requestMs),
@@ -62,19 +62,25 @@ export async function listen(
       ALPNProtocols: ['h2', 'http/1.1', 'http/1.0'],
       handshakeTimeout: HANDSHAKE_MS,
     })
-  if (tls !== undefined) awaitClientHello(tls.server)
+  if (tls !== undefined) deferTlsUntilClientHello(tls.server)
   const server: Server = tls?.server ?? createServer(options)
+
   const table = new ConnectionTable(limits, handler)
   const connections = new WeakMap<Socket, WebConnection | undefined>()
-  const connectionOf = (socket: Socket): WebConnection => connections.get(acceptedSocketOf(socket))!
+  const connectionOf = (socket: Socket): WebConnection => {
+    const connection = connections.get(acceptedSocketOf(socket))
+    assert(connection !== undefined, 'only a socket that the table has accepted carries requests')
+    return connection
+  }
   server.on('connection', (socket: Socket) =>
     connections.set(socket, table.accept(socket, tls ? TLS_CHUNK_BYTES : PLAIN_CHUNK_BYTES)),
   )
   server.on('request', (request, response) =>
-    table.serve(connectionOf(request.socket), wireOf(request, response)),
+    table.serve(connectionOf(request.socket), createHttp1Wire(request, response)),
   )
   guardRequests(server)
-  const closer = new ServerCloser(server, () => table.calls().forEach(refuseBusy))
+
+  const closer = new ServerCloser(server, () => table.listCalls().forEach(refuseBusy))
   if (tls !== undefined)
     divertHttp2(tls.server, (socket) => {
       const connection = connectionOf(socket)
@@ -82,21 +88,23 @@ export async function listen(
       connection.control = new Http2Control(limits, socket, connection, table)
       closer.setControl(socket, connection.control)
     })
+
   await new Promise<void>((resolve, reject) => {
     // The listener stays, because a connection that cannot be accepted is an error, too.
     server.on('error', reject)
     server.listen({ host, port, backlog: 1024 }, resolve)
   })
-  const checks = setInterval(() => table.check(), limits.checkMs).unref()
+  const checks = setInterval(() => table.enforceLimits(), limits.checkMs).unref()
+
   return {
     port: (server.address() as AddressInfo).port,
-    connections: () => table.size,
-    takeRefused: () => table.takeRefused(),
-    renew: (next) => tls?.renew(next),
+    countConnections: () => table.size,
+    takeRefusedCount: () => table.takeRefusedCount(),
+    setCertificate: (next) => tls?.renew(next),
     close: async (graceMs) => {
       clearInterval(checks)
       const closed = closer.close(graceMs)
-      for (const call of table.calls()) if (call.isWatch) refuseBusy(call)
+      for (const call of table.listCalls()) if (call.isWatch) refuseBusy(call)
       await closed
     },
   }
@@ -106,7 +114,7 @@ export async function listen(
  * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input
  * buffer by these bytes. Otherwise each connection would keep 64 KiB.
  */
-function awaitClientHello(server: Server): void {
+function deferTlsUntilClientHello(server: Server): void {
   const beginTls = server.listeners('connection')
   server.removeAllListeners('connection').on('connection', (socket: Socket) => {
     const destroy = (): void => void socket.destroy()
@@ -128,7 +136,7 @@ function divertHttp2(server: Server, serve: (socket: TLSSocket) => void): void {
   })
 }
 
-function wireOf(request: IncomingMessage, response: ServerResponse): CallWire {
+function createHttp1Wire(request: IncomingMessage, response: ServerResponse): CallWire {
   return {
     method: request.method ?? '',
     url: request.url ?? '',

@@ -6,7 +6,7 @@ import type { WebMeasurements } from './thread-messages.ts'
  * Creates the metrics in a registry. Returns a function that updates them from a report by the web server's
  * thread.
  */
-export function createWebMetrics(registry: Registry): (figures: WebMeasurements) => void {
+export function createWebMetrics(registry: Registry): (measurements: WebMeasurements) => void {
   const registers = [registry]
   const requests = new Counter({
     name: 'psephos_pages_requests_total',
@@ -45,18 +45,21 @@ export function createWebMetrics(registry: Registry): (figures: WebMeasurements)
       'the cause.',
     registers,
   })
-  return (figures) => {
-    for (const [key, count] of figures.requests) {
+
+  return (measurements) => {
+    for (const [key, count] of measurements.requests) {
       const [kind = '', outcome = ''] = key.split(' ')
       requests.inc({ kind, outcome }, count)
     }
-    refused.inc(figures.refused)
-    waiting.set(figures.waiting)
-    connections.set(figures.connections)
+    refused.inc(measurements.refused)
+    waiting.set(measurements.waiting)
+    connections.set(measurements.connections)
+
     // Remove the gauge if there is no certificate, because a gauge without labels would otherwise show 0.
-    if (figures.expiresAt === undefined) expires.remove()
-    else expires.set((figures.expiresAt - Date.now()) / 1000)
-    if (figures.certificateFailures === undefined) failures.remove()
-    else failures.set(figures.certificateFailures)
+    const { expiresAt, certificateFailures } = measurements
+    if (expiresAt === undefined) expires.remove()
+    else expires.set((expiresAt - Date.now()) / 1000)
+    if (certificateFailures === undefined) failures.remove()
+    else failures.set(certificateFailures)
   }
 }

@@ -1,9 +1,9 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
 import { reasonOf } from '../../core/base/index.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
-import { type ClosedPort, closedPortText } from './closed-port.ts'
+import { type ClosedPort, describeClosedPort } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
-import { parseHttpListen } from './listen-address.ts'
+import { splitListenAddress } from './listen-address.ts'
 import type { ThreadLog } from './thread-messages.ts'
 
 type Setting = ClosedPort['setting']
@@ -21,31 +21,32 @@ export class PortOpener {
   }
 
   /** Lists the ports whose last attempt failed. */
-  closed(): readonly ClosedPort[] {
+  listClosedPorts(): readonly ClosedPort[] {
     return [...this.#closed.values()]
   }
 
   /** Calls `listen` until it succeeds at `address` (HOST:PORT). Resolves after the first attempt. */
   async open(setting: Setting, address: string, listen: () => Promise<void>): Promise<void> {
     const { signal } = this.#stopping
-    const { port } = parseHttpListen(address)!
-    const attempt = async (): Promise<void> => {
+    const { port } = splitListenAddress(address)
+    const tryListen = async (): Promise<void> => {
       try {
         await listen()
         if (this.#closed.delete(setting)) this.#log('info', 'a port is open now', { setting, port })
       } catch (error) {
-        this.#noteFailure(setting, port, ((error as Error).cause ?? error) as NodeJS.ErrnoException)
+        this.#recordFailure(setting, port, ((error as Error).cause ?? error) as NodeJS.ErrnoException)
       }
     }
-    const retry = async (): Promise<void> => {
+    const retryUntilOpen = async (): Promise<void> => {
       while (this.#closed.has(setting)) {
         await sleep(this.#clock, PORT_RETRY_MS, signal)
         if (signal.aborted) return
-        await attempt()
+        await tryListen()
       }
     }
-    await attempt()
-    this.#retries.push(retry())
+
+    await tryListen()
+    this.#retries.push(retryUntilOpen())
   }
 
   /** Ends the retries. The caller closes the ports that are open. */
@@ -54,11 +55,12 @@ export class PortOpener {
     await Promise.all(this.#retries)
   }
 
-  #noteFailure(setting: Setting, port: number, error: NodeJS.ErrnoException): void {
+  #recordFailure(setting: Setting, port: number, error: NodeJS.ErrnoException): void {
     const closed = { setting, port, code: error.code ?? 'failed' }
     if (this.#closed.get(setting)?.code === closed.code) return
+
     this.#closed.set(setting, closed)
-    const fields = { reason: reasonOf(error), advice: closedPortText(closed) }
+    const fields = { reason: reasonOf(error), advice: describeClosedPort(closed) }
     this.#log('error', 'a port cannot be opened; the node goes on, and tries again', fields)
   }
 }

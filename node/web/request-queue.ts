@@ -19,21 +19,21 @@ export interface QueueLimits {
 /** Frees a query's slot for the next query. */
 export type ReleaseSlot = () => void
 
-type Waiter = (hasPlace: boolean) => void
+/** Ends a query's wait, with a slot or with a refusal. */
+type Waiter = (getsSlot: boolean) => void
 
 /** A queue that admits a limited number of queries at once. */
 export class RequestQueue {
   readonly #limits: QueueLimits
   readonly #patienceMs: number
-  /** The waiting queries of each host. The most recently served host is at the end of the map. */
-  readonly #hosts = new Map<string, Set<Waiter>>()
-  /** For each host, the number of queries that are being answered. */
-  readonly #served = new Map<string, number>()
+  /** The most recently served host is at the end of the map. */
+  readonly #waitersByHost = new Map<string, Set<Waiter>>()
   /** All waiting queries, the newest last. */
   readonly #waiting = new RequestSlots()
   /** The running queries that may be cancelled to make room for another host's query. */
-  readonly #endable = new RequestSlots()
-  #answered = 0
+  readonly #cancellable = new RequestSlots()
+  readonly #runningByHost = new Map<string, number>()
+  #running = 0
 
   constructor(limits: QueueLimits, patienceMs: number = PATIENCE_MS) {
     assert(limits.waitingPerHost <= limits.waiting, 'a host waits within the line')
@@ -50,10 +50,10 @@ export class RequestQueue {
    * Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not
    * wait.
    */
-  enterNow(host: string, end?: () => void): ReleaseSlot | undefined {
-    const isWithinShare = (this.#served.get(host) ?? 0) < this.#limits.atOncePerHost
-    const hasPlace = this.#hasPlace(host) || (isWithinShare && this.#endable.displace(host) !== undefined)
-    return hasPlace ? this.#place(host, end) : undefined
+  enterNow(host: string, cancel?: () => void): ReleaseSlot | undefined {
+    if (!this.#isBelowHostLimit(host)) return undefined
+    const hasSlot = this.#hasFreeSlot() || this.#cancellable.displace(host) !== undefined
+    return hasSlot ? this.#occupySlot(host, cancel) : undefined
   }
 
   /**
@@ -61,73 +61,85 @@ export class RequestQueue {
    * refusal) if the wait is too long or the signal is aborted. If the queue is full, the query is also
    * refused, unless another host has significantly more waiting queries than this host.
    *
-   * Pass `end` if the client controls how long the response takes. The queue may then call `end` to cancel
-   * the query and give its slot to another host.
+   * Pass `cancel` if the client controls how long the response takes. The queue may then call it, and give
+   * the query's slot to another host.
    */
-  enter(host: string, signal?: AbortSignal, end?: () => void): Promise<ReleaseSlot | undefined> {
+  enter(host: string, signal?: AbortSignal, cancel?: () => void): Promise<ReleaseSlot | undefined> {
     const { waiting, waitingPerHost } = this.#limits
-    const ofHost = this.#hosts.get(host) ?? new Set<Waiter>()
+    const waiters = this.#waitersByHost.get(host) ?? new Set<Waiter>()
     if (signal?.aborted) return Promise.resolve(undefined)
-    const leave = this.enterNow(host, end)
-    if (leave !== undefined) return Promise.resolve(leave)
-    if (ofHost.size >= waitingPerHost) return Promise.resolve(undefined)
+    const release = this.enterNow(host, cancel)
+    if (release !== undefined) return Promise.resolve(release)
+
+    if (waiters.size >= waitingPerHost) return Promise.resolve(undefined)
     if (this.length >= waiting && !this.#waiting.displace(host)) return Promise.resolve(undefined)
+
     return new Promise((resolve) => {
       const giveUp = (): void => waiter(false)
       const holder = { host, end: giveUp }
       const timer = setTimeout(giveUp, this.#patienceMs)
-      const waiter: Waiter = (hasPlace) => {
+      const waiter: Waiter = (getsSlot) => {
         clearTimeout(timer)
         signal?.removeEventListener('abort', giveUp)
-        ofHost.delete(waiter)
-        if (ofHost.size === 0) this.#hosts.delete(host)
+        waiters.delete(waiter)
+        if (waiters.size === 0) this.#waitersByHost.delete(host)
         this.#waiting.delete(holder)
-        resolve(hasPlace ? this.#place(host, end) : undefined)
+        resolve(getsSlot ? this.#occupySlot(host, cancel) : undefined)
       }
+
       signal?.addEventListener('abort', giveUp, { once: true })
-      this.#hosts.set(host, ofHost.add(waiter))
+      this.#waitersByHost.set(host, waiters.add(waiter))
       this.#waiting.add(holder)
     })
   }
 
-  #hasPlace(host: string): boolean {
-    const { atOnce, atOncePerHost } = this.#limits
-    return this.#answered < atOnce && (this.#served.get(host) ?? 0) < atOncePerHost
+  #hasFreeSlot(): boolean {
+    return this.#running < this.#limits.atOnce
   }
 
-  #place(host: string, end: (() => void) | undefined): ReleaseSlot {
-    this.#answered++
-    this.#served.set(host, (this.#served.get(host) ?? 0) + 1)
-    let isLeft = false
-    const free = (): void => {
-      isLeft = true
-      this.#endable.delete(holder)
-      this.#answered--
-      const left = this.#served.get(host)! - 1
-      if (left === 0) this.#served.delete(host)
-      else this.#served.set(host, left)
+  #isBelowHostLimit(host: string): boolean {
+    return (this.#runningByHost.get(host) ?? 0) < this.#limits.atOncePerHost
+  }
+
+  #occupySlot(host: string, cancel: (() => void) | undefined): ReleaseSlot {
+    this.#addRunning(host, 1)
+
+    let isFreed = false
+    const freeSlot = (): void => {
+      isFreed = true
+      this.#cancellable.delete(holder)
+      this.#addRunning(host, -1)
     }
-    const lose = (): void => {
-      free()
-      end?.()
+    const loseSlot = (): void => {
+      freeSlot()
+      cancel?.()
     }
-    const holder = { host, end: lose }
-    if (end !== undefined) this.#endable.add(holder)
+    const holder = { host, end: loseSlot }
+    if (cancel !== undefined) this.#cancellable.add(holder)
+
     return () => {
-      if (isLeft) return
-      free()
-      this.#next()
+      if (isFreed) return
+      freeSlot()
+      this.#admitNextWaiter()
     }
+  }
+
+  #addRunning(host: string, change: number): void {
+    this.#running += change
+    const count = (this.#runningByHost.get(host) ?? 0) + change
+    if (count === 0) this.#runningByHost.delete(host)
+    else this.#runningByHost.set(host, count)
   }
 
   /** Gives the free slot to the first host that is below its limit. */
-  #next(): void {
-    for (const [host, turns] of this.#hosts) {
-      if (!this.#hasPlace(host)) continue
+  #admitNextWaiter(): void {
+    for (const [host, waiters] of this.#waitersByHost) {
+      if (!this.#hasFreeSlot() || !this.#isBelowHostLimit(host)) continue
+
       // Move the host to the end of the map, so that hosts take turns.
-      this.#hosts.delete(host)
-      this.#hosts.set(host, turns)
-      const [waiter] = turns
+      this.#waitersByHost.delete(host)
+      this.#waitersByHost.set(host, waiters)
+      const [waiter] = waiters
       waiter?.(true)
       return
     }
@@ -135,7 +147,7 @@ export class RequestQueue {
 }
 
 /** The requests of one client host that are held in memory, oldest first, each with its size in bytes. */
-interface Share {
+interface HostUsage {
   readonly requests: Map<HeldBytes, number>
   bytes: number
 }
@@ -149,14 +161,14 @@ export interface HeldBytes {
 
 /** Limits the bytes of requests in memory, in total and for each client host. */
 export class MemoryQuota {
-  readonly #most: number
-  readonly #mostPerHost: number
-  readonly #hosts = new Map<string, Share>()
+  readonly #maxBytes: number
+  readonly #maxHostBytes: number
+  readonly #hosts = new Map<string, HostUsage>()
   #bytes = 0
 
-  constructor(most: number, mostPerHost: number) {
-    this.#most = most
-    this.#mostPerHost = mostPerHost
+  constructor(maxBytes: number, maxHostBytes: number) {
+    this.#maxBytes = maxBytes
+    this.#maxHostBytes = maxHostBytes
   }
 
   /**
@@ -165,32 +177,37 @@ export class MemoryQuota {
    * - The requesting host would exceed its limit.
    * - Too few bytes are free, and the requesting host would use at least as many bytes as any other host.
    */
-  take(request: HeldBytes, bytes: number): boolean {
-    const share = this.#hosts.get(request.host) ?? { requests: new Map<HeldBytes, number>(), bytes: 0 }
-    if (share.bytes + bytes > this.#mostPerHost) return false
-    while (this.#bytes + bytes > this.#most) {
-      let largest = share
+  reserve(request: HeldBytes, bytes: number): boolean {
+    const usage = this.#hosts.get(request.host) ?? { requests: new Map<HeldBytes, number>(), bytes: 0 }
+    if (usage.bytes + bytes > this.#maxHostBytes) return false
+
+    while (this.#bytes + bytes > this.#maxBytes) {
+      let largest = usage
       for (const other of this.#hosts.values()) if (other.bytes > largest.bytes) largest = other
-      if (largest.bytes <= share.bytes + bytes) return false
-      const newest = [...largest.requests.keys()].at(-1)!
-      this.give(newest)
+      if (largest.bytes <= usage.bytes + bytes) return false
+
+      const newest = [...largest.requests.keys()].at(-1)
+      assert(newest !== undefined, 'a host that uses bytes has a request')
+      this.release(newest)
       newest.end()
     }
-    share.requests.set(request, (share.requests.get(request) ?? 0) + bytes)
-    share.bytes += bytes
-    this.#hosts.set(request.host, share)
+
+    usage.requests.set(request, (usage.requests.get(request) ?? 0) + bytes)
+    usage.bytes += bytes
+    this.#hosts.set(request.host, usage)
     this.#bytes += bytes
     return true
   }
 
   /** Frees all bytes that a request has reserved. */
-  give(request: HeldBytes): void {
-    const share = this.#hosts.get(request.host)
-    const bytes = share?.requests.get(request)
-    if (share === undefined || bytes === undefined) return
-    share.requests.delete(request)
-    share.bytes -= bytes
+  release(request: HeldBytes): void {
+    const usage = this.#hosts.get(request.host)
+    const bytes = usage?.requests.get(request)
+    if (usage === undefined || bytes === undefined) return
+
+    usage.requests.delete(request)
+    usage.bytes -= bytes
     this.#bytes -= bytes
-    if (share.requests.size === 0) this.#hosts.delete(request.host)
+    if (usage.requests.size === 0) this.#hosts.delete(request.host)
   }
 }

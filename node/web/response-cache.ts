@@ -3,74 +3,79 @@
  * browsers cause no more work than one.
  */
 
-interface Shared<T> {
-  readonly answer: Promise<T | undefined>
+interface CacheEntry<T> {
+  readonly loading: Promise<T>
   /** Set when the response has arrived. */
-  found?: T | undefined
+  response?: T | undefined
   bytes: number
   timer?: NodeJS.Timeout
 }
 
 /** Recent responses, by query. */
 export class ResponseCache<T> {
-  readonly #answers = new Map<string, Shared<T>>()
-  readonly #ms: number
+  readonly #entries = new Map<string, CacheEntry<T>>()
+  readonly #lifetimeMs: number
   readonly #maxBytes: number
-  readonly #bytesOf: (answer: T) => number
+  readonly #bytesOf: (response: T) => number
   #bytes = 0
 
   /**
-   * Caches answers for `ms` milliseconds, up to `maxBytes` in total. If `bytesOf` returns infinity for a
-   * response, that response goes to the clients that are already waiting for it, but is not cached.
+   * If `bytesOf` returns infinity for a response, that response goes to the clients that are already waiting
+   * for it, but is not cached.
    */
-  constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
-    this.#ms = ms
+  constructor(lifetimeMs: number, maxBytes: number, bytesOf: (response: T) => number) {
+    this.#lifetimeMs = lifetimeMs
     this.#maxBytes = maxBytes
     this.#bytesOf = bytesOf
   }
 
   /** Returns the cached response to a query, or undefined if there is none or it is still being loaded. */
-  known(query: string): T | undefined {
-    return this.#answers.get(query)?.found
+  get(query: string): T | undefined {
+    return this.#entries.get(query)?.response
   }
 
-  /** Forgets all answers, including those that are still being loaded. */
+  /** Forgets all responses, including those that are still being loaded. */
   clear(): void {
-    for (const { timer } of this.#answers.values()) clearTimeout(timer)
-    this.#answers.clear()
+    for (const { timer } of this.#entries.values()) clearTimeout(timer)
+    this.#entries.clear()
     this.#bytes = 0
   }
 
-  /**
-   * Returns the cached response, or else calls `load`. If `load` resolves to undefined, nothing is cached.
-   */
-  get(query: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
-    const known = this.#answers.get(query)
-    if (known !== undefined) return known.answer
-    const forget = (): void => {
-      if (this.#answers.get(query) !== shared) return
-      this.#answers.delete(query)
-      this.#bytes -= shared.bytes
-    }
-    const answer = load().then(
-      (found) => {
-        const bytes = found === undefined ? Number.POSITIVE_INFINITY : query.length + this.#bytesOf(found)
-        if (this.#bytes + bytes > this.#maxBytes) forget()
-        else if (this.#answers.get(query) === shared) {
-          shared.bytes = bytes
-          shared.found = found
-          this.#bytes += bytes
-          shared.timer = setTimeout(forget, this.#ms).unref()
-        }
-        return found
+  /** Returns the response that is cached or being loaded, or else calls `load`. */
+  getOrLoad(query: string, load: () => Promise<T>): Promise<T> {
+    const cached = this.#entries.get(query)
+    if (cached !== undefined) return cached.loading
+
+    const loading = load().then(
+      (response) => {
+        this.#storeResponse(query, entry, response)
+        return response
       },
       (error) => {
-        forget()
+        this.#removeEntry(query, entry)
         throw error
       },
     )
-    const shared: Shared<T> = { answer, bytes: 0 }
-    this.#answers.set(query, shared)
-    return answer
+    const entry: CacheEntry<T> = { loading, bytes: 0 }
+    this.#entries.set(query, entry)
+    return loading
+  }
+
+  #storeResponse(query: string, entry: CacheEntry<T>, response: T): void {
+    // The cache may have been cleared while the response was being loaded.
+    if (this.#entries.get(query) !== entry) return
+    const bytes = query.length + this.#bytesOf(response)
+    if (this.#bytes + bytes > this.#maxBytes) return void this.#removeEntry(query, entry)
+
+    entry.bytes = bytes
+    entry.response = response
+    entry.timer = setTimeout(() => this.#removeEntry(query, entry), this.#lifetimeMs).unref()
+    this.#bytes += bytes
+  }
+
+  #removeEntry(query: string, entry: CacheEntry<T>): void {
+    if (this.#entries.get(query) !== entry) return
+    this.#entries.delete(query)
+    this.#bytes -= entry.bytes
   }
 }

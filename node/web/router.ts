@@ -9,15 +9,14 @@ import { sendArchive } from './api/download.ts'
 import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
-import { type RpcOutcome, refuseBusy, type WebRpc, withinHold } from './rpc.ts'
+import { type RpcOutcome, refuseBusy, refuseIfLate, type WebRpc } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
-import { translationsAt } from './translations.ts'
+import { loadTranslationFile } from './translations.ts'
 
 /** The kinds of requests, for metrics. */
 export type WebRequestKind = 'file' | 'question' | 'api'
 
-/** The path prefix of the HTTP API. */
-const API = 'api/'
+const API_PREFIX = 'api/'
 
 /** Matches a `#` that a mail filter has encoded, once or several times. A voting code may follow it. */
 const ENCODED_HASH = /%(?:25)*23/
@@ -42,48 +41,49 @@ export interface ServedSite {
    * IP address.
    */
   readonly secret: string
-  readonly count: (kind: WebRequestKind, outcome: RpcOutcome) => void
+  readonly countRequest: (kind: WebRequestKind, outcome: RpcOutcome) => void
 }
 
 /** Returns the function that answers all requests. */
-export function createHandler(site: ServedSite): CallHandler {
-  const { networkId, address, count } = site
+export function createRouter(site: ServedSite): CallHandler {
+  const { networkId, address, countRequest } = site
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
-  const base = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
-  const ownName = address && new URL(address).hostname
+  const basePath = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
+  const siteName = address && new URL(address).hostname
 
-  return (call) => {
-    if (isMisdirected(call, ownName)) {
-      call.send(421, { 'cache-control': 'no-store' })
-      return count('file', 'invalid')
-    }
-    const path = pathBelow(base, call.url)
-    if (
-      path.startsWith(API) &&
-      call.method === 'OPTIONS' &&
-      'access-control-request-method' in call.headers
-    ) {
-      call.send(204, PREFLIGHT_HEADERS)
-      return count('api', 'done')
-    }
-    if (ENCODED_HASH.test(path) && !path.startsWith(API)) {
-      call.send(303, { ...site.headers, 'cache-control': 'no-store', location: base })
-      return count('file', 'done')
-    }
-    const protocol = protocols.get(path)
-    const kind = protocol !== undefined ? 'question' : path.startsWith(API) ? 'api' : 'file'
-    const answered =
-      protocol === undefined
-        ? serveFile(site, path, call)
-        : site.rpc.serve(protocol, nameOf(site, call), call)
-    const limited = kind === 'api' ? withinHold(call, answered) : answered
-    limited.then(
-      (outcome) => count(kind, outcome),
+  const countWhenDone = (kind: WebRequestKind, call: HttpCall, work: Promise<RpcOutcome>): void => {
+    work.then(
+      (outcome) => countRequest(kind, outcome),
       () => {
         call.abort()
-        count(kind, 'failed')
+        countRequest(kind, 'failed')
       },
     )
+  }
+
+  return (call) => {
+    if (isMisdirected(call, siteName)) {
+      call.send(421, { 'cache-control': 'no-store' })
+      return countRequest('file', 'invalid')
+    }
+
+    const path = toRelativePath(basePath, call.url)
+    const protocol = protocols.get(path)
+    if (protocol !== undefined)
+      return countWhenDone('question', call, site.rpc.serve(protocol, derivePseudonym(site, call), call))
+
+    if (path.startsWith(API_PREFIX)) {
+      if (!isPreflight(call))
+        return countWhenDone('api', call, refuseIfLate(call, serveApi(site, path, call)))
+      call.send(204, PREFLIGHT_HEADERS)
+      return countRequest('api', 'done')
+    }
+
+    if (ENCODED_HASH.test(path)) {
+      call.send(303, { ...site.headers, 'cache-control': 'no-store', location: basePath })
+      return countRequest('file', 'done')
+    }
+    countWhenDone('file', call, serveFile(site, path, call))
   }
 }
 
@@ -91,59 +91,78 @@ export function createHandler(site: ServedSite): CallHandler {
  * Whether a browser has reused a connection for another host that the certificate covers (RFC 9113, section
  * 9.1.1). After status 421 it opens a new connection, so each name that leads to this server still works.
  */
-function isMisdirected({ connection, headers }: HttpCall, ownName: string | undefined): boolean {
+function isMisdirected({ connection, headers }: HttpCall, siteName: string | undefined): boolean {
   const { serverName } = connection
   if (serverName === undefined) return false
-  const name = String(headers[':authority'] ?? headers.host ?? serverName)
+
+  const requestedName = String(headers[':authority'] ?? headers.host ?? serverName)
     .replace(/\.?(?::\d*)?$/, '')
     .toLowerCase()
-  return name !== ownName && name !== serverName.replace(/\.$/, '').toLowerCase()
+  return requestedName !== siteName && requestedName !== serverName.replace(/\.$/, '').toLowerCase()
 }
 
-/** Removes the base path from a URL, unless a proxy has already done so. */
-function pathBelow(base: string, url: string): string {
+function isPreflight({ method, headers }: HttpCall): boolean {
+  return method === 'OPTIONS' && 'access-control-request-method' in headers
+}
+
+function isGetOrHead({ method }: HttpCall): boolean {
+  return method === 'GET' || method === 'HEAD'
+}
+
+/** Removes the query from a URL, and the base path unless a proxy has already done so. */
+function toRelativePath(basePath: string, url: string): string {
   const path = url.replace(/[?#].*$/s, '')
-  return path.startsWith(base) ? path.slice(base.length) : path.replace(/^\//, '')
+  return path.startsWith(basePath) ? path.slice(basePath.length) : path.replace(/^\//, '')
+}
+
+async function serveApi(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
+  const { api, rpc } = site
+  const host = derivePseudonym(site, call)
+  const response = await api(path.slice(API_PREFIX.length), isGetOrHead(call), host)
+  if ('archive' in response) return sendArchive(response.archive, host, call, rpc)
+
+  const { file, status } = response
+  if (!rpc.unread.admit(host, file.content.length, call)) return refuseBusy(call)
+  sendFile(file, call, status)
+  if (status === 200) return 'done'
+  return status === 503 ? 'busy' : 'invalid'
 }
 
 async function serveFile(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
-  const { files, headers, home, api, rpc } = site
-  const isRead = call.method === 'GET' || call.method === 'HEAD'
-  const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
-  const found = path.startsWith(API)
-    ? await api(path.slice(API.length), isRead, nameOf(site, call))
-    : file && { status: 200, file }
-  if (found !== undefined && 'archive' in found)
-    return sendArchive(found.archive, nameOf(site, call), call, rpc)
-  if (found !== undefined && (isRead || found.status !== 200)) {
-    // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
-    const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
-    if (!rpc.unread.admit(nameOf(site, call), bytes, call)) return refuseBusy(call)
-    sendFile(found.file, call, found.status)
-    return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
+  const { files, headers, home, rpc } = site
+  const siteFile = files.get(path === '' ? 'index.html' : path)
+  const file = siteFile ?? (await loadTranslationFile(home, path, headers))
+  if (file === undefined || !isGetOrHead(call)) {
+    const text = { ...headers, 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
+    if (file === undefined) call.send(404, text, 'There is no such page.\n')
+    else call.send(405, { ...text, allow: 'GET, HEAD' }, 'This page can only be read.\n')
+    return 'invalid'
   }
-  const text = { ...headers, 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
-  if (found === undefined) call.send(404, text, 'There is no such page.\n')
-  else call.send(405, { ...text, allow: 'GET, HEAD' }, 'This page can only be read.\n')
-  return 'invalid'
+
+  // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
+  const unreadBytes = file === siteFile ? 0 : file.content.length
+  if (!rpc.unread.admit(derivePseudonym(site, call), unreadBytes, call)) return refuseBusy(call)
+  sendFile(file, call)
+  return 'done'
 }
 
 /** The host of each connection's last request, with its pseudonym. */
-const names = new WeakMap<CallConnection, { readonly host: string; readonly name: string }>()
+const pseudonyms = new WeakMap<CallConnection, { readonly host: string; readonly pseudonym: string }>()
 
-/** Returns a pseudonym for the client's IP address. The pseudonym does not reveal the address. */
-function nameOf({ secret, isProxied }: ServedSite, call: HttpCall): string {
-  const host = (isProxied ? forwardedHost(call) : undefined) ?? call.connection.host
-  const known = names.get(call.connection)
-  if (known?.host === host) return known.name
+/** Returns a name for the client's IP address that does not reveal the address. */
+function derivePseudonym({ secret, isProxied }: ServedSite, call: HttpCall): string {
+  const host = (isProxied ? findForwardedHost(call) : undefined) ?? call.connection.host
+  const cached = pseudonyms.get(call.connection)
+  if (cached?.host === host) return cached.pseudonym
+
   // A shortened hash cannot be extended, so it needs no HMAC, which costs several times as much.
-  const name = `web-${hash('sha256', `${secret} ${host}`).slice(0, 16)}`
-  names.set(call.connection, { host, name })
-  return name
+  const pseudonym = `web-${hash('sha256', `${secret} ${host}`).slice(0, 16)}`
+  pseudonyms.set(call.connection, { host, pseudonym })
+  return pseudonym
 }
 
 /** Returns the host in the last entry of `x-forwarded-for`. Some proxies add the client's port to it. */
-function forwardedHost({ headers }: HttpCall): string | undefined {
+function findForwardedHost({ headers }: HttpCall): string | undefined {
   const entries = String(headers['x-forwarded-for'] ?? '')
   const last = entries.slice(entries.lastIndexOf(',') + 1).trim()
   const address = isIP(last) === 0 ? last.replace(/:\d{1,5}$/, '').replace(/^\[(.*)\]$/, '$1') : last

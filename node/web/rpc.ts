@@ -44,12 +44,17 @@ type QueueName = keyof typeof RPC_QUEUES
  * the blocks that contain an election's transactions, is not among them. Its response does not say at which
  * height it was computed, so a stale answer would look as if this node had hidden a transaction.
  */
-const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
+const SHARED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
-const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
+const LONG_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
+  'archive',
+  'blocks',
+  'left-out',
+  'transactions',
+])
 /** The queue of each protocol with short responses, if it is not `short`. */
-const LINES: Readonly<Partial<Record<Protocol, QueueName>>> = {
+const QUEUE_BY_PROTOCOL: Readonly<Partial<Record<Protocol, QueueName>>> = {
   voter: 'voters',
   ballot: 'boards',
   growth: 'boards',
@@ -67,7 +72,7 @@ export class WebRpc {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
   readonly unread: UnreadResponses = new UnreadResponses()
   readonly #bridge: BridgeClient
-  readonly #lines: Readonly<Record<QueueName, RequestQueue>> = {
+  readonly #queues: Readonly<Record<QueueName, RequestQueue>> = {
     short: new RequestQueue(RPC_QUEUES.short),
     voters: new RequestQueue(RPC_QUEUES.voters),
     boards: new RequestQueue(RPC_QUEUES.boards),
@@ -77,21 +82,25 @@ export class WebRpc {
     own: new RequestQueue(RPC_QUEUES.own),
     long: new RequestQueue(RPC_QUEUES.long),
   }
-  readonly #room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
-  readonly #shared = new ResponseCache<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
+  readonly #requestMemory = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
+  readonly #sharedResponses = new ResponseCache<Uint8Array | undefined>(
+    SHARED_MS,
+    MAX_SHARED_BYTES,
+    (response) => response?.length ?? Number.POSITIVE_INFINITY,
+  )
 
   constructor(bridge: BridgeClient) {
     this.#bridge = bridge
   }
 
-  /** Forgets the shared answers, because a further block is final. */
-  afterCommit(): void {
-    this.#shared.clear()
+  /** Call it when a further block is final. */
+  clearSharedResponses(): void {
+    this.#sharedResponses.clear()
   }
 
   /** Number of queries that are waiting in the queues. */
   get waiting(): number {
-    return Object.values(this.#lines).reduce((sum, line) => sum + line.length, 0)
+    return Object.values(this.#queues).reduce((sum, queue) => sum + queue.length, 0)
   }
 
   /** Answers a request. `host` is a pseudonym of the client's address. */
@@ -101,58 +110,63 @@ export class WebRpc {
       return 'invalid'
     }
     call.isWatch = protocol === 'watch'
+
     let isDisplaced = false
-    const end = (): void => {
+    const displace = (): void => {
       isDisplaced = true
       call.abort()
     }
-    const held = { host, end }
-    const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
+    const held = { host, end: displace }
+    const reserve = (bytes: number): boolean => !isDisplaced && this.#requestMemory.reserve(held, bytes)
+
     try {
-      const body = await receiveRequest(call, PROTOCOL_LIMITS[protocol].requestBytes, take)
+      const body = await receiveRequest(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
       if (body === 'too-long' || body === 'malformed') {
         call.send(body === 'too-long' ? 413 : 400, HEADERS)
         return 'invalid'
       }
       if (body === 'no-room') return refuseBusy(call)
-      const answered = this.#answer({ protocol, host, body, call })
+
+      const outcome = this.#answerQuery({ protocol, host, body, call })
       // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
-      return await (call.isWatch ? answered : withinHold(call, answered))
+      return await (call.isWatch ? outcome : refuseIfLate(call, outcome))
     } catch (error) {
       if (isDisplaced) return 'busy'
       throw error
     } finally {
-      this.#room.give(held)
+      this.#requestMemory.release(held)
     }
   }
 
   /** Sends a query to the node on the server's own behalf, for `api/`. These queries have their own queue. */
-  readonly ask: HttpResponder = (...query) => this.#askAlone(...query)
+  async *askForApi(
+    ...[protocol, from, request, signal]: Parameters<HttpResponder>
+  ): AsyncGenerator<Uint8Array> {
+    const releaseSlot = await this.#queues.own.enter(from, signal)
+    if (releaseSlot === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
 
-  async *#askAlone(...query: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
-    const leave = await this.#lines.own.enter(query[1], query[3])
-    if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
     try {
-      yield* this.#bridge.ask(...query)
+      yield* this.#bridge.ask(protocol, from, request, signal)
     } finally {
-      leave()
+      releaseSlot()
     }
   }
 
   /** Sends the response, or refuses if the queue is too long or clients have left too many bytes unread. */
-  async #answer(query: RpcRequest): Promise<RpcOutcome> {
+  async #answerQuery(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, host, call } = query
-    if (LONG.has(protocol) && !isForOneTransaction(query)) return this.#stream(query)
-    const response = await this.#whole(query)
+    if (LONG_PROTOCOLS.has(protocol) && !isForOneTransaction(query)) return this.#streamResponse(query)
+
+    const response = await this.#fetchWholeResponse(query)
     if (response === undefined || !this.unread.admit(host, response.length, call)) return refuseBusy(call)
     call.send(200, HEADERS, response)
     return 'done'
   }
 
-  #stream(query: RpcRequest): Promise<RpcOutcome> {
+  #streamResponse(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, call } = query
     // Ignore failures here, because the node's thread logs them.
-    return this.serveLong(query, (ask, signal) =>
+    return this.serveLongResponse(query, (ask, signal) =>
       call.stream(HEADERS, responseBody(protocol, ask, { signal, onFailure: () => undefined })),
     )
   }
@@ -161,63 +175,73 @@ export class WebRpc {
    * Waits in the queue for long responses, and then lets `send` ask the node. Its signal aborts with the
    * call.
    */
-  async serveLong(
+  async serveLongResponse(
     { protocol, host, body, call }: RpcRequest,
     send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
   ): Promise<RpcOutcome> {
-    const signal = signalOf(call)
-    const leave = await this.#lines.long.enter(host, signal, call.abort)
-    if (leave === undefined) return refuseBusy(call)
+    const closeSignal = createCloseSignal(call)
+    const releaseSlot = await this.#queues.long.enter(host, closeSignal, call.abort)
+    if (releaseSlot === undefined) return refuseBusy(call)
+
     // Archives get no time limit here, because the node itself enforces a minimum download speed for them
     // (`../rpc/archive.ts`).
     const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
     try {
-      await send((ended) => this.#bridge.ask(protocol, host, body, ended), signal)
+      await send((signal) => this.#bridge.ask(protocol, host, body, signal), closeSignal)
       return 'done'
     } finally {
       clearTimeout(timer)
-      leave()
+      releaseSlot()
     }
   }
 
-  /** Returns the whole response in frames, ready to send, or undefined if the queue is too long. */
-  async #whole(query: RpcRequest): Promise<Uint8Array | undefined> {
+  /** Returns the response in frames, ready to send, or undefined if the queue is too long. */
+  async #fetchWholeResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, host, body, call } = query
-    const key = SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
-    const known = key === undefined ? undefined : this.#shared.known(key)
-    if (known !== undefined) return known
-    const leave = await this.#enter(query)
-    if (leave === undefined) return undefined
+    const isShared = SHARED_PROTOCOLS.has(protocol) || isForOneTransaction(query)
+    const cacheKey = isShared ? `${protocol} ${toHex(body)}` : undefined
+    const cached = cacheKey === undefined ? undefined : this.#sharedResponses.get(cacheKey)
+    if (cached !== undefined) return cached
+
+    const releaseSlot = await this.#enterQueue(query)
+    if (releaseSlot === undefined) return undefined
+
     try {
-      const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(query)))
-      if (shared || call.isClosed) return shared || undefined
-      const { answer: response, cancel } = this.#bridge.askWhole(protocol, host, body)
+      if (cacheKey !== undefined) {
+        const shared = await this.#sharedResponses.getOrLoad(cacheKey, () => this.#fetchSharedResponse(query))
+        if (shared !== undefined) return shared
+      }
+      if (call.isClosed) return undefined
+
+      const { answer, cancel } = this.#bridge.askWhole(protocol, host, body)
       call.onClose(cancel)
-      call.hasBallot = LINES[protocol] === 'ballots'
+      call.hasBallot = QUEUE_BY_PROTOCOL[protocol] === 'ballots'
       call.endsVisit = protocol === 'cast'
-      return bodyOf(protocol, await response)
+      return encodeResponseBody(protocol, await answer)
     } finally {
       call.hasBallot = false
-      leave()
+      releaseSlot()
     }
   }
 
-  #enter({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
-    const name = LINES[protocol] ?? 'short'
+  #enterQueue({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
+    const name = QUEUE_BY_PROTOCOL[protocol] ?? 'short'
+    const queue = this.#queues[name]
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
-    const end = name === 'ballots' || name === 'watch' ? call.abort : undefined
-    return this.#lines[name].enterNow(host, end) ?? this.#lines[name].enter(host, signalOf(call), end)
+    const cancel = name === 'ballots' || name === 'watch' ? call.abort : undefined
+    // Signals are costly, so only waiting queries have one.
+    return queue.enterNow(host, cancel) ?? queue.enter(host, createCloseSignal(call), cancel)
   }
 
   /**
-   * Asks for a response that all clients share, so the query goes on if this client leaves. A refusal is not
-   * shared, because it may be untrue a moment later.
+   * Asks in the name of all clients, so the query goes on if this client leaves. Returns undefined for a
+   * refusal, which is not shared because it may be untrue a moment later.
    */
-  async #unlessRefused(query: RpcRequest): Promise<Uint8Array | undefined> {
+  async #fetchSharedResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, body } = query
     const response = await this.#bridge.askWhole(protocol, EVERYBODY, body).answer
     const isMissing = isForOneTransaction(query) && response.chunks.length === 0
-    return response.error === undefined && !isMissing ? bodyOf(protocol, response) : undefined
+    return response.error === undefined && !isMissing ? encodeResponseBody(protocol, response) : undefined
   }
 }
 
@@ -233,14 +257,11 @@ function isForOneTransaction({ protocol, body }: RpcRequest): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
 
-function bodyOf(protocol: Protocol, response: WholeResponse): Uint8Array {
+function encodeResponseBody(protocol: Protocol, response: WholeResponse): Uint8Array {
   return Buffer.concat(wholeBody(protocol, response))
 }
 
-/**
- * Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one.
- */
-function signalOf(call: HttpCall): AbortSignal {
+function createCloseSignal(call: HttpCall): AbortSignal {
   const closed = new AbortController()
   call.onClose(() => closed.abort())
   return closed.signal
@@ -253,12 +274,13 @@ export function refuseBusy(call: HttpCall): RpcOutcome {
 }
 
 /** Waits for the work on a call, but refuses the call as busy if its response has not begun in time. */
-export async function withinHold(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
+export async function refuseIfLate(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
   let isLate = false
   const timer = setTimeout(() => {
     isLate = !call.hasAnswer
     refuseBusy(call)
   }, MAX_HOLD_MS)
+
   try {
     const outcome = await work
     return isLate ? 'busy' : outcome

@@ -33,16 +33,22 @@ export class ServerCloser {
     server.closeIdleConnections = () => undefined
 
     server.on('connection', (socket: Socket) => {
-      this.#connections.set(socket, { close: () => this.#dismiss(socket), destroy: () => socket.destroy() })
+      this.#connections.set(socket, {
+        close: () => this.#closeAfterResponse(socket),
+        destroy: () => socket.destroy(),
+      })
       socket.once('close', () => {
         this.#connections.delete(socket)
         this.#responses.delete(socket)
       })
     })
+
     server.prependListener('request', (request, response) => {
       const socket = acceptedSocketOf(request.socket)
       this.#responses.set(socket, response)
-      response.once('close', () => this.#responses.get(socket) === response && this.#responses.delete(socket))
+      response.once('close', () => {
+        if (this.#responses.get(socket) === response) this.#responses.delete(socket)
+      })
     })
   }
 
@@ -75,12 +81,14 @@ export class ServerCloser {
   }
 
   /** Closes a connection with HTTP/1.1 after its open response. */
-  #dismiss(socket: Socket): void {
+  #closeAfterResponse(socket: Socket): void {
     const response = this.#responses.get(socket)
     if (response === undefined) return void socket.destroy()
+
     if (!response.headersSent) response.setHeader('connection', 'close')
-    const { socket: own } = response.req
-    response.once('close', () => own.destroySoon())
+    // With TLS, this is another socket than the accepted one.
+    const requestSocket = response.req.socket
+    response.once('close', () => requestSocket.destroySoon())
   }
 }
 

@@ -18,10 +18,10 @@ import {
   THREAD_OLD_MIB,
   THREAD_YOUNG_MIB,
 } from './limits.ts'
-import { parseHttpListen } from './listen-address.ts'
+import { splitListenAddress } from './listen-address.ts'
 import { createBridgeServer } from './thread-bridge.ts'
 import type {
-  OfValidators,
+  SiteValidators,
   ThreadLogLevel,
   ToNode,
   ToThread,
@@ -54,7 +54,7 @@ export interface RunningWeb {
   /** Counts the connections that were closed for lack of room. */
   refusedVisitors(): number
   /** Changes the checkpoint, and the other nodes that the pages ask. */
-  setValidators(validators: OfValidators): void
+  setValidators(validators: SiteValidators): void
   /** Ends the responses that all clients share. Call it after each block. */
   afterCommit(): void
   /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended or is overdue. */
@@ -67,71 +67,89 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   // Load the metrics on demand, because commands import this module only to read the pages' settings.
   const updateMetrics = registry && (await import('./metrics.ts')).createWebMetrics(registry)
   let latest: WebMeasurements | undefined
-  let refused = 0
-  const figures = (reported: WebMeasurements): void => {
-    latest = reported
-    refused += reported.refused
-    updateMetrics?.(reported)
+  let refusedCount = 0
+  const recordMeasurements = (measurements: WebMeasurements): void => {
+    latest = measurements
+    refusedCount += measurements.refused
+    updateMetrics?.(measurements)
   }
-  const stopping = new AbortController()
-  let current: OfValidators = { hosts: settings.hosts ?? [], checkpoint: options.checkpoint }
+
+  let validators: SiteValidators = { hosts: settings.hosts ?? [], checkpoint: options.checkpoint }
   let reason = ''
-  const noteEnd = ({ message }: Error): undefined => {
-    reason = message
+  const tryStartThread = async (listen: string): Promise<WebThread | undefined> => {
+    try {
+      // Start with the newest checkpoint, so that no page gets an older one in between.
+      return await startWebThread(
+        { ...options, checkpoint: validators.checkpoint },
+        listen,
+        recordMeasurements,
+      )
+    } catch (error) {
+      reason = (error as Error).message
+      return undefined
+    }
   }
-  // Start with the newest checkpoint, so that no page gets an older one in between.
-  const attempt = (place: string): Promise<Thread | undefined> =>
-    serve({ ...options, checkpoint: current.checkpoint }, place, figures).catch(noteEnd)
-  let thread = await attempt(settings.listen)
-  const { port } = thread ?? parseHttpListen(settings.listen)!
+  let thread = await tryStartThread(settings.listen)
+
+  const { port } = thread ?? splitListenAddress(settings.listen)
   // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(port))
   const url = settings.address ?? `http://${listen}/`
   const closedPorts = (): readonly ClosedPort[] =>
     thread === undefined ? [{ setting: 'pages.listen', port, code: 'failed' }] : (latest?.closedPorts ?? [])
   if (closedPorts().every(({ setting }) => setting !== 'pages.listen')) logger.info('serving pages', { url })
-  const keepServing = async (): Promise<void> => {
-    for (let pauseMs = RESTART_MS; !stopping.signal.aborted; ) {
+
+  const stopping = new AbortController()
+  const superviseThread = async (): Promise<void> => {
+    let pauseMs = RESTART_MS
+    while (!stopping.signal.aborted) {
       if (thread !== undefined) {
-        thread = noteEnd(await thread.ended)
+        reason = (await thread.ended).message
+        thread = undefined
         pauseMs = RESTART_MS
         continue
       }
+
       logger.error('the web pages are not served, and start again', { reason, inMs: pauseMs })
       await wait(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined)
       if (stopping.signal.aborted) return
       pauseMs = Math.min(2 * pauseMs, RESTART_MAX_MS)
-      thread = await attempt(listen)
-      thread?.send({ kind: 'validators', ...current })
+
+      thread = await tryStartThread(listen)
+      thread?.send({ kind: 'validators', ...validators })
       if (thread !== undefined) logger.info('serving pages again')
     }
+
     thread?.stop(0)
     await thread?.ended
   }
-  const kept = keepServing()
+  const supervision = superviseThread()
+
   return {
     url,
     port,
     closedPorts,
-    refusedVisitors: () => refused,
+    refusedVisitors: () => refusedCount,
     certificateFailures: () => latest?.certificateFailures,
     setValidators: (next) => {
-      const isSame =
-        next.hosts.join() === current.hosts.join() && next.checkpoint?.join() === current.checkpoint?.join()
-      if (!isSame) thread?.send({ kind: 'validators', ...next })
-      current = next
+      if (!isSameValidators(next, validators)) thread?.send({ kind: 'validators', ...next })
+      validators = next
     },
     afterCommit: () => thread?.send({ kind: 'block' }),
     stop: async (graceMs = STOP_GRACE_MS) => {
       stopping.abort()
       thread?.stop(graceMs)
-      await Promise.race([kept, wait(graceMs + STOP_THREAD_MS, undefined, { ref: false })])
+      await Promise.race([supervision, wait(graceMs + STOP_THREAD_MS, undefined, { ref: false })])
     },
   }
 }
 
+function isSameValidators(a: SiteValidators, b: SiteValidators): boolean {
+  return a.hosts.join() === b.hosts.join() && a.checkpoint?.join() === b.checkpoint?.join()
+}
+
 /** A thread that serves the pages. */
-interface Thread {
+interface WebThread {
   readonly port: number
   /** Resolves with the reason when the thread has ended. */
   readonly ended: Promise<Error>
@@ -140,12 +158,12 @@ interface Thread {
   stop(graceMs: number): void
 }
 
-/** Starts a thread, and resolves once the thread has tried to open `listen`. */
-async function serve(
+/** Resolves once the thread has tried to open `listen`. Rejects if the thread ends before that. */
+async function startWebThread(
   options: WebOptions,
   listen: string,
-  figures: (figures: WebMeasurements) => void,
-): Promise<Thread> {
+  onMeasurements: (measurements: WebMeasurements) => void,
+): Promise<WebThread> {
   const { startThread, answer, logger, directory, networkId, genesis, checkpoint, pages, socketShare } =
     options
   const settings = { ...options.settings, listen }
@@ -163,6 +181,7 @@ async function serve(
   const worker = startThread('web-worker', import.meta.url, data, {
     resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
   })
+
   const outbox = new ThreadOutbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
   const bridge = createBridgeServer(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
@@ -190,7 +209,7 @@ async function serve(
 
   return new Promise((resolve, reject) => {
     void ended.then(reject)
-    const take = (message: ToNode): unknown => {
+    const handleMessage = (message: ToNode): unknown => {
       switch (message.kind) {
         case 'ready':
           return resolve({ port: message.port, ended, send: (sent) => outbox.send(sent), stop })
@@ -199,12 +218,12 @@ async function serve(
           return stop(0)
         case 'log':
           return logger[message.level](message.message, message.fields)
-        case 'figures':
-          return figures(message.figures)
+        case 'measurements':
+          return onMeasurements(message.measurements)
         default:
-          return bridge.take(message)
+          return bridge.handleRequest(message)
       }
     }
-    worker.on('message', (messages: readonly ToNode[]) => messages.forEach(take))
+    worker.on('message', (messages: readonly ToNode[]) => messages.forEach(handleMessage))
   })
 }

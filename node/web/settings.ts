@@ -35,7 +35,7 @@ const WEB_ADDRESS = TEXT.refine(
   (text) => webAddress(text) !== undefined && !/[?#@]/.test(text),
   'expected a web address like https://vote.town.example/',
 )
-const PLACE = TEXT.refine(
+const LISTEN_ADDRESS = TEXT.refine(
   (text) => parseHttpListen(text) !== undefined,
   'expected HOST:PORT, like 127.0.0.1:8080',
 )
@@ -54,14 +54,14 @@ const ACME_SETTINGS = z.strictObject({
     'For your own authority: a file in PEM. The connection to `directory` then trusts only ' +
       'these root certificates.',
   ),
-  listen: PLACE.optional().describe(
+  listen: LISTEN_ADDRESS.optional().describe(
     'Where the node answers challenges, as HOST:PORT. Without it, on port 80 of the host in ' +
       '`pages.listen`.',
   ),
 })
 
 export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
-  listen: PLACE.describe('Where the node serves the pages, as HOST:PORT.'),
+  listen: LISTEN_ADDRESS.describe('Where the node serves the pages, as HOST:PORT.'),
   address: WEB_ADDRESS.optional().describe(
     'The address that people use. Letters and their QR codes contain it.',
   ),
@@ -100,12 +100,12 @@ export function hostOf(address: string): string {
 }
 
 /** Returns where the node answers ACME challenges, as HOST:PORT, or undefined without `acme`. */
-export function challengeAddress({ listen, acme }: PagesSettings): string | undefined {
+export function challengeAddressOf({ listen, acme }: PagesSettings): string | undefined {
   return acme && (acme.listen ?? listen.replace(/\d+$/, '80'))
 }
 
 /** Finds settings that contradict each other. Yields a setting's path and advice for each conflict. */
-export function* pagesSettingErrors({
+export function* findPagesSettingErrors({
   listen,
   address,
   certificate,
@@ -114,11 +114,6 @@ export function* pagesSettingErrors({
   hosts = [],
   enrolment = [],
 }: PagesSettings): Generator<readonly [path: readonly PropertyKey[], reason: string]> {
-  const isLocal = (text: string): boolean => {
-    const { protocol, hostname, port } = new URL(text)
-    return protocol === 'http:' && parseHttpListen(`${hostname}:${port || 80}`)?.isLoopback === true
-  }
-  const hasTls = address?.toLowerCase().startsWith('https:') === true
   if (certificate === undefined && key !== undefined)
     yield [['certificate'], 'is missing: name the file with the certificate of this key']
   if (certificate !== undefined && key === undefined)
@@ -127,9 +122,11 @@ export function* pagesSettingErrors({
     yield [['acme'], 'gets a certificate by itself: remove either acme, or certificate and key']
   if (acme !== undefined && address !== undefined && isIP(hostOf(address)) !== 0)
     yield [['address'], 'acme needs a name, like https://vote.town.example/, and not an IP address']
+
+  const hasTls = address?.toLowerCase().startsWith('https:') === true
   if ((certificate ?? acme) !== undefined && !hasTls)
     yield [['address'], 'set the address that the certificate is for, like https://vote.town.example/']
-  else if (address !== undefined && !hasTls && !isLocal(address))
+  else if (address !== undefined && !hasTls && !isLoopbackHttpUrl(address))
     yield [
       ['address'],
       `${address} has no TLS, so others could change the page on its way to the voter: use https, ` +
@@ -141,13 +138,20 @@ export function* pagesSettingErrors({
       `${listen} can be reached from other machines, which needs TLS: set certificate, key and ` +
         'address; behind a proxy with TLS, set its address',
     ]
+
   for (const [i, host] of hosts.entries()) {
     if (hasTls && !/^https:/i.test(host))
       yield [['hosts', i], `${host} has no TLS, so browsers do not ask it from a page with TLS: use https`]
     if (address !== undefined && webAddress(host) === webAddress(address))
       yield [['hosts', i], 'is the address of these pages: name only nodes of other institutions']
   }
-  for (const [i, desk] of enrolment.entries())
-    if (!/^https:/i.test(desk) && (hasTls || !isLocal(desk)))
-      yield [['enrolment', i], `${desk} has no TLS, so others could read who logs in there: use https`]
+
+  for (const [i, server] of enrolment.entries())
+    if (!/^https:/i.test(server) && (hasTls || !isLoopbackHttpUrl(server)))
+      yield [['enrolment', i], `${server} has no TLS, so others could read who logs in there: use https`]
+}
+
+function isLoopbackHttpUrl(url: string): boolean {
+  const { protocol, hostname, port } = new URL(url)
+  return protocol === 'http:' && parseHttpListen(`${hostname}:${port || 80}`)?.isLoopback === true
 }

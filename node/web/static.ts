@@ -17,46 +17,49 @@ export interface ReadyFile extends SiteFile {
 }
 
 /** Gives each file a `gzip` content, which is made when a client first needs it. */
-export function readyFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
-  const ready = (file: SiteFile): ReadyFile => {
-    let compressed: Uint8Array | undefined
-    return {
-      ...file,
-      ...(OPEN_FILES.includes(file.name) && {
-        headers: { ...file.headers, 'access-control-allow-origin': '*' },
-      }),
-      get gzip() {
-        compressed ??= gzipSync(file.content, { level: 9 })
-        return compressed.length < file.content.length ? compressed : undefined
-      },
-    }
+export function prepareFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
+  return new Map([...files].map(([name, file]) => [name, prepareFile(file)]))
+}
+
+function prepareFile(file: SiteFile): ReadyFile {
+  const isOpenToOtherSites = OPEN_FILES.includes(file.name)
+  const headers = isOpenToOtherSites ? { ...file.headers, 'access-control-allow-origin': '*' } : file.headers
+
+  let compressed: Uint8Array | undefined
+  return {
+    ...file,
+    headers,
+    get gzip() {
+      compressed ??= gzipSync(file.content, { level: 9 })
+      return compressed.length < file.content.length ? compressed : undefined
+    },
   }
-  return new Map([...files].map(([name, file]) => [name, ready(file)]))
 }
 
 /** Answers a request for a file. */
 export function sendFile(file: ReadyFile, call: HttpCall, status = 200): void {
-  const { etag, headers } = file
-  const common = { ...headers, etag, vary: 'accept-encoding' }
-  if (status === 200 && isKnown(call.headers['if-none-match'], etag)) return void call.send(304, common)
-  const taken = encodingsOf(call.headers['accept-encoding'])
-  const [encoding, content] =
-    (file.brotli && taken.has('br') && (['br', file.brotli] as const)) ||
-    (taken.has('gzip') && file.gzip && (['gzip', file.gzip] as const)) ||
-    ([undefined, file.content] as const)
-  call.send(status, encoding === undefined ? common : { ...common, 'content-encoding': encoding }, content)
+  const { etag, brotli } = file
+  const headers = { ...file.headers, etag, vary: 'accept-encoding' }
+  if (status === 200 && matchesEtag(call.headers['if-none-match'], etag)) return void call.send(304, headers)
+
+  const encodings = parseAcceptEncoding(call.headers['accept-encoding'])
+  if (brotli !== undefined && encodings.has('br'))
+    return void call.send(status, { ...headers, 'content-encoding': 'br' }, brotli)
+
+  const gzip = encodings.has('gzip') ? file.gzip : undefined
+  if (gzip !== undefined) call.send(status, { ...headers, 'content-encoding': 'gzip' }, gzip)
+  else call.send(status, headers, file.content)
 }
 
 /** Whether the `If-None-Match` header shows that the client has this content cached (RFC 9110, 13.1.2). */
-function isKnown(header: string | undefined, etag: string): boolean {
-  const given = (header ?? '').split(',').map((one) => one.trim())
-  return given.some((one) => one === '*' || one.replace(/^W\//, '') === etag.replace(/^W\//, ''))
+function matchesEtag(header: string | undefined, etag: string): boolean {
+  const tags = (header ?? '').split(',').map((tag) => tag.trim())
+  return tags.some((tag) => tag === '*' || tag.replace(/^W\//, '') === etag.replace(/^W\//, ''))
 }
 
 /** Returns the encodings that a client accepts. Quality 0 means refused (RFC 9110, 12.5.3). */
-function encodingsOf(header: string | undefined): ReadonlySet<string> {
-  const given = (header ?? '').toLowerCase().split(',')
-  return new Set(
-    given.filter((one) => !/;\s*q=0(?:\.0*)?\s*$/.test(one)).map((one) => one.split(';')[0]!.trim()),
-  )
+function parseAcceptEncoding(header: string | undefined): ReadonlySet<string> {
+  const entries = (header ?? '').toLowerCase().split(',')
+  const accepted = entries.filter((entry) => !/;\s*q=0(?:\.0*)?\s*$/.test(entry))
+  return new Set(accepted.map((entry) => entry.split(';')[0]!.trim()))
 }

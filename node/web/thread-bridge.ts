@@ -41,16 +41,15 @@ export interface BridgeResponse {
 }
 
 /** A response that is being sent. */
-interface Running {
+interface RunningResponse {
   readonly protocol: Protocol
   readonly chunks: AsyncIterator<Uint8Array>
-  readonly stop: AbortController
+  readonly controller: AbortController
 }
 
 /** The node's end of the bridge to one web thread. */
 export interface BridgeServer {
-  /** Handles a message from the web thread. */
-  readonly take: (question: BridgeRequest) => void
+  readonly handleRequest: (request: BridgeRequest) => void
   /** Cancels all running answers. Call it when the web thread has ended. */
   readonly stop: () => void
 }
@@ -61,58 +60,73 @@ export function createBridgeServer(
   answer: HttpResponder,
   onFailure: (protocol: Protocol, error: unknown) => void,
 ): BridgeServer {
-  const running = new Map<number, Running>()
-  const sendMore = async (id: number): Promise<void> => {
-    const one = running.get(id)
-    if (one === undefined) return
-    const found: Uint8Array[] = []
-    let [bytes, end]: [number, BridgeResponse['end']] = [0, undefined]
+  const running = new Map<number, RunningResponse>()
+
+  const sendNextPiece = async (id: number): Promise<void> => {
+    const response = running.get(id)
+    if (response === undefined) return
+
+    const chunks: Uint8Array[] = []
+    let length = 0
+    let end: BridgeResponse['end']
     try {
-      while (bytes < CROSSING_BYTES && end === undefined) {
-        const next = await one.chunks.next()
-        if (next.done === true) end = 'done'
-        else bytes += found[found.push(next.value) - 1]!.length
+      while (length < CROSSING_BYTES) {
+        const next = await response.chunks.next()
+        if (next.done === true) {
+          end = 'done'
+          break
+        }
+        chunks.push(next.value)
+        length += next.value.length
       }
     } catch (error) {
       end = error instanceof NetworkError ? { refused: error.message } : 'failed'
-      if (end === 'failed' && !one.stop.signal.aborted) onFailure(one.protocol, error)
+      if (end === 'failed' && !response.controller.signal.aborted) onFailure(response.protocol, error)
     }
-    if (one.stop.signal.aborted) return
+    if (response.controller.signal.aborted) return
+
     if (end !== undefined) running.delete(id)
-    const all = concatAll(found)
-    const lengths = found.map(({ length }) => length)
-    outbox.send({ kind: 'piece', id, bytes: all, lengths, end }, all)
+    const bytes = concatAll(chunks)
+    const lengths = chunks.map((chunk) => chunk.length)
+    outbox.send({ kind: 'piece', id, bytes, lengths, end }, bytes)
   }
-  const giveUp = (id: number): void => {
-    const one = running.get(id)
+
+  const cancelResponse = (id: number): void => {
+    const response = running.get(id)
+    if (response === undefined) return
+
     running.delete(id)
-    one?.stop.abort()
-    void one?.chunks.return?.().catch(() => undefined)
+    response.controller.abort()
+    void response.chunks.return?.().catch(() => undefined)
   }
-  const take = (question: BridgeRequest): void => {
-    const { id } = question
-    if (question.kind === 'ask') {
-      const { protocol, from, body } = question
-      const stop = new AbortController()
-      running.set(id, { protocol, chunks: answered(answer, protocol, from, body, stop.signal), stop })
-      void sendMore(id)
-    } else if (question.kind === 'more') void sendMore(id)
-    else giveUp(id)
+
+  const handleRequest = (request: BridgeRequest): void => {
+    const { id } = request
+    if (request.kind === 'cancel') return void cancelResponse(id)
+
+    if (request.kind === 'ask') {
+      const { protocol, from, body } = request
+      const controller = new AbortController()
+      const chunks = answerLazily(answer, protocol, from, body, controller.signal)
+      running.set(id, { protocol, chunks, controller })
+    }
+    void sendNextPiece(id)
   }
+
   return {
-    take,
+    handleRequest,
     stop: () => {
-      for (const id of running.keys()) giveUp(id)
+      for (const id of running.keys()) cancelResponse(id)
     },
   }
 }
 
 /** Calls `answer` inside a generator, so that a synchronous exception becomes a rejected promise. */
-async function* answered(
+async function* answerLazily(
   answer: HttpResponder,
-  ...question: Parameters<HttpResponder>
+  ...query: Parameters<HttpResponder>
 ): AsyncGenerator<Uint8Array> {
-  yield* answer(...question)
+  yield* answer(...query)
 }
 
 /** The web thread's end of the bridge. */
@@ -121,8 +135,7 @@ export interface BridgeClient {
   readonly ask: HttpResponder
   /** Asks the node for a response that is kept in memory. This costs much less than `ask`. */
   readonly askWhole: (protocol: Protocol, from: string, request: Uint8Array) => BridgeCall
-  /** Handles a chunk of a response from the node. */
-  readonly take: (piece: BridgeResponse) => void
+  readonly handlePiece: (piece: BridgeResponse) => void
 }
 
 export interface BridgeCall {
@@ -133,92 +146,106 @@ export interface BridgeCall {
 }
 
 /** The queries of which a crowd makes one for each voter. */
-const GATHERED: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
+const BATCHED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
 const CANCELLED = new NetworkError('aborted', 'the client has left')
+
+/** Gets the next piece of a response, or undefined if the query is cancelled. */
+type PieceReceiver = (piece: BridgeResponse | undefined) => void
 
 /** Creates the web thread's end of the bridge. */
 export function createBridgeClient(
-  outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'gather'>,
+  outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'sendThrottled'>,
 ): BridgeClient {
-  /** For each running query, the function that takes its next chunk, or undefined if it is cancelled. */
-  const running = new Map<number, (piece: BridgeResponse | undefined) => void>()
-  let count = 0
-  const begin = (protocol: Protocol, from: string, request: Uint8Array): number => {
-    const [id, body] = [count++, new Uint8Array(request)]
-    outbox[GATHERED.has(protocol) ? 'gather' : 'send']({ kind: 'ask', id, protocol, from, body }, body)
+  /** The receiver of each running query. */
+  const receivers = new Map<number, PieceReceiver>()
+  let nextId = 0
+
+  const sendQuery = (protocol: Protocol, from: string, request: Uint8Array): number => {
+    const id = nextId++
+    const body = new Uint8Array(request)
+    const message: BridgeRequest = { kind: 'ask', id, protocol, from, body }
+    if (BATCHED_PROTOCOLS.has(protocol)) outbox.sendThrottled(message, body)
+    else outbox.send(message, body)
     return id
   }
-  const cancel = (id: number): void => {
-    const take = running.get(id)
-    if (take === undefined) return
-    running.delete(id)
-    outbox.gather({ kind: 'cancel', id })
-    take(undefined)
+
+  const cancelQuery = (id: number): void => {
+    const receive = receivers.get(id)
+    if (receive === undefined) return
+
+    receivers.delete(id)
+    outbox.sendThrottled({ kind: 'cancel', id })
+    receive(undefined)
   }
+
   async function* ask(
     ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
     signal.throwIfAborted()
-    const id = begin(protocol, from, request)
-    const giveUp = (): void => cancel(id)
-    signal.addEventListener('abort', giveUp, { once: true })
+    const id = sendQuery(protocol, from, request)
+    const cancel = (): void => cancelQuery(id)
+    signal.addEventListener('abort', cancel, { once: true })
+
     try {
       for (;;) {
-        const piece = await new Promise<BridgeResponse | undefined>((resolve) => running.set(id, resolve))
+        const piece = await new Promise<BridgeResponse | undefined>((resolve) => receivers.set(id, resolve))
         if (piece === undefined) throw signal.reason
-        yield* chunksIn(piece)
+        yield* splitIntoChunks(piece)
         if (piece.end === 'done') return
-        if (piece.end !== undefined) throw errorOf(piece.end)
+        if (piece.end !== undefined) throw createResponseError(piece.end)
+
         signal.throwIfAborted()
         outbox.send({ kind: 'more', id })
       }
     } finally {
-      signal.removeEventListener('abort', giveUp)
-      giveUp()
+      signal.removeEventListener('abort', cancel)
+      cancel()
     }
   }
+
   const askWhole: BridgeClient['askWhole'] = (protocol, from, request) => {
-    const id = begin(protocol, from, request)
+    const id = sendQuery(protocol, from, request)
     const limits = PROTOCOL_LIMITS[protocol]
     const chunks: Uint8Array[] = []
-    let bytes = 0
+    let length = 0
+
     const answer = new Promise<WholeResponse>((resolve) =>
-      running.set(id, (piece) => {
+      receivers.set(id, (piece) => {
         if (piece === undefined) return resolve({ chunks, error: CANCELLED })
-        chunks.push(...chunksIn(piece))
-        bytes += piece.bytes.length
-        const { end } = piece
-        if (end !== undefined) return resolve(end === 'done' ? { chunks } : { chunks, error: errorOf(end) })
-        if (bytes <= limits.responseBytes && chunks.length <= limits.chunks)
-          return outbox.send({ kind: 'more', id })
+        chunks.push(...splitIntoChunks(piece))
+        length += piece.bytes.length
+        if (piece.end === 'done') return resolve({ chunks })
+        if (piece.end !== undefined) return resolve({ chunks, error: createResponseError(piece.end) })
+
+        const isWithinLimits = length <= limits.responseBytes && chunks.length <= limits.chunks
+        if (isWithinLimits) return outbox.send({ kind: 'more', id })
         resolve({ chunks })
-        cancel(id)
+        cancelQuery(id)
       }),
     )
-    return { answer, cancel: () => cancel(id) }
+    return { answer, cancel: () => cancelQuery(id) }
   }
-  return {
-    ask,
-    askWhole,
-    take: (piece) => {
-      // The query may have been cancelled in the meantime.
-      const take = running.get(piece.id)
-      if (piece.end !== undefined) running.delete(piece.id)
-      take?.(piece)
-    },
+
+  const handlePiece = (piece: BridgeResponse): void => {
+    // The query may have been cancelled in the meantime.
+    const receive = receivers.get(piece.id)
+    if (piece.end !== undefined) receivers.delete(piece.id)
+    receive?.(piece)
   }
+
+  return { ask, askWhole, handlePiece }
 }
 
-function chunksIn({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
-  let at = 0
+function splitIntoChunks({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
+  let offset = 0
   const chunks = lengths.map((length) => {
-    at += length
-    return bytes.subarray(at - length, at)
+    offset += length
+    return bytes.subarray(offset - length, offset)
   })
-  assert(at === bytes.length, 'a piece is whole')
+  assert(offset === bytes.length, 'a piece is whole')
   return chunks
 }
 
-function errorOf(end: 'failed' | { readonly refused: string }): Error {
+function createResponseError(end: 'failed' | { readonly refused: string }): Error {
   return end === 'failed' ? new Error('the node failed to answer') : new NetworkError('refused', end.refused)
 }

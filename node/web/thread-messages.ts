@@ -53,7 +53,7 @@ export type ThreadLog = (
 ) => void
 
 /** The parts of a site that follow the validators. */
-export interface OfValidators extends Pick<WebThreadOptions, 'checkpoint'> {
+export interface SiteValidators extends Pick<WebThreadOptions, 'checkpoint'> {
   /** The other nodes that the pages ask. */
   readonly hosts: readonly string[]
 }
@@ -63,7 +63,7 @@ export type ToThread =
   | BridgeResponse
   | { readonly kind: 'block' }
   | { readonly kind: 'stop'; readonly graceMs: number }
-  | ({ readonly kind: 'validators' } & OfValidators)
+  | ({ readonly kind: 'validators' } & SiteValidators)
 
 /** Messages from the thread to the node. */
 export type ToNode =
@@ -76,4 +76,4 @@ export type ToNode =
       readonly message: string
       readonly fields: Readonly<Record<string, unknown>>
     }
-  | { readonly kind: 'figures'; readonly figures: WebMeasurements }
+  | { readonly kind: 'measurements'; readonly measurements: WebMeasurements }

@@ -10,9 +10,9 @@ export class ThreadOutbox<T> {
   readonly #post: PostBatch<T>
   #messages: T[] = []
   #buffers: ArrayBuffer[] = []
-  #isDue = false
+  #isFlushScheduled = false
   /** Runs for `GATHER_MS` after a batch with a message that could wait. */
-  #pause: NodeJS.Timeout | undefined
+  #throttleTimer: NodeJS.Timeout | undefined
 
   constructor(post: PostBatch<T>) {
     this.#post = post
@@ -20,32 +20,35 @@ export class ThreadOutbox<T> {
 
   /** Sends a message at the end of this turn of the event loop. `bytes` must have a buffer of their own. */
   send(message: T, bytes?: Uint8Array): void {
-    this.#add(message, bytes)
-    if (!this.#isDue) setImmediate(() => this.#flush())
-    this.#isDue = true
+    this.#addToBatch(message, bytes)
+    if (!this.#isFlushScheduled) setImmediate(() => this.#flush())
+    this.#isFlushScheduled = true
   }
 
   /** Like `send`, but if such messages keep coming, they cross only every `GATHER_MS`. */
-  gather(message: T, bytes?: Uint8Array): void {
-    if (this.#pause !== undefined) return void this.#add(message, bytes)
+  sendThrottled(message: T, bytes?: Uint8Array): void {
+    if (this.#throttleTimer !== undefined) return void this.#addToBatch(message, bytes)
+
     this.send(message, bytes)
-    this.#pause = setTimeout(() => {
-      if (this.#messages.length === 0) this.#pause = undefined
-      else this.#pause?.refresh()
+    this.#throttleTimer = setTimeout(() => {
+      if (this.#messages.length === 0) this.#throttleTimer = undefined
+      else this.#throttleTimer?.refresh()
       this.#flush()
     }, GATHER_MS)
   }
 
-  #add(message: T, bytes: Uint8Array | undefined): void {
+  #addToBatch(message: T, bytes: Uint8Array | undefined): void {
     this.#messages.push(message)
     if (bytes !== undefined) this.#buffers.push(bytes.buffer as ArrayBuffer)
   }
 
   #flush(): void {
-    const [messages, buffers] = [this.#messages, this.#buffers]
+    const messages = this.#messages
+    const buffers = this.#buffers
     this.#messages = []
     this.#buffers = []
-    this.#isDue = false
+    this.#isFlushScheduled = false
+
     if (messages.length > 0) this.#post(messages, buffers)
   }
 }

@@ -51,40 +51,53 @@ export async function readCertificate(
 ): Promise<Result<DatedCertificate | undefined, CertificateError>> {
   if (certificate === undefined || key === undefined || address === undefined) return ok(undefined)
   const paths = { certificate: resolve(directory, certificate), key: resolve(directory, key) }
-  const refused = (setting: CertificateError['code'], reason: string): Result<never, CertificateError> =>
+  const refuseFile = (setting: CertificateError['code'], reason: string): Result<never, CertificateError> =>
     refuse(setting, `${paths[setting]} ${reason}`)
-  const contents: Record<string, Buffer> = {}
+
+  const pems = { certificate: Buffer.alloc(0), key: Buffer.alloc(0) }
   for (const setting of ['certificate', 'key'] as const) {
     try {
-      contents[setting] = await readFile(paths[setting])
+      pems[setting] = await readFile(paths[setting])
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException
-      return refused(setting, `cannot be read (${code}): the user of the node must be able to read it`)
+      return refuseFile(setting, `cannot be read (${code}): the user of the node must be able to read it`)
     }
   }
-  const { certificate: cert, key: secret } = contents as { certificate: Buffer; key: Buffer }
-  const parsed = parsedAs(() => new X509Certificate(cert))
-  if (parsed === undefined) return refused('certificate', 'is not a certificate in PEM')
-  const privateKey = parsedAs<KeyObject>(() => createPrivateKey(secret))
-  if (privateKey === undefined) return refused('key', 'is not a private key in PEM without a passphrase')
-  if (!parsed.checkPrivateKey(privateKey))
-    return refused(
+
+  const leaf = tryParse(() => new X509Certificate(pems.certificate))
+  if (leaf === undefined) return refuseFile('certificate', 'is not a certificate in PEM')
+  const privateKey = tryParse<KeyObject>(() => createPrivateKey(pems.key))
+  if (privateKey === undefined) return refuseFile('key', 'is not a private key in PEM without a passphrase')
+  if (!leaf.checkPrivateKey(privateKey))
+    return refuseFile(
       'key',
       `does not belong to the certificate ${paths.certificate}: name the two that were made together`,
     )
-  const [beginsAt, expiresAt] = [Date.parse(parsed.validFrom), Date.parse(parsed.validTo)]
-  if (now >= expiresAt) return refused('certificate', `expired on ${dateOf(expiresAt)}: renew it`)
+
+  const beginsAt = Date.parse(leaf.validFrom)
+  const expiresAt = Date.parse(leaf.validTo)
+  if (now >= expiresAt) return refuseFile('certificate', `expired on ${formatDate(expiresAt)}: renew it`)
   if (now < beginsAt)
-    return refused(
+    return refuseFile(
       'certificate',
-      `is valid from ${dateOf(beginsAt)} on: use an older one, or set the clock of this machine`,
+      `is valid from ${formatDate(beginsAt)} on: use an older one, or set the clock of this machine`,
     )
+
   const host = hostOf(address)
-  if ((isIP(host) === 0 ? parsed.checkHost(host) : parsed.checkIP(host)) === undefined)
-    return refused('certificate', `is for ${namesIn(parsed)}, not for ${host}: get one for this name`)
-  if (parsedAs(() => createSecureContext({ cert, key: secret })) === undefined)
-    return refused('certificate', 'is not in PEM, has a damaged chain or has too weak a key: get a new one')
-  return ok({ cert, key: secret, beginsAt, expiresAt })
+  const matchingName = isIP(host) === 0 ? leaf.checkHost(host) : leaf.checkIP(host)
+  if (matchingName === undefined)
+    return refuseFile(
+      'certificate',
+      `is for ${formatSubjectNames(leaf)}, not for ${host}: get one for this name`,
+    )
+
+  const pair = { cert: pems.certificate, key: pems.key }
+  if (tryParse(() => createSecureContext(pair)) === undefined)
+    return refuseFile(
+      'certificate',
+      'is not in PEM, has a damaged chain or has too weak a key: get a new one',
+    )
+  return ok({ ...pair, beginsAt, expiresAt })
 }
 
 /** Loads the root certificates in `acme.trust`. The result is undefined without that setting. */
@@ -93,17 +106,18 @@ export async function loadRoots(
   { trust }: AcmeSettings,
 ): Promise<Result<Buffer | undefined, CodedError<'trust'>>> {
   if (trust === undefined) return ok(undefined)
+
   const path = resolve(directory, trust)
   try {
     const roots = await readFile(path)
-    const isPem = parsedAs(() => new X509Certificate(roots.toString())) !== undefined
+    const isPem = tryParse(() => new X509Certificate(roots.toString())) !== undefined
     return isPem ? ok(roots) : refuse('trust', `${path} is not a certificate in PEM`)
   } catch (error) {
     return refuse('trust', `${path} cannot be read (${(error as NodeJS.ErrnoException).code})`)
   }
 }
 
-function parsedAs<T>(parse: () => T): T | undefined {
+function tryParse<T>(parse: () => T): T | undefined {
   try {
     return parse()
   } catch {
@@ -111,10 +125,10 @@ function parsedAs<T>(parse: () => T): T | undefined {
   }
 }
 
-function dateOf(time: number): string {
+function formatDate(time: number): string {
   return new Date(time).toISOString().slice(0, 10)
 }
 
-function namesIn({ subjectAltName, subject }: X509Certificate): string {
+function formatSubjectNames({ subjectAltName, subject }: X509Certificate): string {
   return (subjectAltName ?? subject).replaceAll(/(?:DNS|IP Address):/g, '').slice(0, 200)
 }

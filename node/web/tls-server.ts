@@ -24,11 +24,11 @@ export function createTlsServer(
   certificate: TlsCertificate | undefined,
   options: ServerOptions = {},
 ): TlsServer {
-  const server = createServer({ ...options, ...contextOf(certificate) })
+  const server = createServer({ ...options, ...contextOptionsOf(certificate) })
   // `setSecureContext` resets each option that it is not given.
-  return { server, renew: (next) => server.setSecureContext(contextOf(next)) }
+  return { server, renew: (next) => server.setSecureContext(contextOptionsOf(next)) }
 }
 
-function contextOf(certificate: TlsCertificate | undefined): SecureContextOptions {
+function contextOptionsOf(certificate: TlsCertificate | undefined): SecureContextOptions {
   return { cert: certificate?.cert, key: certificate?.key, ciphers: CIPHERS, minVersion: 'TLSv1.2' }
 }

@@ -16,28 +16,36 @@ export const TRANSLATIONS = 'translations'
  * Caches the contents of the files whose hashes were checked, so that a visitor cannot make the server hash a
  * file again and again.
  */
-const verified = new Map<string, Uint8Array>()
+const verifiedFiles = new Map<string, Uint8Array>()
 
 /**
  * Returns the translation file for a URL path. Returns undefined if the file is missing or too large, or if
  * its hash does not match its name.
  */
-export async function translationsAt(
+export async function loadTranslationFile(
   home: string,
-  path: string,
-  headers: HttpHeaders,
+  urlPath: string,
+  siteHeaders: HttpHeaders,
 ): Promise<ReadyFile | undefined> {
-  const [, name] = /^translations\/([0-9a-f]{64}\.json)$/.exec(path) ?? []
+  const [, name] = /^translations\/([0-9a-f]{64}\.json)$/.exec(urlPath) ?? []
   if (name === undefined) return undefined
-  const place = join(home, TRANSLATIONS, name)
-  try {
-    if ((await stat(place)).size > TRANSLATIONS_BYTES_MAX) return undefined
-    const content = verified.get(place) ?? new Uint8Array(await readFile(place))
-    if (!verified.has(place) && readTranslations(content, name) === undefined) return undefined
-    verified.set(place, content)
-    const type = { 'content-type': 'application/json; charset=utf-8', 'cache-control': 'max-age=3600' }
-    return { name: path, content, headers: { ...headers, ...type }, etag: `W/"${name.slice(0, 22)}"` }
-  } catch {
-    return undefined
+
+  const content = await readVerifiedFile(join(home, TRANSLATIONS, name), name).catch(() => undefined)
+  if (content === undefined) return undefined
+
+  const headers = {
+    ...siteHeaders,
+    'content-type': 'application/json; charset=utf-8',
+    'cache-control': 'max-age=3600',
   }
+  return { name: urlPath, content, headers, etag: `W/"${name.slice(0, 22)}"` }
+}
+
+async function readVerifiedFile(path: string, name: string): Promise<Uint8Array | undefined> {
+  if ((await stat(path)).size > TRANSLATIONS_BYTES_MAX) return undefined
+
+  const content = verifiedFiles.get(path) ?? new Uint8Array(await readFile(path))
+  if (!verifiedFiles.has(path) && readTranslations(content, name) === undefined) return undefined
+  verifiedFiles.set(path, content)
+  return content
 }

@@ -4,7 +4,7 @@ import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_RESPONSE_BYT
 import { MemoryQuota } from './request-queue.ts'
 
 export class UnreadResponses {
-  readonly #room = new MemoryQuota(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
+  readonly #quota = new MemoryQuota(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
    * Counts a large response's bytes against the memory limits until the response closes, and aborts the
@@ -14,13 +14,14 @@ export class UnreadResponses {
   admit(host: string, bytes: number, call: HttpCall): boolean {
     if (call.isClosed) return false
     if (bytes <= SMALL_RESPONSE_BYTES) return true
+
     const held = { host, end: call.abort }
-    const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)
-    if (!this.#room.take(held, counted)) return false
-    const timer = setTimeout(held.end, READING_MS)
+    if (!this.#quota.reserve(held, Math.min(bytes, MAX_UNREAD_HOST_BYTES))) return false
+
+    const timer = setTimeout(call.abort, READING_MS)
     call.onClose(() => {
       clearTimeout(timer)
-      this.#room.give(held)
+      this.#quota.release(held)
     })
     return true
   }

@@ -7,24 +7,24 @@ import { randomBytes } from 'node:crypto'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
-import { reasonOf, toHex } from '../../core/base/index.ts'
+import { assert, present, reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../system/time/clock.ts'
 import { openApiReader } from './api/chain-reader.ts'
 import { createApi } from './api/routes.ts'
 import type { CallHandler } from './connections/call.ts'
-import { siteFiles } from './files.ts'
-import { siteHeaders } from './headers.ts'
-import { FIGURES_MS, MAX_CONNECTIONS, THREAD_NICENESS } from './limits.ts'
-import { parseHttpListen } from './listen-address.ts'
+import { loadSiteFiles } from './files.ts'
+import { buildSiteHeaders } from './headers.ts'
+import { MAX_CONNECTIONS, MEASUREMENTS_MS, THREAD_NICENESS } from './limits.ts'
+import { splitListenAddress } from './listen-address.ts'
 import { listen, type WebListener } from './listener.ts'
-import { keepCertificate } from './pages-certificate.ts'
+import { maintainCertificate } from './pages-certificate.ts'
 import { PortOpener } from './port-opener.ts'
-import { createHandler, type ServedSite as Served } from './router.ts'
+import { createRouter, type ServedSite } from './router.ts'
 import { WebRpc } from './rpc.ts'
-import { readyFiles } from './static.ts'
+import { prepareFiles } from './static.ts'
 import { createBridgeClient } from './thread-bridge.ts'
 import type {
-  OfValidators,
+  SiteValidators,
   ThreadLog,
   ToNode,
   ToThread,
@@ -35,124 +35,142 @@ import type {
 import { ThreadOutbox } from './thread-outbox.ts'
 import type { TlsCertificate } from './tls-certificate.ts'
 
-/** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
+// Lower this thread's priority, but only on Linux. Elsewhere the call would affect the whole process.
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))
 
-const port = parentPort!
-const outbox = new ThreadOutbox<ToNode>((messages, buffers) => port.postMessage(messages, [...buffers]))
-const tell = (message: ToNode): void => outbox.send(message)
-const log: ThreadLog = (level, message, fields) => tell({ kind: 'log', level, message, fields })
-const fail = (error: unknown): void => tell({ kind: 'failed', reason: reasonOf(error) })
+assert(parentPort !== null, 'this file runs in a worker thread')
+const nodePort = parentPort
+const outbox = new ThreadOutbox<ToNode>((messages, buffers) => nodePort.postMessage(messages, [...buffers]))
+const log: ThreadLog = (level, message, fields) => outbox.send({ kind: 'log', level, message, fields })
+const reportFailure = (error: unknown): void => outbox.send({ kind: 'failed', reason: reasonOf(error) })
 const data = workerData as WebThreadData
 const stopping = new AbortController()
 let listener: WebListener | undefined
-/** Takes the node's other messages. None come before the thread is ready. */
-let take = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
+/** Handles the node's messages other than `stop`. None come before the thread is ready. */
+let handleMessage = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
 
-/** Closes the ports, and ends this thread. */
-async function stop(graceMs: number): Promise<void> {
+async function startServing(options: WebThreadOptions): Promise<void> {
+  const { directory, settings, networkId, genesis, checkpoint } = options
+  const bridge = createBridgeClient(outbox)
+  const rpc = new WebRpc(bridge)
+  const requestCounts = new Map<string, number>()
+  const isProxied = settings.certificate === undefined && settings.acme === undefined
+  const site: ServedSite = {
+    networkId,
+    ...(await loadPages(options, { hosts: settings.hosts ?? [], checkpoint })),
+    address: settings.address,
+    isProxied,
+    rpc,
+    home: directory,
+    api: createApi(await openApiReader({ genesis, networkId }, (...query) => rpc.askForApi(...query))),
+    secret: randomBytes(32).toString('hex'),
+    countRequest: (kind, outcome) => {
+      const key = `${kind} ${outcome}`
+      requestCounts.set(key, (requestCounts.get(key) ?? 0) + 1)
+    },
+  }
+
+  let route = createRouter(site)
+  let lastReload = Promise.resolve()
+  const reloadPages = (validators: SiteValidators): void => {
+    lastReload = lastReload.then(async () => {
+      route = createRouter({ ...site, ...(await loadPages(options, validators)) })
+    })
+  }
+  handleMessage = (message) => {
+    if (message.kind === 'piece') bridge.handlePiece(message)
+    else if (message.kind === 'block') rpc.clearSharedResponses()
+    else reloadPages(message)
+  }
+
+  const ports = await openPorts(options, isProxied, (call) => route(call))
+
+  const reportMeasurements = (): void => {
+    const measurements = { requests: [...requestCounts], waiting: rpc.waiting, ...ports.takeMeasurements() }
+    requestCounts.clear()
+    outbox.send({ kind: 'measurements', measurements })
+  }
+  reportMeasurements()
+  setInterval(reportMeasurements, MEASUREMENTS_MS)
+  outbox.send({ kind: 'ready', port: ports.port })
+}
+
+async function closePortsAndExit(graceMs: number): Promise<void> {
   stopping.abort()
   await listener?.close(graceMs)
+
   Atomics.store(data.closed, 0, 1)
   Atomics.notify(data.closed, 0)
   process.exit()
 }
 
-async function start(options: WebThreadOptions): Promise<void> {
-  const { directory, settings, networkId, genesis, pages } = options
-  const { address, acme, hosts = [], office, enrolment } = settings
-  const pagesFor = async ({
-    hosts: others,
-    checkpoint,
-  }: OfValidators): Promise<Pick<Served, 'files' | 'headers'>> => {
-    const site: SiteSettings = {
-      network: toHex(networkId),
-      hosts: [OWN_HOST, ...others],
-      ...(office && { office }),
-      ...(enrolment && { enrolment }),
-    }
-    const files = readyFiles(await siteFiles({ site, genesis, checkpoint, address, directory: pages }))
-    return { files, headers: siteHeaders({ site, address }) }
+async function loadPages(
+  { settings, networkId, genesis, pages }: WebThreadOptions,
+  { hosts, checkpoint }: SiteValidators,
+): Promise<Pick<ServedSite, 'files' | 'headers'>> {
+  const { address, office, enrolment } = settings
+  const site: SiteSettings = {
+    network: toHex(networkId),
+    hosts: [OWN_HOST, ...hosts],
+    ...present({ office, enrolment }),
   }
-  const bridge = createBridgeClient(outbox)
-  const rpc = new WebRpc(bridge)
-  const counted = new Map<string, number>()
-  const isProxied = settings.certificate === undefined && acme === undefined
-  const served: Served = {
-    networkId,
-    ...(await pagesFor({ hosts, checkpoint: options.checkpoint })),
-    address,
-    isProxied,
-    rpc,
-    home: directory,
-    api: createApi(await openApiReader({ genesis, networkId }, rpc.ask)),
-    secret: randomBytes(32).toString('hex'),
-    count: (kind, outcome) => {
-      const key = `${kind} ${outcome}`
-      counted.set(key, (counted.get(key) ?? 0) + 1)
-    },
-  }
-  let handler = createHandler(served)
-  let changed = Promise.resolve()
-  take = (message) => {
-    if (message.kind === 'piece') bridge.take(message)
-    else if (message.kind === 'block') rpc.afterCommit()
-    else
-      changed = changed.then(async () => {
-        handler = createHandler({ ...served, ...(await pagesFor(message)) })
-      })
-  }
-  const ports = await openPorts(options, isProxied, (call) => handler(call))
-  const report = (): void => {
-    const figures = { requests: [...counted], waiting: rpc.waiting, ...ports.figures() }
-    counted.clear()
-    tell({ kind: 'figures', figures })
-  }
-  report()
-  setInterval(report, FIGURES_MS)
-  tell({ kind: 'ready', port: ports.port })
+
+  const files = await loadSiteFiles({ site, genesis, checkpoint, address, directory: pages })
+  return { files: prepareFiles(files), headers: buildSiteHeaders({ site, address }) }
 }
 
-/** Opens the ports and keeps the certificate. Resolves after the first attempt at each. */
+interface OpenedPorts {
+  /** The port of the pages. */
+  readonly port: number
+  takeMeasurements(): Omit<WebMeasurements, 'requests' | 'waiting'>
+}
+
+/** Opens the ports and maintains the certificate. Resolves after the first attempt at each. */
 async function openPorts(
   { directory: home, settings, socketShare = 1 }: WebThreadOptions,
   isProxied: boolean,
   handler: CallHandler,
-): Promise<{ readonly port: number; figures(): Omit<WebMeasurements, 'requests' | 'waiting'> }> {
+): Promise<OpenedPorts> {
   const opener = new PortOpener({ clock: systemClock, log })
   const { signal } = stopping
   signal.addEventListener('abort', () => void opener.stop())
-  let current: TlsCertificate | undefined
+
+  // The certificate may be there before the port is open, or only afterwards.
+  let certificate: TlsCertificate | undefined
   const use = (next: TlsCertificate): void => {
-    current = next
-    listener?.renew(next)
+    certificate = next
+    listener?.setCertificate(next)
   }
   await opener.open('pages.listen', settings.listen, async () => {
     const maxConnections = Math.ceil(socketShare * MAX_CONNECTIONS)
     listener = await listen(settings.listen, isProxied ? undefined : 'awaited', handler, { maxConnections })
-    if (current !== undefined) use(current)
+    if (certificate !== undefined) use(certificate)
   })
-  const certificate = isProxied
+  const getCertificateState = isProxied
     ? undefined
-    : await keepCertificate({ home, settings, socketShare }, { clock: systemClock, log, use, signal })
+    : await maintainCertificate({ home, settings, socketShare }, { clock: systemClock, log, use, signal })
+
   return {
-    port: (listener ?? parseHttpListen(settings.listen)!).port,
-    figures: () => ({
-      connections: listener?.connections() ?? 0,
-      refused: listener?.takeRefused() ?? 0,
-      closedPorts: [...opener.closed(), ...(certificate?.().closedPorts ?? [])],
-      expiresAt: certificate?.().current?.expiresAt,
-      certificateFailures: certificate?.().failures,
-    }),
+    port: (listener ?? splitListenAddress(settings.listen)).port,
+    takeMeasurements: () => {
+      const state = getCertificateState?.()
+      return {
+        connections: listener?.countConnections() ?? 0,
+        refused: listener?.takeRefusedCount() ?? 0,
+        closedPorts: [...opener.listClosedPorts(), ...(state?.closedPorts ?? [])],
+        expiresAt: state?.current?.expiresAt,
+        certificateFailures: state?.failures,
+      }
+    },
   }
 }
 
-port.on('message', (messages: readonly ToThread[]) => {
+nodePort.on('message', (messages: readonly ToThread[]) => {
   for (const message of messages) {
-    if (message.kind === 'stop') void stop(message.graceMs)
-    else take(message)
+    if (message.kind === 'stop') void closePortsAndExit(message.graceMs)
+    else handleMessage(message)
   }
 })
 // Without a listener, an error would end the thread while its connections are open.
-process.on('uncaughtException', fail)
-start(data).catch(fail)
+process.on('uncaughtException', reportFailure)
+startServing(data).catch(reportFailure)

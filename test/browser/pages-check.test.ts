@@ -7,7 +7,7 @@ import { extname } from 'node:path'
 import { chromium } from 'playwright-core'
 import { toHex } from '../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
-import { siteFiles } from '../../node/web/index.ts'
+import { loadSiteFiles } from '../../node/web/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { findChromium, requireChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
@@ -44,7 +44,7 @@ async function withServer(
   await once(server, 'listening')
   const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
   const site = { network: toHex(networkIdOf(genesis)), hosts: [address] }
-  const files = await siteFiles({ site, genesis, address })
+  const files = await loadSiteFiles({ site, genesis, address })
   server.on('request', ({ url = '', headers }, response) => {
     const name = url.slice(1) || 'index.html'
     const file = files.get(name)

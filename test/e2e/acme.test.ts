@@ -12,7 +12,7 @@ import { RENEWAL_INFO_MS, RETRY_MS } from '../../node/web/acme/limits.ts'
 import { renewalIdOf } from '../../node/web/acme/renewal-info.ts'
 import { AcmeStore } from '../../node/web/acme/store.ts'
 import type { AcmeSettings } from '../../node/web/index.ts'
-import { keepCertificate } from '../../node/web/pages-certificate.ts'
+import { maintainCertificate } from '../../node/web/pages-certificate.ts'
 import type { TlsCertificate } from '../../node/web/tls-certificate.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -98,7 +98,7 @@ describe('a node with a certificate by ACME', () => {
           await until('the renewal pauses', async () => clock.nextTimer())
         }
         const orders = (): number => new Set(paths.filter((path) => path.startsWith('/finalize'))).size
-        const state = await keepCertificate(
+        const state = await maintainCertificate(
           { home, settings },
           { clock, log: () => undefined, use: ({ cert }) => used.add(cert), signal: stop.signal },
         )

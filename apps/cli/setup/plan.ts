@@ -19,7 +19,7 @@ import {
   unitOf,
 } from '../../../node/home/index.ts'
 import { hasSystemd } from '../../../node/system/index.ts'
-import { challengeAddress, type PagesSettings, readCertificate } from '../../../node/web/index.ts'
+import { challengeAddressOf, type PagesSettings, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
 import { indent, pairs } from '../../office/format/text.ts'
@@ -275,7 +275,7 @@ function publicRows({ way, address }: SetupChoices, settings: NodeSettings): (re
   return [
     ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
     ['certificate', certificateText(pages)],
-    ['firewall', `${open}${challengeAddress(pages) ? ', port 80' : ''} and the port of the pages`],
+    ['firewall', `${open}${challengeAddressOf(pages) ? ', port 80' : ''} and the port of the pages`],
   ]
 }
 

@@ -7,6 +7,7 @@ export class AcmeError extends Error {
   readonly advice: string
   /** How long no further attempt may be made, even after a restart. */
   readonly pauseMs: number
+
   constructor(reason: string, advice: string, pauseMs = 0) {
     super(reason.slice(0, MAX_REASON_LENGTH).replace(/[\p{C}\s]+/gu, ' '))
     this.advice = advice

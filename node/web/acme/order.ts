@@ -3,13 +3,13 @@
  * issues only a few certificates a week for a name, so an attempt first asks for that of the last order.
  */
 import { Agent } from 'node:https'
-import { axios, Client, crypto, type Order as Placed } from 'acme-client'
+import { axios, Client, crypto, type Order } from 'acme-client'
 import { reasonOf } from '../../../core/base/index.ts'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import type { AcmeSettings } from '../settings.ts'
 import { AcmeError } from './error.ts'
 import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES } from './limits.ts'
-import { type AcmeStore, newKey, type OpenOrder } from './store.ts'
+import { type AcmeStore, generatePrivateKey, type OpenOrder } from './store.ts'
 
 export interface AcmeOrder {
   readonly acme: AcmeSettings
@@ -23,16 +23,17 @@ export interface AcmeOrder {
 }
 
 /** What the authority's responses have shown during an attempt. */
-interface Heard {
+interface Observations {
   /** Set if the authority demands a pause. No further request is sent. */
   pause?: AcmeError
   isChallengeInvalid?: boolean
 }
 
 /** A response of the authority with an HTTP status of 400 or more. */
-class Refused extends Error {
+class AuthorityRefusal extends Error {
   /** Whether the fault is the authority's own, so that the same request may succeed later. */
   readonly isTemporary: boolean
+
   constructor(status: number, detail: unknown) {
     super(`the authority answered with HTTP status ${status}${detail ? `: ${detail}` : ''}`)
     this.isTemporary = status >= 500 || status === TOO_MANY_REQUESTS
@@ -45,61 +46,65 @@ const BAD_NONCE = 'urn:ietf:params:acme:error:badNonce'
 /** Returns a chain of certificates and its private key, in PEM. A thread runs one order at a time. */
 export async function orderCertificate(order: AcmeOrder): Promise<Buffer> {
   const { acme, name, store, now, roots } = order
-  const heard = limitRequests(roots)
-  const accountKey = await store.accountKey()
+  const observations = configureHttpClient(roots)
+  const accountKey = await store.loadOrCreateAccountKey()
   const client = new Client({ directoryUrl: acme.directory, accountKey, backoffMin: 1000 })
+
   try {
     await openAccount(client, acme)
-    const open = await store.loadOrder(now)
-    return (open && (await finishOrder(client, open))) ?? (await placeOrder(client, order))
+    const openOrder = await store.loadOrder(now)
+    const earlierCertificate = openOrder && (await fetchOrderedCertificate(client, openOrder))
+    return earlierCertificate ?? (await placeOrder(client, order))
   } catch (error) {
-    if (heard.pause !== undefined) throw heard.pause
-    const advice = heard.isChallengeInvalid
-      ? `check that every address of ${name} leads to this machine, and that port 80 is open to everybody`
-      : error instanceof Refused && error.isTemporary
-        ? 'wait: the authority has a fault, and the node tries again'
-        : 'check pages.acme, and that this machine can reach the authority; an own one needs pages.acme.trust'
-    throw new AcmeError(reasonOf(error), advice)
+    throw observations.pause ?? new AcmeError(reasonOf(error), chooseAdvice(error, observations, name))
   }
 }
 
+function chooseAdvice(error: unknown, { isChallengeInvalid }: Observations, name: string): string {
+  if (isChallengeInvalid)
+    return `check that every address of ${name} leads to this machine, and that port 80 is open to everybody`
+  if (error instanceof AuthorityRefusal && error.isTemporary)
+    return 'wait: the authority has a fault, and the node tries again'
+  return 'check pages.acme, and that this machine can reach the authority; an own one needs pages.acme.trust'
+}
+
 async function openAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
-  // Look the account up first, because the library would send an existing one an empty update, which an
-  // authority may refuse.
-  if (
-    email === undefined &&
-    (await client.createAccount({ onlyReturnExisting: true }).catch(unlessTemporary))
-  )
-    return
+  if (email === undefined) {
+    // Look the account up first, because the library would send an existing one an empty update, which an
+    // authority may refuse.
+    const existing = await client.createAccount({ onlyReturnExisting: true }).catch(ignoreLastingRefusal)
+    if (existing) return
+  }
+
   const contact = email === undefined ? {} : { contact: [`mailto:${email}`] }
   await client.createAccount({ termsOfServiceAgreed: agreeToTerms, ...contact })
 }
 
-/**
- * Returns the certificate of an earlier order, or undefined if the authority has none and will issue none.
- */
-async function finishOrder(client: Client, { url, key }: OpenOrder): Promise<Buffer | undefined> {
-  const placed = await client.getOrder({ url } as Placed).catch(unlessTemporary)
-  if (placed?.status !== 'valid' && placed?.status !== 'processing') return undefined
-  const chain = await client.getCertificate(placed).catch(unlessTemporary)
+/** Returns undefined if the authority has no certificate for an earlier order, and will issue none. */
+async function fetchOrderedCertificate(client: Client, { url, key }: OpenOrder): Promise<Buffer | undefined> {
+  const order = await client.getOrder({ url } as Order).catch(ignoreLastingRefusal)
+  if (order?.status !== 'valid' && order?.status !== 'processing') return undefined
+
+  const chain = await client.getCertificate(order).catch(ignoreLastingRefusal)
   return chain === undefined ? undefined : Buffer.from(`${chain}\n${key}`)
 }
 
-/** Turns a lasting refusal into undefined, and throws any other error again. */
-function unlessTemporary(error: unknown): undefined {
-  if (error instanceof Refused && !error.isTemporary) return undefined
+function ignoreLastingRefusal(error: unknown): undefined {
+  if (error instanceof AuthorityRefusal && !error.isTemporary) return undefined
   throw error
 }
 
 async function placeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
-  const [key, csr] = await crypto.createCsr({ altNames: [name] }, newKey())
+  const [key, csr] = await crypto.createCsr({ altNames: [name] }, generatePrivateKey())
+
   // `auto` has no callback for the new order, which must be on disk before a certificate is issued.
-  const create = client.createOrder.bind(client)
+  const createOrder = client.createOrder.bind(client)
   client.createOrder = async (request) => {
-    const placed = await create(request)
-    await store.saveOrder({ at: now, url: placed.url, key: key.toString() })
-    return placed
+    const order = await createOrder(request)
+    await store.saveOrder({ at: now, url: order.url, key: key.toString() })
+    return order
   }
+
   const chain = await client.auto({
     csr,
     challengePriority: ['http-01'],
@@ -111,9 +116,8 @@ async function placeOrder(client: Client, { name, store, now, answers }: AcmeOrd
   return Buffer.from(`${chain}\n${key}`)
 }
 
-/** Configures the library's HTTP client. The result changes as answers arrive. */
-function limitRequests(roots: Buffer | undefined): Readonly<Heard> {
-  const heard: Heard = {}
+/** Limits the requests of the library. The result changes as responses arrive. */
+function configureHttpClient(roots: Buffer | undefined): Readonly<Observations> {
   Object.assign(axios.defaults, {
     httpsAgent: new Agent({ ca: roots, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }),
     proxy: false,
@@ -121,33 +125,39 @@ function limitRequests(roots: Buffer | undefined): Readonly<Heard> {
     maxContentLength: MAX_RESPONSE_BYTES,
     timeout: AUTHORITY_SILENCE_MS,
   })
+
   // The library's interceptors repeat requests without telling anybody, and lose a network error's cause.
-  const { request, response } = axios.interceptors
-  request.clear()
-  response.clear()
+  const { interceptors } = axios
+  interceptors.request.clear()
+  interceptors.response.clear()
+
+  const observations: Observations = {}
   const deadline = AbortSignal.timeout(ATTEMPT_MS)
-  request.use((config) => {
-    if (heard.pause !== undefined) throw heard.pause
+  interceptors.request.use((config) => {
+    if (observations.pause !== undefined) throw observations.pause
     if (!/^https:/i.test(config.url ?? '')) throw new Error('the authority names an address without TLS')
     return { ...config, signal: deadline }
   })
-  response.use((answer) => {
-    const { status, headers, data } = answer
+
+  interceptors.response.use((response) => {
+    const { status, headers, data } = response
     const retryAfter: unknown = headers['retry-after']
     if (status === TOO_MANY_REQUESTS || (status >= 500 && retryAfter !== undefined)) {
       const reason = `the authority demands a pause: ${data?.detail ?? `HTTP status ${status}`}`
-      heard.pause ??= new AcmeError(reason, 'wait; a restart does not help', demandedMs(String(retryAfter)))
+      const pauseMs = parseRetryAfterMs(String(retryAfter))
+      observations.pause ??= new AcmeError(reason, 'wait; a restart does not help', pauseMs)
     }
+
     // After a bad nonce, the library repeats the request.
-    if (status >= 400 && data?.type !== BAD_NONCE) throw new Refused(status, data?.detail)
-    if (data?.type === 'http-01' && data.status === 'invalid') heard.isChallengeInvalid = true
-    return answer
+    if (status >= 400 && data?.type !== BAD_NONCE) throw new AuthorityRefusal(status, data?.detail)
+    if (data?.type === 'http-01' && data.status === 'invalid') observations.isChallengeInvalid = true
+    return response
   })
-  return heard
+  return observations
 }
 
-/** Converts the header Retry-After, which has seconds or a date. Anything else means an hour. */
-function demandedMs(header: string): number {
+/** The header has seconds or a date. Anything else means an hour. */
+function parseRetryAfterMs(header: string): number {
   const ms = /^\d+$/.test(header) ? 1000 * Number(header) : Date.parse(header) - Date.now()
   return Number.isNaN(ms) ? HOUR_MS : Math.min(Math.max(ms, 0), MAX_DEMANDED_MS)
 }

@@ -28,6 +28,7 @@ export function renewalIdOf(pem: Buffer): string | undefined {
   const { raw, serialNumber } = new X509Certificate(pem)
   const [, length, rest] = AUTHORITY_KEY.exec(raw.toString('hex')) ?? []
   if (length === undefined || rest === undefined) return undefined
+
   const key = rest.slice(0, 2 * Number.parseInt(length, 16))
   // DER puts a zero before a positive number whose first bit is set.
   const serial = /^[0-7]/.test(serialNumber) ? serialNumber : `00${serialNumber}`
@@ -38,7 +39,7 @@ export function renewalIdOf(pem: Buffer): string | undefined {
  * Returns a time within the window that the authority suggests, in milliseconds since 1970. Returns undefined
  * if the authority gives no valid window, for any reason.
  */
-export async function suggestedRenewal(
+export async function fetchSuggestedRenewalTime(
   directory: string,
   pem: Buffer,
   roots: Buffer | undefined,
@@ -46,9 +47,11 @@ export async function suggestedRenewal(
   try {
     const id = renewalIdOf(pem)
     if (id === undefined) return undefined
-    const { renewalInfo } = DIRECTORY.parse(await getJson(directory, roots))
-    const info = await getJson(`${renewalInfo.replace(/\/$/, '')}/${id}`, roots)
+
+    const { renewalInfo } = DIRECTORY.parse(await fetchJson(directory, roots))
+    const info = await fetchJson(`${renewalInfo.replace(/\/$/, '')}/${id}`, roots)
     const { start, end } = INFO.parse(info).suggestedWindow
+
     // The hash spreads certificates over the window, and gives the same time after a restart.
     const share = createHash('sha256').update(id).digest().readUInt16BE() / 2 ** 16
     return start < end ? Math.round(start + share * (end - start)) : undefined
@@ -58,7 +61,7 @@ export async function suggestedRenewal(
 }
 
 /** Returns undefined for a refusal or a response that is too long. */
-async function getJson(url: string, ca: Buffer | undefined): Promise<unknown> {
+async function fetchJson(url: string, ca: Buffer | undefined): Promise<unknown> {
   const options = {
     ca,
     agent: false,
@@ -68,11 +71,12 @@ async function getJson(url: string, ca: Buffer | undefined): Promise<unknown> {
   }
   // A later error also ends the response's stream. Without a listener, it would end the thread.
   const request = get(url, options).on('error', () => undefined)
-  const [answer] = (await once(request, 'response')) as [IncomingMessage]
+  const [response] = (await once(request, 'response')) as [IncomingMessage]
+
   let body = Buffer.alloc(0)
-  for await (const piece of answer) {
-    body = Buffer.concat([body, piece])
+  for await (const chunk of response) {
+    body = Buffer.concat([body, chunk])
     if (body.length > MAX_RESPONSE_BYTES) return undefined
   }
-  return answer.statusCode === 200 ? fromJson(body) : undefined
+  return response.statusCode === 200 ? fromJson(body) : undefined
 }

@@ -2,20 +2,20 @@
  * Gets the certificate of the pages by ACME, and renews it in the background. A failure is logged and
  * counted, and never thrown: the node goes on, with the old certificate if it has one.
  */
-import { reasonOf } from '../../../core/base/index.ts'
+import { assert, reasonOf } from '../../../core/base/index.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'
-import { CERTIFICATE_LOOK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
+import { CERTIFICATE_CHECK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
 import { listen, type WebListener } from '../listener.ts'
 import { PortOpener } from '../port-opener.ts'
-import { type AcmeSettings, challengeAddress, hostOf, type PagesSettings } from '../settings.ts'
+import { type AcmeSettings, challengeAddressOf, hostOf, type PagesSettings } from '../settings.ts'
 import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
 import { type CertificateState, loadRoots } from '../tls-certificate.ts'
-import { nextAttemptAt } from './backoff.ts'
-import { challengeHandler } from './challenges.ts'
+import { computeNextAttemptTime } from './backoff.ts'
+import { createChallengeHandler } from './challenges.ts'
 import { AcmeError } from './error.ts'
 import { MAX_HOURLY_FAILURES, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
-import { suggestedRenewal } from './renewal-info.ts'
-import { AcmeStore, type FailedAttempt, type IssuedCertificate, issuedFor } from './store.ts'
+import { fetchSuggestedRenewalTime } from './renewal-info.ts'
+import { AcmeStore, type FailedAttempt, type IssuedCertificate, toIssuedCertificate } from './store.ts'
 
 export interface RenewalOptions extends PagesSettings, Pick<WebThreadOptions, 'socketShare'> {
   readonly home: string
@@ -53,90 +53,102 @@ export class CertificateRenewal {
     this.#report = report
     this.#current = await this.#store.loadCertificate()
     await this.#serveChallenges()
-    await this.#recallFailures()
+    await this.#loadFailuresIfDue()
+    this.#reportState()
     if (this.#challenges === undefined) await this.#awaitPort(signal)
+
     while (signal?.aborted !== true) {
-      await this.#askForRenewalTime()
-      const leftMs = this.#nextAt() - this.#clock.now()
+      await this.#refreshRenewalTime()
+      const leftMs = this.#computeNextOrderTime() - this.#clock.now()
       // Sleep in short steps, because the wall clock can jump.
-      if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, CERTIFICATE_LOOK_MS), signal)
-      else await this.#renew().catch((error: unknown) => this.#recordFailure(error))
+      if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, CERTIFICATE_CHECK_MS), signal)
+      else await this.#renewCertificate().catch((error: unknown) => this.#recordFailure(error))
     }
+
     await this.#opener.stop()
     await this.#challenges?.close()
   }
 
   /** Waits for the port, because an order without it would fail and delay the next one. */
   async #awaitPort(signal: AbortSignal | undefined): Promise<void> {
-    while (this.#opener.closed().length > 0 && signal?.aborted !== true)
+    while (this.#opener.listClosedPorts().length > 0 && signal?.aborted !== true)
       await sleep(this.#clock, PORT_RETRY_MS, signal)
     this.#reportState()
   }
 
   #reportState(): void {
-    const last = this.#failures.at(-1)
+    const lastFailure = this.#failures.at(-1)
     this.#report({
-      closedPorts: this.#opener.closed(),
+      closedPorts: this.#opener.listClosedPorts(),
       current: this.#current,
-      problem: last && errorText(last),
+      problem: lastFailure && describeFailure(lastFailure),
       failures: Math.max(this.#failures.length, this.#failuresSinceStart),
     })
   }
 
   /** Loads the failures before the last start, which count only while a certificate is due. */
-  async #recallFailures(): Promise<void> {
-    if (this.#isDue() && this.#failures.length === 0) {
-      this.#failures = await this.#store.loadFailures()
-      if (this.#failures.length > 0 && this.#nextAt() > this.#clock.now()) this.#logFailure()
-    }
-    this.#reportState()
+  async #loadFailuresIfDue(): Promise<void> {
+    if (!this.#isRenewalDue() || this.#failures.length > 0) return
+
+    this.#failures = await this.#store.loadFailures()
+    const lastFailure = this.#failures.at(-1)
+    const mustWait = this.#computeNextOrderTime() > this.#clock.now()
+    if (lastFailure !== undefined && mustWait) this.#logFailure(lastFailure)
   }
 
   /** Brings the renewal forward if the authority asks for that, as it does for a revoked certificate. */
-  async #askForRenewalTime(): Promise<void> {
+  async #refreshRenewalTime(): Promise<void> {
     const current = this.#current
-    if (current === undefined || this.#isDue() || this.#clock.monotonic() < this.#askAt) return
+    if (current === undefined || this.#isRenewalDue() || this.#clock.monotonic() < this.#askAt) return
     this.#askAt = this.#clock.monotonic() + RENEWAL_INFO_MS
+
     const { home, acme } = this.#options
     const roots = await loadRoots(home, acme)
-    const renewAt = roots.ok ? await suggestedRenewal(acme.directory, current.cert, roots.value) : undefined
+    if (!roots.ok) return
+    const renewAt = await fetchSuggestedRenewalTime(acme.directory, current.cert, roots.value)
     if (renewAt === undefined || renewAt >= current.renewAt) return
+
     this.#current = { ...current, renewAt }
     this.#log('info', 'the authority asks for an earlier renewal', { renews: new Date(renewAt) })
-    await this.#recallFailures()
+    await this.#loadFailuresIfDue()
+    this.#reportState()
   }
 
-  #isDue(): boolean {
+  #isRenewalDue(): boolean {
     return this.#current === undefined || this.#current.renewAt <= this.#clock.now()
   }
 
-  #nextAt(): number {
-    const allowedAt = nextAttemptAt(this.#failures, this.#failuresSinceStart, this.#clock.now())
+  #computeNextOrderTime(): number {
+    const allowedAt = computeNextAttemptTime(this.#failures, this.#failuresSinceStart, this.#clock.now())
     return Math.max(this.#current?.renewAt ?? 0, allowedAt)
   }
 
-  async #renew(): Promise<void> {
+  async #renewCertificate(): Promise<void> {
     // Record the attempt first, so that it counts even if the node dies during it.
     await this.#store.saveFailures([...this.#failures, { at: this.#clock.now(), pauseMs: 0 }])
-    const issued = await this.#order()
+
+    const issued = await this.#fetchNewCertificate()
     this.#current = issued
     // An authority that wants every certificate renewed at once must not cause a loop.
     this.#askAt = this.#clock.monotonic() + RENEWAL_INFO_MS
     await this.#store.saveCertificate(issued)
-    if (this.#isDue())
+    if (this.#isRenewalDue())
       throw new AcmeError('the new certificate seems old', 'set the clock of this machine by NTP', REISSUE_MS)
+
     await this.#store.saveFailures([])
     this.#failures = []
     this.#failuresSinceStart = 0
+
     this.#reportState()
     const times = { expires: new Date(issued.expiresAt), renews: new Date(issued.renewAt) }
     this.#log('info', 'the pages have a new certificate', times)
   }
 
-  async #order(): Promise<IssuedCertificate> {
+  async #fetchNewCertificate(): Promise<IssuedCertificate> {
     const { home, acme } = this.#options
     const roots = await loadRoots(home, acme)
     if (!roots.ok) throw new AcmeError(roots.error.detail, 'correct pages.acme.trust')
+
     // The library is large, and a node needs it once in many weeks.
     const { orderCertificate } = await import('./order.ts')
     const pem = await orderCertificate({
@@ -147,7 +159,8 @@ export class CertificateRenewal {
       roots: roots.value,
       answers: this.#answers,
     })
-    const issued = issuedFor(this.#name, pem)
+
+    const issued = toIssuedCertificate(this.#name, pem)
     if (issued !== undefined) return issued
     throw new AcmeError(
       'the authority sent no certificate for this name and key',
@@ -157,9 +170,11 @@ export class CertificateRenewal {
   }
 
   async #serveChallenges(): Promise<void> {
-    const address = challengeAddress(this.#options)!
-    const handler = challengeHandler(this.#options.address, this.#answers)
+    const address = challengeAddressOf(this.#options)
+    assert(address !== undefined, 'settings with acme have an address for challenges')
+    const handler = createChallengeHandler(this.#options.address, this.#answers)
     const maxConnections = Math.ceil((this.#options.socketShare ?? 1) * MAX_CHALLENGE_CONNECTIONS)
+
     await this.#opener.open('pages.acme.listen', address, async () => {
       this.#challenges = await listen(address, undefined, handler, { maxConnections })
     })
@@ -173,22 +188,24 @@ export class CertificateRenewal {
     const failure = { at: this.#clock.now(), pauseMs, reason: message, advice }
     this.#failures = [...this.#failures, failure].slice(-MAX_HOURLY_FAILURES)
     this.#failuresSinceStart++
+
     // If the folder cannot be written, the next attempt fails before it asks the authority.
     await this.#store.saveFailures(this.#failures).catch(() => undefined)
     this.#reportState()
-    this.#logFailure()
+    this.#logFailure(failure)
   }
 
-  #logFailure(): void {
-    this.#log('error', 'getting a certificate for the pages failed', {
-      ...errorText(this.#failures.at(-1)!),
-      nextAttempt: new Date(this.#nextAt()),
-      ...(this.#current && { expires: new Date(this.#current.expiresAt) }),
-    })
+  #logFailure(failure: FailedAttempt): void {
+    const fields: Record<string, unknown> = {
+      ...describeFailure(failure),
+      nextAttempt: new Date(this.#computeNextOrderTime()),
+    }
+    if (this.#current !== undefined) fields.expires = new Date(this.#current.expiresAt)
+    this.#log('error', 'getting a certificate for the pages failed', fields)
   }
 }
 
-function errorText({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
+function describeFailure({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
   return {
     reason: reason ?? 'the node stopped during the attempt',
     advice: advice ?? 'wait for the next one',

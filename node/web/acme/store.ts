@@ -64,11 +64,11 @@ export class AcmeStore {
     this.#name = name
   }
 
-  /** Returns the key of the account, and makes one at the first call. */
-  async accountKey(): Promise<Buffer> {
+  async loadOrCreateAccountKey(): Promise<Buffer> {
     const stored = await this.#load('account.key')
     if (stored !== undefined) return stored
-    const key = newKey()
+
+    const key = generatePrivateKey()
     await this.#save('account.key', key)
     return key
   }
@@ -76,7 +76,7 @@ export class AcmeStore {
   /** Returns undefined if the certificate is missing or damaged. */
   async loadCertificate(): Promise<IssuedCertificate | undefined> {
     const pem = await this.#load('certificate.pem')
-    return pem && issuedFor(this.#name, pem)
+    return pem && toIssuedCertificate(this.#name, pem)
   }
 
   /** Stores the certificate, which ends the open order. */
@@ -117,7 +117,7 @@ export class AcmeStore {
 }
 
 /** Makes a private key on the curve P-256, in PEM. */
-export function newKey(): Buffer {
+export function generatePrivateKey(): Buffer {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   return Buffer.from(privateKey.export({ type: 'pkcs8', format: 'pem' }))
 }
@@ -126,16 +126,17 @@ export function newKey(): Buffer {
  * Returns the certificate in `pem` if it is for the name and fits the key beside it. Its dates are not
  * checked, because browsers judge them by their own clocks.
  */
-export function issuedFor(name: string, pem: Buffer): IssuedCertificate | undefined {
+export function toIssuedCertificate(name: string, pem: Buffer): IssuedCertificate | undefined {
   try {
     createSecureContext({ cert: pem, key: pem })
     const leaf = new X509Certificate(pem)
     if (leaf.checkHost(name) === undefined || !leaf.checkPrivateKey(createPrivateKey(pem))) return undefined
-    const [beginsAt, expiresAt] = [Date.parse(leaf.validFrom), Date.parse(leaf.validTo)]
+
+    const beginsAt = Date.parse(leaf.validFrom)
+    const expiresAt = Date.parse(leaf.validTo)
     const lifetimeMs = expiresAt - beginsAt
-    const renewAt = Math.round(
-      beginsAt + (lifetimeMs < SHORT_LIFETIME_MS ? 1 / 2 : RENEWAL_SHARE) * lifetimeMs,
-    )
+    const renewalShare = lifetimeMs < SHORT_LIFETIME_MS ? 1 / 2 : RENEWAL_SHARE
+    const renewAt = Math.round(beginsAt + renewalShare * lifetimeMs)
     return lifetimeMs > 0 ? { cert: pem, key: pem, beginsAt, expiresAt, renewAt } : undefined
   } catch {
     return undefined

@@ -24,7 +24,7 @@ export async function sendArchive(
   uuid: string,
   host: string,
   call: HttpCall,
-  rpc: Pick<WebRpc, 'serveLong'>,
+  rpc: Pick<WebRpc, 'serveLongResponse'>,
 ): Promise<RpcOutcome> {
   const headers = {
     ...DATA_HEADERS,
@@ -38,7 +38,7 @@ export async function sendArchive(
   }
   try {
     const request = { protocol: 'archive', host, body: encodeUuid(uuid), call } as const
-    return await rpc.serveLong(request, (ask, signal) =>
+    return await rpc.serveLongResponse(request, (ask, signal) =>
       call.stream(headers, compress(withoutProof(ask(signal)))),
     )
   } catch (error) {

@@ -130,13 +130,13 @@ export function createApi(reading: ApiReader): Api {
     if (!isRead) return errorResponse('read-only', 'these addresses can only be read: use GET')
     const route = ROUTES.find(({ pattern }) => pattern.test(address))
     const load = (): ReturnType<Api> => answerAt(address, route, reading)
-    if (route?.queue === undefined) return (await shared.get(address, load))!
-    const known = sharedBlocks.known(address)
+    if (route?.queue === undefined) return shared.getOrLoad(address, load)
+    const known = sharedBlocks.get(address)
     if (known !== undefined) return known
     // Wait outside the cache, so that the refusal of one host does not reach the others.
     const leave = await queues[route.queue].enter(host)
     if (leave === undefined) return unavailable()
-    return (await (route.queue === 'blocks' ? sharedBlocks.get(address, load) : load()).finally(leave))!
+    return (route.queue === 'blocks' ? sharedBlocks.getOrLoad(address, load) : load()).finally(leave)
   }
 }
 

@@ -28,7 +28,7 @@ export interface CallConnection {
   /** Maximum bytes of one write. */
   readonly chunkBytes: number
   /** Calls `write` when the connection may write another chunk. */
-  pace(write: () => void): void
+  scheduleWrite(write: () => void): void
 }
 
 export class HttpCall {
@@ -46,7 +46,7 @@ export class HttpCall {
   /** A handler sets this if a client usually asks nothing after this response. */
   endsVisit = false
   readonly #wire: CallWire
-  readonly #listeners = new Set<() => void>()
+  readonly #closeListeners = new Set<() => void>()
   #isClosed = false
   #hasAnswer = false
   #activeAt = performance.now()
@@ -79,7 +79,7 @@ export class HttpCall {
   /** Calls `listener` when the call closes, or at once if it is closed. */
   onClose(listener: () => void): void {
     if (this.#isClosed) listener()
-    else this.#listeners.add(listener)
+    else this.#closeListeners.add(listener)
   }
 
   /** Ends the call without a whole response. */
@@ -93,42 +93,47 @@ export class HttpCall {
   send(status: number, headers: OutgoingHttpHeaders, content: Uint8Array | string = ''): void {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content
     const hasBody = bytes.length > 0 && this.method !== 'HEAD'
-    const all = status === 204 || status === 304 ? headers : { ...headers, 'content-length': bytes.length }
-    if (this.#begin(status, all, hasBody) && hasBody) this.#write(bytes)
+    const hasLength = status !== 204 && status !== 304
+    const fields = hasLength ? { ...headers, 'content-length': bytes.length } : headers
+
+    const hasBegun = this.#beginResponse(status, fields, hasBody)
+    if (hasBegun && hasBody) this.#writeInChunks(bytes)
   }
 
   /** Answers HEAD for content whose length is not known. */
   sendHeaders(headers: OutgoingHttpHeaders): void {
-    this.#begin(200, headers, false)
+    this.#beginResponse(200, headers, false)
   }
 
   /** Sends one or more parts as fast as the client reads them. Rejects if the call closes before the end. */
   async stream(headers: OutgoingHttpHeaders, parts: AsyncIterable<Uint8Array>): Promise<void> {
     let wake = (): void => undefined
     this.onClose(() => wake())
+
     let hasBegun = false
     for await (const part of parts) {
-      hasBegun ||= this.#begin(200, headers, true)
+      hasBegun ||= this.#beginResponse(200, headers, true)
       if (!hasBegun) return
       if (this.#isClosed) break
       await new Promise<void>((resolve) => {
         wake = resolve
-        this.#write(part, resolve)
+        this.#writeInChunks(part, resolve)
       })
     }
+
     if (this.#isClosed) throw new Error('the client has left')
     this.#wire.output.end()
   }
 
-  #begin(status: number, headers: OutgoingHttpHeaders, hasBody: boolean): boolean {
+  #beginResponse(status: number, headers: OutgoingHttpHeaders, hasBody: boolean): boolean {
     if (this.#isClosed || this.#hasAnswer) return false
     this.#hasAnswer = true
     this.#wire.respond(status, headers, hasBody)
     return true
   }
 
-  /** Writes `bytes` chunk by chunk, and then calls `onWritten`. Without `onWritten`, it ends the response. */
-  #write(bytes: Uint8Array, onWritten?: () => void): void {
+  /** Calls `onWritten` after the last chunk. Without `onWritten`, the last chunk ends the response. */
+  #writeInChunks(bytes: Uint8Array, onWritten?: () => void): void {
     const { connection } = this
     const { output } = this.#wire
     let offset = 0
@@ -137,18 +142,19 @@ export class HttpCall {
       this.#activeAt = performance.now()
       const chunk = bytes.subarray(offset, offset + connection.chunkBytes)
       offset += chunk.length
-      if (offset < bytes.length) output.write(chunk, () => connection.pace(writeChunk))
+      if (offset < bytes.length) output.write(chunk, () => connection.scheduleWrite(writeChunk))
       else if (onWritten === undefined) output.end(chunk)
       else output.write(chunk, onWritten)
     }
+
     if (bytes.length <= connection.chunkBytes) writeChunk()
-    else connection.pace(writeChunk)
+    else connection.scheduleWrite(writeChunk)
   }
 
   #close(): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    for (const listener of this.#listeners) listener()
-    this.#listeners.clear()
+    for (const listener of this.#closeListeners) listener()
+    this.#closeListeners.clear()
   }
 }

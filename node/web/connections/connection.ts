@@ -6,8 +6,8 @@ export interface ConnectionControl {
   /** Closes the connection so that the client loses no response. */
   close(): void
   destroy(): void
-  /** Checks the protocol's own limits. It is called at regular intervals. */
-  check?(now: number): void
+  /** Applies the protocol's own limits. It is called at regular intervals. */
+  enforceLimits?(now: number): void
 }
 
 export class WebConnection implements CallConnection {
@@ -32,7 +32,7 @@ export class WebConnection implements CallConnection {
   }
 
   /** Allows one write in each turn of the event loop, because HTTP/2 joins a turn's writes into one. */
-  pace(write: () => void): void {
+  scheduleWrite(write: () => void): void {
     if (this.#writes !== undefined) return void this.#writes.push(write)
     this.#writes = [write]
     this.#writeNext()
@@ -40,10 +40,12 @@ export class WebConnection implements CallConnection {
 
   #writeNext(): void {
     const write = this.#writes?.shift()
-    if (write === undefined) this.#writes = undefined
-    else {
-      write()
-      setImmediate(() => this.#writeNext())
+    if (write === undefined) {
+      this.#writes = undefined
+      return
     }
+
+    write()
+    setImmediate(() => this.#writeNext())
   }
 }

@@ -75,14 +75,15 @@ export class Http2Control implements ConnectionControl {
     this.#connection = connection
     this.#table = table
     this.#limits = limits
+
     const countFrame = (): void => {
-      if (++this.#controlFrames > MAX_CONTROL_FRAMES) this.#cut()
+      if (++this.#controlFrames > MAX_CONTROL_FRAMES) this.#disconnectForAbuse()
     }
     this.#session = performServerHandshake(socket, OPTIONS)
     this.#session.on('error', ignore).on('ping', countFrame).on('remoteSettings', countFrame)
     this.#session.on('goaway', countFrame)
     this.#session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) =>
-      this.#serve(stream, headers),
+      this.#serveStream(stream, headers),
     )
   }
 
@@ -97,62 +98,70 @@ export class Http2Control implements ConnectionControl {
     setImmediate(() => this.#socket.destroy())
   }
 
-  check(now: number): void {
+  enforceLimits(now: number): void {
     for (const [call, deadline] of this.#uploads) if (now > deadline) call.abort()
+
     // Node.js applies the limit on headers only after the client has acknowledged it.
-    if (this.#session.pendingSettingsAck && now - this.#openedAt > this.#limits.headersMs) this.#cut()
+    const isAckOverdue = this.#session.pendingSettingsAck && now - this.#openedAt > this.#limits.headersMs
+    if (isAckOverdue) this.#disconnectForAbuse()
+
     const { bytesRead } = this.#socket
     if (bytesRead === this.#bytesRead) return
     const { bytesWritten } = this.#socket
     const explained = this.#explainedBytes + WINDOW_UPDATE_SHARE * (bytesWritten - this.#bytesWritten)
-    if (bytesRead - this.#bytesRead - explained > MAX_OVERHEAD_BYTES) this.#cut()
+    if (bytesRead - this.#bytesRead - explained > MAX_OVERHEAD_BYTES) this.#disconnectForAbuse()
+
     this.#bytesRead = bytesRead
     this.#bytesWritten = bytesWritten
     this.#resets = this.#controlFrames = this.#explainedBytes = 0
   }
 
-  #serve(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
+  #serveStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): void {
     stream.on('error', ignore)
     if (stream.closed || stream.destroyed) {
       stream.destroy()
       return void this.#countReset()
     }
-    const bytes = bytesOf(headers)
-    this.#explainedBytes += FRAMING_BYTES + bytes
+
+    const headerBytes = countHeaderBytes(headers)
+    this.#explainedBytes += FRAMING_BYTES + headerBytes
     if (headers.expect === '100-continue') stream.additionalHeaders({ ':status': 100 })
-    const handler = bytes > MAX_HEADER_BYTES ? refuseHeaders : undefined
-    const call = this.#table.serve(this.#connection, wireOf(stream, headers), handler)
+    const handler = headerBytes > MAX_HEADER_BYTES ? refuseHeaders : undefined
+    const call = this.#table.serve(this.#connection, createHttp2Wire(stream, headers), handler)
+
     stream.on('aborted', call.abort)
     // This also counts the resets that a client provokes with a wrong frame.
-    call.onClose(
-      () => (stream.aborted || stream.rstCode !== constants.NGHTTP2_NO_ERROR) && this.#countReset(),
-    )
+    call.onClose(() => {
+      if (stream.aborted || stream.rstCode !== constants.NGHTTP2_NO_ERROR) this.#countReset()
+    })
     if (!stream.endAfterHeaders) this.#limitBody(stream, call)
   }
 
   /** Limits a body's time and chunks. It also drops the chunks that no handler reads. */
   #limitBody(stream: ServerHttp2Stream, call: HttpCall): void {
-    const allows = createChunkLimit()
-    const end = (): void => void this.#uploads.delete(call)
+    const endUpload = (): void => void this.#uploads.delete(call)
     this.#uploads.set(call, performance.now() + this.#limits.requestMs)
-    call.onClose(end)
-    stream.on('end', end).on('data', ({ length }: Uint8Array) => {
+    call.onClose(endUpload)
+    stream.on('end', endUpload)
+
+    const allowsChunk = createChunkLimit()
+    stream.on('data', ({ length }: Uint8Array) => {
       this.#explainedBytes += FRAMING_BYTES + length
-      if (!allows(length)) this.#cut()
+      if (!allowsChunk(length)) this.#disconnectForAbuse()
     })
   }
 
   #countReset(): void {
-    if (++this.#resets > MAX_RESETS) this.#cut()
+    if (++this.#resets > MAX_RESETS) this.#disconnectForAbuse()
   }
 
-  #cut(): void {
+  #disconnectForAbuse(): void {
     if (!this.#session.destroyed) this.#session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM)
     this.#table.destroy(this.#connection)
   }
 }
 
-function wireOf(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): CallWire {
+function createHttp2Wire(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): CallWire {
   return {
     method: headers[':method'] ?? '',
     url: headers[':path'] ?? '',
@@ -167,7 +176,7 @@ function wireOf(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): CallWi
   }
 }
 
-function bytesOf(headers: IncomingHttpHeaders): number {
+function countHeaderBytes(headers: IncomingHttpHeaders): number {
   let bytes = 0
   for (const name in headers) bytes += name.length + String(headers[name]).length
   return bytes

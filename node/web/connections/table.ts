@@ -15,6 +15,7 @@
  * - Clients that keep all 8,192 connections busy make a node with TLS use about 800 MB more memory.
  */
 import type { Socket } from 'node:net'
+import { assert } from '../../../core/base/index.ts'
 import { hostOfIp } from '../../../network/index.ts'
 import { type ConnectionLimits, CROWDED_SHARE, MAX_HOST_SHARE } from '../limits.ts'
 import { type CallHandler, type CallWire, HttpCall } from './call.ts'
@@ -24,28 +25,28 @@ interface HostEntry {
   /** The oldest first. */
   readonly connections: Set<WebConnection>
   /** The number of calls beside the first of each connection. */
-  parallel: number
+  parallelCalls: number
 }
 
 /** Connections with the time at which each was added, the earliest first. */
-type Since = Map<WebConnection, number>
+type IdleList = Map<WebConnection, number>
 
 export class ConnectionTable {
   readonly #limits: ConnectionLimits
   readonly #handler: CallHandler
-  readonly #all = new Set<WebConnection>()
+  readonly #connections = new Set<WebConnection>()
   readonly #hosts = new Map<string, HostEntry>()
   /** The connections that have had no request yet. A browser does not open them again by itself. */
-  readonly #unused: Since = new Map()
+  readonly #unused: IdleList = new Map()
   /** The idle connections that will hardly be used again. */
-  readonly #spent: Since = new Map()
+  readonly #spent: IdleList = new Map()
   /** The other idle connections: at first, and once the port has had room to keep them. */
-  readonly #recent: Since = new Map()
-  readonly #reading: Since = new Map()
+  readonly #recent: IdleList = new Map()
+  readonly #reading: IdleList = new Map()
   /** The connections whose clients were asked to leave. */
-  readonly #closing: Since = new Map()
-  #parallel = 0
-  #refused = 0
+  readonly #closing: IdleList = new Map()
+  #parallelCalls = 0
+  #refusedCount = 0
 
   constructor(limits: ConnectionLimits, handler: CallHandler) {
     this.#limits = limits
@@ -53,105 +54,106 @@ export class ConnectionTable {
   }
 
   get size(): number {
-    return this.#all.size
+    return this.#connections.size
   }
 
   /** Counts the connections that were refused or cut off for lack of room since the last call. */
-  takeRefused(): number {
-    const count = this.#refused
-    this.#refused = 0
+  takeRefusedCount(): number {
+    const count = this.#refusedCount
+    this.#refusedCount = 0
     return count
   }
 
   /** Adds a new socket, or destroys it if there is no room. */
   accept(socket: Socket, chunkBytes: number): WebConnection | undefined {
     const host = hostOfIp(socket.remoteAddress ?? '')
-    const entry = this.#hosts.get(host) ?? { connections: new Set(), parallel: 0 }
+    const entry = this.#hosts.get(host) ?? { connections: new Set(), parallelCalls: 0 }
     const destroy = (): void => void socket.destroy()
     if (!this.#makeRoom(host, entry)) {
-      this.#refused++
+      this.#refusedCount++
       return void destroy()
     }
+
     const connection = new WebConnection(host, chunkBytes, { close: destroy, destroy })
     entry.connections.add(connection)
     this.#hosts.set(host, entry)
-    this.#all.add(connection)
+    this.#connections.add(connection)
     this.#unused.set(connection, performance.now())
-    socket.on('close', () => this.#remove(connection))
-    this.#closeIdle(performance.now())
+    socket.on('close', () => this.#removeConnection(connection))
+
+    this.#closeIdleConnections(performance.now())
     return connection
   }
 
   /** Gives a request to the handler, if there is room for it. */
   serve(connection: WebConnection, wire: CallWire, handler: CallHandler = this.#handler): HttpCall {
     const call = new HttpCall(wire, connection)
-    if (this.#all.has(connection)) this.#add(connection, call)
+    if (this.#connections.has(connection)) this.#addCall(connection, call)
     else call.abort()
-    if (this.#parallel > this.#limits.maxParallelCalls) {
-      const { connections } = maxBy(this.#hosts.values(), ({ parallel }) => parallel)!
-      const busiest = maxBy(connections, (one) => (one.hasBallot ? 0 : one.calls.size - 1))
+
+    if (this.#parallelCalls > this.#limits.maxParallelCalls) {
+      const busiest = this.#findBusiestConnection()
       if (busiest === undefined) call.abort()
-      else this.#displace(busiest)
+      else this.#evict(busiest)
     }
+
     if (!call.isClosed) handler(call)
     return call
   }
 
-  /** Applies the time limits. */
-  check(): void {
+  /** Applies the time limits, and the limits of each connection's protocol. */
+  enforceLimits(): void {
     const { silenceMs, lingerMs } = this.#limits
     const now = performance.now()
-    for (const connection of this.#all) {
-      connection.control.check?.(now)
+    for (const connection of this.#connections) {
+      connection.control.enforceLimits?.(now)
       for (const call of connection.calls) if (now - call.activeAt > silenceMs) call.abort()
     }
+
     for (const [connection, since] of this.#closing) if (now - since > lingerMs) this.destroy(connection)
-    this.#closeIdle(now)
+    this.#closeIdleConnections(now)
   }
 
   destroy(connection: WebConnection): void {
     connection.control.destroy()
-    this.#remove(connection)
+    this.#removeConnection(connection)
   }
 
   /** Lists the open calls of all connections. */
-  calls(): readonly HttpCall[] {
-    return [...this.#all].flatMap(({ calls }) => [...calls])
+  listCalls(): readonly HttpCall[] {
+    return [...this.#connections].flatMap(({ calls }) => [...calls])
   }
 
-  #add(connection: WebConnection, call: HttpCall): void {
-    const { calls, host } = connection
-    const entry = this.#hosts.get(host)!
-    const countParallel = (change: number): void => {
-      entry.parallel += change
-      this.#parallel += change
-    }
-    if (calls.add(call).size > 1) countParallel(1)
-    this.#unlist(connection)
+  #addCall(connection: WebConnection, call: HttpCall): void {
+    const { calls } = connection
+    const entry = this.#hostEntryOf(connection)
+    calls.add(call)
+    if (calls.size > 1) this.#addParallelCalls(entry, 1)
+    this.#removeFromIdleLists(connection)
+
     call.onClose(() => {
       calls.delete(call)
-      const idle = call.method === 'POST' && !call.endsVisit ? this.#recent : this.#spent
-      if (calls.size > 0) countParallel(-1)
-      else idle.set(connection, performance.now())
+      if (calls.size > 0) return this.#addParallelCalls(entry, -1)
+
+      const expectsMore = call.method === 'POST' && !call.endsVisit
+      const idle = expectsMore ? this.#recent : this.#spent
+      idle.set(connection, performance.now())
     })
   }
 
-  #closeIdle(now: number): void {
-    const { maxConnections, crowdedConnections, idleMs, crowdedIdleMs, crowdedReadingMs } = this.#limits
-    const crowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
-    const closeAmong = (idle: Since, crowdedMs: number): void => {
-      for (const [connection, since] of idle) {
-        const isCrowded = this.#all.size - this.#closing.size > crowded
-        if (now - since < (isCrowded ? crowdedMs : idleMs)) break
-        idle.delete(connection)
-        this.#closing.set(connection, now)
-        connection.control.close()
-      }
-    }
-    closeAmong(this.#unused, this.#limits.crowdedUnusedMs)
-    closeAmong(this.#spent, crowdedIdleMs)
-    closeAmong(this.#reading, crowdedReadingMs)
-    closeAmong(this.#recent, crowdedIdleMs)
+  #addParallelCalls(entry: HostEntry, change: number): void {
+    entry.parallelCalls += change
+    this.#parallelCalls += change
+  }
+
+  /** Applies rule 1. */
+  #closeIdleConnections(now: number): void {
+    const { crowdedUnusedMs, crowdedIdleMs, crowdedReadingMs } = this.#limits
+    this.#closeExpired(this.#unused, crowdedUnusedMs, now)
+    this.#closeExpired(this.#spent, crowdedIdleMs, now)
+    this.#closeExpired(this.#reading, crowdedReadingMs, now)
+    this.#closeExpired(this.#recent, crowdedIdleMs, now)
+
     for (const [connection, since] of this.#recent) {
       if (now - since < crowdedIdleMs) break
       this.#recent.delete(connection)
@@ -159,56 +161,100 @@ export class ConnectionTable {
     }
   }
 
-  /** Returns whether a host may have another connection, and closes an older one if that is necessary. */
-  #makeRoom(host: string, own: HostEntry): boolean {
-    const { maxConnections } = this.#limits
-    // All clients behind a local proxy have the loopback address.
-    const isOverShare = own.connections.size + 1 > MAX_HOST_SHARE * maxConnections && !isLoopback(host)
-    if (!isOverShare && this.#all.size < maxConnections) return true
-    const largest = isOverShare ? own : maxBy(this.#hosts.values(), ({ connections }) => connections.size)!
-    const hasMore = largest.connections.size > own.connections.size + 1
-    let busy: WebConnection | undefined
-    for (const connection of largest.connections) {
-      if (this.#closing.has(connection) || (hasMore && connection.calls.size === 0))
-        return this.#displace(connection)
-      if (hasMore && busy === undefined && !connection.hasBallot) busy = connection
+  /** Closes a list's connections after `idleMs`, or after `crowdedMs` as long as the port is crowded. */
+  #closeExpired(idle: IdleList, crowdedMs: number, now: number): void {
+    const { maxConnections, crowdedConnections, idleMs } = this.#limits
+    const maxUncrowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
+    for (const [connection, since] of idle) {
+      const isCrowded = this.#connections.size - this.#closing.size > maxUncrowded
+      if (now - since < (isCrowded ? crowdedMs : idleMs)) break
+
+      idle.delete(connection)
+      this.#closing.set(connection, now)
+      connection.control.close()
     }
-    return busy !== undefined && this.#displace(busy)
   }
 
-  #displace(connection: WebConnection): true {
-    this.#refused++
-    this.destroy(connection)
+  /** Returns whether a host may have another connection, and evicts an older one if necessary (rule 2). */
+  #makeRoom(host: string, entry: HostEntry): boolean {
+    const { maxConnections } = this.#limits
+    // All clients behind a local proxy have the loopback address.
+    const isOverShare = entry.connections.size + 1 > MAX_HOST_SHARE * maxConnections && !isLoopback(host)
+    if (!isOverShare && this.#connections.size < maxConnections) return true
+
+    const largest = isOverShare ? entry : maxBy(this.#hosts.values(), ({ connections }) => connections.size)
+    assert(largest !== undefined, 'a full port has a host with connections')
+    const hasMore = largest.connections.size > entry.connections.size + 1
+    const evictable = this.#findEvictableConnection(largest, hasMore)
+    if (evictable === undefined) return false
+
+    this.#evict(evictable)
     return true
   }
 
-  #remove(connection: WebConnection): void {
-    if (!this.#all.delete(connection)) return
+  /**
+   * Returns a host's oldest connection that is closing or idle, or else its oldest without a ballot. Unless
+   * the host `hasMore` than the newcomer's, it only gives up a connection that is closing.
+   */
+  #findEvictableConnection({ connections }: HostEntry, hasMore: boolean): WebConnection | undefined {
+    let oldestBusy: WebConnection | undefined
+    for (const connection of connections) {
+      if (this.#closing.has(connection)) return connection
+      if (!hasMore) continue
+      if (connection.calls.size === 0) return connection
+      if (oldestBusy === undefined && !connection.hasBallot) oldestBusy = connection
+    }
+    return oldestBusy
+  }
+
+  /** Returns the connection that rule 3 evicts, unless each candidate has a ballot. */
+  #findBusiestConnection(): WebConnection | undefined {
+    const busiestHost = maxBy(this.#hosts.values(), ({ parallelCalls }) => parallelCalls)
+    assert(busiestHost !== undefined, 'each parallel call belongs to a host')
+    return maxBy(busiestHost.connections, ({ hasBallot, calls }) => (hasBallot ? 0 : calls.size - 1))
+  }
+
+  #evict(connection: WebConnection): void {
+    this.#refusedCount++
+    this.destroy(connection)
+  }
+
+  #removeConnection(connection: WebConnection): void {
+    if (!this.#connections.delete(connection)) return
     for (const call of connection.calls) call.abort()
-    this.#unlist(connection)
-    const { connections } = this.#hosts.get(connection.host)!
+    this.#removeFromIdleLists(connection)
+
+    const { connections } = this.#hostEntryOf(connection)
     connections.delete(connection)
     if (connections.size === 0) this.#hosts.delete(connection.host)
   }
 
-  #unlist(connection: WebConnection): void {
+  #removeFromIdleLists(connection: WebConnection): void {
     this.#unused.delete(connection)
     this.#spent.delete(connection)
     this.#recent.delete(connection)
     this.#reading.delete(connection)
     this.#closing.delete(connection)
   }
+
+  #hostEntryOf({ host }: WebConnection): HostEntry {
+    const entry = this.#hosts.get(host)
+    assert(entry !== undefined, 'the host of a connection has an entry')
+    return entry
+  }
 }
 
 /** Returns the first item with the greatest size above 0. */
 function maxBy<T>(items: Iterable<T>, sizeOf: (item: T) => number): T | undefined {
-  let found: T | undefined
-  let max = 0
+  let largest: T | undefined
+  let maxSize = 0
   for (const item of items) {
     const size = sizeOf(item)
-    if (size > max) [found, max] = [item, size]
+    if (size <= maxSize) continue
+    largest = item
+    maxSize = size
   }
-  return found
+  return largest
 }
 
 function isLoopback(host: string): boolean {

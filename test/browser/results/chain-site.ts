@@ -1,7 +1,7 @@
 /** The built pages on a site whose peers answer from a test's chain. */
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { siteFiles } from '../../../node/web/index.ts'
+import { loadSiteFiles } from '../../../node/web/index.ts'
 import type { WebPeer } from '../../support/client/web-peers.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { type LoopbackSite, serve } from '../site.ts'
@@ -12,7 +12,7 @@ export async function servePages(
   peers: readonly WebPeer[],
 ): Promise<LoopbackSite> {
   const site = { network: toHex(networkId), hosts: peers.map(({ address }) => address) }
-  const files = await siteFiles({ site, genesis: genesisFile(genesis) })
+  const files = await loadSiteFiles({ site, genesis: genesisFile(genesis) })
   const served = [...files.values()].map(({ name, content, headers }) => {
     return [`/${name}`, { type: headers['content-type'] ?? '', content }] as const
   })

@@ -1,10 +1,10 @@
 /** The built pages on a site without a network: its nodes do not exist. */
-import { siteFiles } from '../../../node/web/index.ts'
+import { loadSiteFiles } from '../../../node/web/index.ts'
 import { type LoopbackSite, serve } from '../site.ts'
 
 /** Serves the pages with the headers of the product that matter to scripts. */
 export async function serveOffline(): Promise<LoopbackSite> {
-  const files = await siteFiles({ site: { network: '', hosts: [] }, genesis: new Uint8Array(0) })
+  const files = await loadSiteFiles({ site: { network: '', hosts: [] }, genesis: new Uint8Array(0) })
   const served = [...files.values()].map(({ name, content, headers }) => {
     return [`/${name}`, { type: headers['content-type'] ?? '', content }] as const
   })

@@ -14,7 +14,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { peerNameOf } from '../../../network/index.ts'
 import { isOfNoNetwork, readHome, readSettings } from '../../../node/home/home.ts'
-import { otherHosts } from '../../../node/web/hosts.ts'
+import { chooseOtherHosts } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
@@ -118,8 +118,8 @@ describe('psephos setup', () => {
       const { genesis, settings } = await readHome(b)
       assert.deepEqual(validatorPages(genesis.validators), ['https://a.example/', 'https://b.example/'])
       assert.equal(validatorAddresses(genesis.validators).length, 2)
-      assert.deepEqual(otherHosts(settings.pages!, genesis), ['https://a.example/'])
-      assert.deepEqual(otherHosts({ hosts: [] }, genesis), [])
+      assert.deepEqual(chooseOtherHosts(settings.pages!, genesis), ['https://a.example/'])
+      assert.deepEqual(chooseOtherHosts({ hosts: [] }, genesis), [])
 
       const file = join(directory, 'invitation.json')
       const invitation = Buffer.from(await invitationOf(b, genesis)).toString()

@@ -5,11 +5,11 @@ import type { RequestListener } from 'node:http'
 import { join } from 'node:path'
 import { checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
-import { nextAttemptAt } from '../../../node/web/acme/backoff.ts'
+import { computeNextAttemptTime } from '../../../node/web/acme/backoff.ts'
 import { HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
 import { CertificateRenewal, type RenewalOptions } from '../../../node/web/acme/renewal.ts'
-import { renewalIdOf, suggestedRenewal } from '../../../node/web/acme/renewal-info.ts'
-import { AcmeStore, type FailedAttempt, issuedFor } from '../../../node/web/acme/store.ts'
+import { fetchSuggestedRenewalTime, renewalIdOf } from '../../../node/web/acme/renewal-info.ts'
+import { AcmeStore, type FailedAttempt, toIssuedCertificate } from '../../../node/web/acme/store.ts'
 import { listen } from '../../../node/web/listener.ts'
 import type { ThreadLog } from '../../../node/web/thread-messages.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
@@ -19,7 +19,7 @@ import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts
 
 const NAME = 'vote.town.example'
 const PEM = Buffer.concat([readFileSync(SERVER_CERTIFICATE), readFileSync(SERVER_KEY)])
-const ISSUED = issuedFor(NAME, PEM)!
+const ISSUED = toIssuedCertificate(NAME, PEM)!
 
 const fixture = (name: string): Buffer => readFileSync(join(SERVER_CERTIFICATE, '..', name))
 
@@ -63,7 +63,7 @@ async function firstError(
 function attemptMinutes(attempts: number, isRestarted: boolean): readonly number[] {
   const failures: FailedAttempt[] = []
   for (let now = 0; failures.length < attempts; ) {
-    now = nextAttemptAt(failures, isRestarted ? 0 : failures.length, now)
+    now = computeNextAttemptTime(failures, isRestarted ? 0 : failures.length, now)
     failures.push({ at: now, pauseMs: 0 })
   }
   return failures.map(({ at }) => at / 60_000)
@@ -79,16 +79,16 @@ describe('the renewal by ACME', () => {
   })
 
   it('ignores a pause that was recorded while the clock was far ahead', () => {
-    assert.equal(nextAttemptAt([{ at: 100 * HOUR_MS, pauseMs: HOUR_MS }], 1, 0), 0)
+    assert.equal(computeNextAttemptTime([{ at: 100 * HOUR_MS, pauseMs: HOUR_MS }], 1, 0), 0)
   })
 
   it('takes no certificate for another name or without its key', () => {
-    assert.equal(issuedFor('other.example', PEM), undefined)
-    assert.equal(issuedFor(NAME, readFileSync(SERVER_CERTIFICATE)), undefined)
+    assert.equal(toIssuedCertificate('other.example', PEM), undefined)
+    assert.equal(toIssuedCertificate(NAME, readFileSync(SERVER_CERTIFICATE)), undefined)
   })
 
   it('renews a certificate of six days halfway, and a long one after two thirds', () => {
-    const short = issuedFor(NAME, Buffer.concat([fixture('expired.pem'), fixture('local.key')]))!
+    const short = toIssuedCertificate(NAME, Buffer.concat([fixture('expired.pem'), fixture('local.key')]))!
     assert.equal(short.renewAt, Date.parse('2020-01-04'))
     assert.equal(ISSUED.renewAt, Math.round((ISSUED.beginsAt + 2 * ISSUED.expiresAt) / 3))
   })
@@ -114,7 +114,7 @@ describe('the renewal by ACME', () => {
     await withAuthority(answer, async ({ acme }) => {
       const ask = (suggestedWindow: object, status = 200, bytes = 0): Promise<number | undefined> => {
         next = { status, body: JSON.stringify({ suggestedWindow }).padEnd(bytes) }
-        return suggestedRenewal(acme.directory, RFC_9773, fixture('local.pem'))
+        return fetchSuggestedRenewalTime(acme.directory, RFC_9773, fixture('local.pem'))
       }
       const time = (await ask({ start, end }, 200, MAX_RESPONSE_BYTES))!
       assert.ok(Date.parse(start) <= time && time <= Date.parse(end))

@@ -20,7 +20,7 @@ import { createNodeEndpoints } from '../../../node/operator-api/endpoints.ts'
 import { startHttpServer } from '../../../node/operator-api/server.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
-import { challengeHandler } from '../../../node/web/acme/challenges.ts'
+import { createChallengeHandler } from '../../../node/web/acme/challenges.ts'
 import { parseHttpListen, startWeb } from '../../../node/web/index.ts'
 import { listen } from '../../../node/web/listener.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -190,7 +190,7 @@ describe('the OpenAPI document', () => {
     const server = await listen(
       '127.0.0.1:0',
       undefined,
-      challengeHandler('https://town.example/', new Map([['open', 'answer']])),
+      createChallengeHandler('https://town.example/', new Map([['open', 'answer']])),
     )
     await call(`http://127.0.0.1:${server.port}`, [
       ['/.well-known/acme-challenge/open', 200],

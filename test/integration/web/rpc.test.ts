@@ -73,7 +73,7 @@ describe("the queries of the pages' visitors", () => {
     })
     const ask = async (): Promise<string> => (await post('election/visitor')).text()
     for (const answer of await Promise.all([ask(), ask()])) assert.match(answer, /answer 1/)
-    rpc.afterCommit()
+    rpc.clearSharedResponses()
     assert.match(await ask(), /answer 2/)
   })
 

@@ -31,11 +31,11 @@ export function aBridge(answer: HttpResponder): TestBridge {
   )
   port1.on('message', (batch: readonly BridgeRequest[]) => {
     seen.batches.push(batch)
-    batch.forEach(node.take)
+    batch.forEach(node.handleRequest)
   })
   port2.on('message', (pieces: readonly BridgeResponse[]) => {
     seen.pieces.push(...pieces)
-    pieces.forEach(asker.take)
+    pieces.forEach(asker.handlePiece)
   })
   return { ...asker, ...seen, stop: node.stop, close: () => port1.close() }
 }

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { SITE_WITH_GENESIS_BYTES_MAX, type SiteOptions } from '../../../node/web/files.ts'
-import { parseSite, type SiteFile, siteFiles } from '../../../node/web/index.ts'
+import { loadSiteFiles, parseSite, type SiteFile } from '../../../node/web/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SITE = { network: 'ab'.repeat(32), hosts: ['./', 'https://university.example/vote/'] }
@@ -20,7 +20,7 @@ async function someFiles(
     await writeFile(join(directory, 'index.html'), '<!doctype html>')
     await writeFile(join(directory, 'vote-ABCD2345.js'), script)
     await writeFile(join(directory, 'vote-ABCD2345.js.br'), 'short')
-    return siteFiles({ site: SITE, genesis: Uint8Array.of(1, 2), directory, ...options })
+    return loadSiteFiles({ site: SITE, genesis: Uint8Array.of(1, 2), directory, ...options })
   })
 }
 const policyOf = (files: ReadonlyMap<string, SiteFile>): string =>

@@ -84,7 +84,7 @@ describe('HTTP/2 at the port of the pages', () => {
     ])
     assert.deepEqual(answers, [FILE, Buffer.concat([FILE, FILE]), FILE, Buffer.of(), 431])
     await Promise.all(calls.map((call) => new Promise<void>((resolve) => call.onClose(resolve))))
-    assert.equal(listener.connections(), 1)
+    assert.equal(listener.countConnections(), 1)
     session.destroy()
   })
 
@@ -194,7 +194,7 @@ describe('HTTP/2 at the port of the pages', () => {
       await leaving.closed
     }
     assert.deepEqual(
-      [await casting.isAlive(), await arriving.isAlive(), listener.takeRefused()],
+      [await casting.isAlive(), await arriving.isAlive(), listener.takeRefusedCount()],
       [true, true, 0],
     )
   })
@@ -206,7 +206,7 @@ describe('HTTP/2 at the port of the pages', () => {
     const voter = await aClient(5)
     await busy.closed
     assert.deepEqual(
-      [await casting.isAlive(), await voter.isAlive(), listener.takeRefused()],
+      [await casting.isAlive(), await voter.isAlive(), listener.takeRefusedCount()],
       [true, true, 1],
     )
     assert.equal(calls.filter(({ isClosed }) => !isClosed).length, 21 + 5)

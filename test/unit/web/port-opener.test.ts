@@ -14,7 +14,7 @@ describe('a port that cannot be opened', () => {
       Promise.reject(Object.assign(new Error(), { code: codes.shift() })),
     )
     await clock.advance(2 * PORT_RETRY_MS)
-    assert.deepEqual(opener.closed(), [{ setting: 'httpListen', port: 443, code: 'EACCES' }])
+    assert.deepEqual(opener.listClosedPorts(), [{ setting: 'httpListen', port: 443, code: 'EACCES' }])
     assert.match(advice.join('\n'), /^.*machine has the address.*\n.*CAP_NET_BIND_SERVICE.*$/)
     await opener.stop()
     assert.equal(clock.nextTimer(), undefined)

@@ -7,7 +7,7 @@ import { type HomeNotes, loadNote } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
-import { keepCertificate } from '../../../node/web/pages-certificate.ts'
+import { maintainCertificate } from '../../../node/web/pages-certificate.ts'
 import { readCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { until } from '../../support/processes/processes.ts'
@@ -116,7 +116,7 @@ describe("the operator's own certificate", () => {
       const errors: string[] = []
       const stop = new AbortController()
       const settings = { ...TLS, address: 'https://localhost/', certificate: 'site.pem', key: 'site.key' }
-      await keepCertificate(
+      await maintainCertificate(
         { home, settings, everyMs: 10 },
         {
           clock: systemClock,

@@ -14,7 +14,7 @@ import {
 } from '../../../../node/home/index.ts'
 import { type Daemon, startDaemon } from '../../../../node/index.ts'
 import { createDirectory, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
-import { closedPortText } from '../../../../node/web/index.ts'
+import { describeClosedPort } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/files/read-write.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -66,7 +66,7 @@ export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
     const closed = daemon.diagnostics().faults?.closedPorts[0]
     if (closed === undefined) return daemon
     await daemon.stop()
-    throw new NodeError('failed', closedPortText(closed))
+    throw new NodeError('failed', describeClosedPort(closed))
   }
   const [before] = (await folder.settings.read()).page
   const node = await (before ? startAt(new URL(before).port).catch(() => startAt('0')) : startAt('0'))

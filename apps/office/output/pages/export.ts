@@ -5,10 +5,10 @@ import { checkpointFile, floorOf, knownValidators } from '../../../../client/ind
 import { equalBytes, listText, toHex, utf8 } from '../../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../../node/home/index.ts'
 import {
-  otherHosts,
+  chooseOtherHosts,
+  findPagesSettingErrors,
   PAGES_SETTINGS,
   type PagesSettings,
-  pagesSettingErrors,
   type SiteOptions,
   type SiteSettings,
 } from '../../../../node/web/index.ts'
@@ -127,7 +127,7 @@ async function siteOf(
   const { networkId } = trust
   const ownHosts = [
     ...(own?.address === undefined ? [] : [own.address]),
-    ...(own ? otherHosts(own, { validators: knownValidators(trust) }) : []),
+    ...(own ? chooseOtherHosts(own, { validators: knownValidators(trust) }) : []),
   ]
   const given = {
     listen: '127.0.0.1:0',
@@ -179,7 +179,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
 function checked(settings: PagesSettings): PagesSettings {
   const parsed = PAGES_SETTINGS.safeParse(settings)
   const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success
-    ? [...pagesSettingErrors(parsed.data)]
+    ? [...findPagesSettingErrors(parsed.data)]
     : parsed.error.issues.map(({ path, message }) => [path, message])
   if (parsed.success && faults.length === 0) return parsed.data
   const texts = faults.map(([path, reason]) => {

@@ -3,7 +3,7 @@
  * `scripts/build/pages.ts` builds both.
  */
 import { fromJson, reasonOf } from '../../../../core/base/index.ts'
-import { type SiteFile, type SiteOptions, siteFiles } from '../../../../node/web/index.ts'
+import { loadSiteFiles, type SiteFile, type SiteOptions } from '../../../../node/web/index.ts'
 import { OfficeError } from '../../error.ts'
 
 /** The file name of the manifest, which is in the same directory as the pages. */
@@ -14,7 +14,7 @@ export const MANIFEST_FILE = 'manifest.json'
  * checkout that has not been built.
  */
 export async function releasedFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
-  return siteFiles(options).catch((error: unknown) => {
+  return loadSiteFiles(options).catch((error: unknown) => {
     throw new OfficeError('pages-missing', reasonOf(error), error)
   })
 }

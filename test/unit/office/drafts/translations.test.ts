@@ -12,7 +12,7 @@ import {
   withCompanionLine,
 } from '../../../../core/election/rules/index.ts'
 import { companionOf, draftBody } from '../../../../core/ledger/index.ts'
-import { translationsAt } from '../../../../node/web/translations.ts'
+import { loadTranslationFile } from '../../../../node/web/translations.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
@@ -28,7 +28,7 @@ describe('translations of an election', () => {
       assert.equal(text, DRAFT.description)
       const path = (await saveTranslations({ ...DRAFT, translations: TRANSLATIONS }, home)) ?? ''
       assert.equal(basename(path), file)
-      const served = await translationsAt(home, `translations/${file}`, {})
+      const served = await loadTranslationFile(home, `translations/${file}`, {})
       assert.deepEqual(served && readTranslations(served.content, file), TRANSLATIONS)
     }))
 
@@ -38,7 +38,7 @@ describe('translations of an election', () => {
       const changed = (await readFile(path, 'utf8')).replace('Ja', 'Nein')
       await writeFile(path, changed)
       assert.equal(readTranslations(new TextEncoder().encode(changed), basename(path)), undefined)
-      assert.equal(await translationsAt(home, `translations/${basename(path)}`, {}), undefined)
+      assert.equal(await loadTranslationFile(home, `translations/${basename(path)}`, {}), undefined)
     }))
 
   it('serve no other file of the home', () =>
@@ -50,7 +50,7 @@ describe('translations of an election', () => {
         'translations/',
         'translations/x.json',
       ])
-        assert.equal(await translationsAt(home, path, {}), undefined)
+        assert.equal(await loadTranslationFile(home, path, {}), undefined)
     }))
 
   it('are refused if the election has no such text, or a language does not exist', () => {

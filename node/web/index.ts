@@ -3,7 +3,7 @@
 export { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 export { guardHttp, hostOfIp } from '../../network/index.ts'
 export { AcmeStore } from './acme/store.ts'
-export { blockView } from './api/chain.ts'
+export { describeBlock } from './api/chain.ts'
 export type { BlockDetails } from './api/chain-types.ts'
 export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
 export { type ClosedPort, describeClosedPort } from './closed-port.ts'

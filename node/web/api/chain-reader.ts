@@ -8,7 +8,7 @@ import { type Client, type ClientError, connect, wrapReader } from '../../../cli
 import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
-import { API_CLIENT as NODE } from './catching-up.ts'
+import { API_CLIENT } from './catching-up.ts'
 
 /** A value that the client library read, with the node's raw responses that prove the value. */
 export interface ProvenValue<T> {
@@ -29,6 +29,7 @@ export type ApiReader = <T>(
 export class ApiError extends Error {
   override readonly name = 'ApiError'
   readonly code: string
+
   constructor(code: string, message: string) {
     super(message)
     this.code = code
@@ -36,34 +37,38 @@ export class ApiError extends Error {
 }
 
 /** The chunks of the node's raw responses, by protocol and request. */
-type Kept = Map<string, Uint8Array[]>
+type RecordedResponses = Map<string, Uint8Array[]>
 
 /** Opens a client whose only peer is this node. */
 export async function openApiReader(
   options: { readonly genesis: Uint8Array; readonly networkId: Uint8Array },
   ask: HttpResponder,
 ): Promise<ApiReader> {
-  const keeping = new AsyncLocalStorage<Kept>()
+  const recording = new AsyncLocalStorage<RecordedResponses>()
   const trust = { genesis: unwrap(parseGenesis(options.genesis)), networkId: options.networkId }
-  const createTransport = async (): Promise<Transport> => ownTransport(ask, () => keeping.getStore())
+  const createTransport = async (): Promise<Transport> => createRecordingTransport(ask, recording)
   // A busy node is not asked again, because the repeated request would keep its slot for minutes.
-  const { reader } = await connect({ trust, peers: [NODE] }, { createTransport, inLineMs: 0 })
+  const { reader } = await connect({ trust, peers: [API_CLIENT] }, { createTransport, inLineMs: 0 })
   const client = wrapReader(reader)
-  return async (question) => {
-    const kept: Kept = new Map()
-    const answer = await keeping.run(kept, () => question(client))
-    if (!answer.ok) throw new ApiError(answer.error.code, answer.error.detail)
-    return { value: answer.value, answerTo: (...request) => kept.get(keyOf(...request)) ?? [] }
+
+  return async (query) => {
+    const responses: RecordedResponses = new Map()
+    const result = await recording.run(responses, () => query(client))
+    if (!result.ok) throw new ApiError(result.error.code, result.error.detail)
+    return { value: result.value, answerTo: (...request) => responses.get(responseKeyOf(...request)) ?? [] }
   }
 }
 
-function keyOf(protocol: Protocol, request?: Uint8Array): string {
+function responseKeyOf(protocol: Protocol, request?: Uint8Array): string {
   return request === undefined ? protocol : `${protocol} ${toHex(request)}`
 }
 
-/** Creates a transport whose only peer is this node. */
-function ownTransport(ask: HttpResponder, keptNow: () => Kept | undefined): Transport {
-  const unused = async (): Promise<never> => {
+/** Creates a transport whose only peer is this node, and which records responses for the running query. */
+function createRecordingTransport(
+  ask: HttpResponder,
+  recording: AsyncLocalStorage<RecordedResponses>,
+): Transport {
+  const refuseGossip = async (): Promise<never> => {
     throw new NetworkError('refused', 'the pages take no part in gossip')
   }
   return {
@@ -71,22 +76,25 @@ function ownTransport(ask: HttpResponder, keptNow: () => Kept | undefined): Tran
     addresses: () => [],
     start: async () => undefined,
     stop: async () => undefined,
-    peers: () => [{ id: NODE, addresses: [NODE] }],
-    dial: async () => NODE,
+    peers: () => [{ id: API_CLIENT, addresses: [API_CLIENT] }],
+    dial: async () => API_CLIENT,
     subscribe: () => undefined,
-    publish: unused,
+    publish: refuseGossip,
     handle: () => undefined,
     penalise: () => undefined,
     request: (_, protocol, request, signal = new AbortController().signal) => {
       const chunks: Uint8Array[] = []
-      keptNow()?.set(keyOf(protocol, request), chunks).set(keyOf(protocol), chunks)
-      return keep(ask(protocol, NODE, request, signal), chunks)
+      recording.getStore()?.set(responseKeyOf(protocol, request), chunks).set(responseKeyOf(protocol), chunks)
+      return recordChunks(ask(protocol, API_CLIENT, request, signal), chunks)
     },
   }
 }
 
-async function* keep(answer: AsyncIterable<Uint8Array>, chunks: Uint8Array[]): AsyncGenerator<Uint8Array> {
-  for await (const chunk of answer) {
+async function* recordChunks(
+  response: AsyncIterable<Uint8Array>,
+  chunks: Uint8Array[],
+): AsyncGenerator<Uint8Array> {
+  for await (const chunk of response) {
     chunks.push(chunk)
     yield chunk
   }

@@ -18,7 +18,7 @@ import {
 import type { ApiAgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */
-export function courseView(
+export function describeCourse(
   election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending' | 'reconciliation'>,
 ): CourseFields {
   const { closesAt, cancelledAt, successor, awaitsOpening } = election.course ?? {}
@@ -38,52 +38,65 @@ export function courseView(
   })
 }
 
-/** Like {@link courseView}, but also returns the series, provisions, standstills and the registrars' acts. */
-export function plansView(record: ElectionRecord): PlanFields {
-  const { draft } = record
+/** Like {@link describeCourse}, but with the series, provisions, standstills and the registrars' acts. */
+export function describePlans(record: ElectionRecord): PlanFields {
   const { provisions, corrects } = companionOf(record)
-  const { standstills = [], unlistedStandstills = 0 } = record.changes ?? {}
   const changes = madeChanges(record).map((made) => ({
-    ...changeView(made.request.change),
-    ...agreedView(record, made),
+    ...describeChange(made.request.change),
+    ...describeAgreedAct(record, made),
     reason: made.request.reason,
-    ...(made.hadBallot && { hadBallot: true as const }),
+    ...present({ hadBallot: made.hadBallot || undefined }),
   }))
+  const { standstills = [], unlistedStandstills } = record.changes ?? {}
   const periods = standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) }))
-  return {
-    ...courseView({ ...draft, ...record }),
-    ...present({ series: membershipOf(record)?.id, provisions, corrects }),
-    ...(isRoster(record) && { isRoster: true }),
-    ...(changes.length > 0 && { changes }),
-    ...endingView(record),
-    ...(periods.length > 0 && { standstills: periods }),
-    ...(unlistedStandstills > 0 && { unlistedStandstills }),
-  }
+
+  return present({
+    ...describeCourse({ ...record.draft, ...record }),
+    series: membershipOf(record)?.id,
+    provisions,
+    corrects,
+    isRoster: isRoster(record) || undefined,
+    changes: omitIfEmpty(changes),
+    ...describeEnding(record),
+    standstills: omitIfEmpty(periods),
+    unlistedStandstills: unlistedStandstills || undefined,
+  })
 }
 
-function agreedView(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
+function describeAgreedAct(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 
-function endingView(record: ElectionRecord): EndingFields {
+function describeEnding(record: ElectionRecord): EndingFields {
   const { release, declaration, unfinishedStrikes } = record.ending ?? {}
-  const successions = successionsOf(record).map((one) => {
-    const { office, leaving, joining, name } = one
-    return { office, leaving: toHex(leaving), joining: toHex(joining), name, ...agreedView(record, one) }
+  const successions = successionsOf(record).map((succession) => {
+    const { office, leaving, joining, name } = succession
+    return {
+      office,
+      leaving: toHex(leaving),
+      joining: toHex(joining),
+      name,
+      ...describeAgreedAct(record, succession),
+    }
   })
+
   return present({
-    release: release && agreedView(record, release),
+    release: release && describeAgreedAct(record, release),
     unfinishedStrikes,
     declaration: declaration && {
-      ...agreedView(record, declaration),
+      ...describeAgreedAct(record, declaration),
       lots: declaration.lots,
       remark: declaration.reason,
     },
-    successions: successions.length > 0 ? successions : undefined,
+    successions: omitIfEmpty(successions),
   })
 }
 
-function changeView(change: PlanChange): ChangeFields {
+function describeChange(change: PlanChange): ChangeFields {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   return change.kind === 'withdraw' ? change : { kind: change.kind }
+}
+
+function omitIfEmpty<T>(items: readonly T[]): readonly T[] | undefined {
+  return items.length > 0 ? items : undefined
 }

@@ -15,9 +15,9 @@ import { DATA_HEADERS } from '../headers.ts'
 import { MAX_COMPRESSED_CHUNKS } from '../limits.ts'
 import type { RpcOutcome, WebRpc } from '../rpc.ts'
 import { sendFile } from '../static.ts'
-import { unavailable } from './routes.ts'
+import { createUnavailableResponse } from './routes.ts'
 
-const limited = createSemaphore()
+const runLimited = createSemaphore()
 
 /** Sends the archive of an election that has a board. Rejects if the download breaks off. */
 export async function sendArchive(
@@ -36,28 +36,29 @@ export async function sendArchive(
     call.sendHeaders(headers)
     return 'done'
   }
+
   try {
     const request = { protocol: 'archive', host, body: encodeUuid(uuid), call } as const
     return await rpc.serveLongResponse(request, (ask, signal) =>
-      call.stream(headers, compress(withoutProof(ask(signal)))),
+      call.stream(headers, gzipChunks(skipProof(ask(signal)))),
     )
   } catch (error) {
     if (call.hasAnswer || !(error instanceof NetworkError)) throw error
-    const { file, status } = await unavailable()
+    const { file, status } = await createUnavailableResponse()
     sendFile(file, call, status)
     return 'busy'
   }
 }
 
 /** Drops the first chunk of the node's response, which is the proof of the election. */
-async function* withoutProof(answer: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* skipProof(answer: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let count = 0
   for await (const chunk of answer) if (count++ > 0) yield chunk
   assert(count > 1, 'an election with a board has an archive')
 }
 
 /** Compresses chunks into one gzip file. Takes the next chunk only when the caller wants more. */
-async function* compress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* gzipChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const gzip = createGzip({ level: constants.Z_BEST_SPEED })
   const output: Uint8Array[] = []
   const ended = finished(gzip.on('data', (bytes: Uint8Array) => output.push(bytes)))
@@ -65,11 +66,13 @@ async function* compress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   ended.catch(() => undefined)
   const write = (chunk: Uint8Array): Promise<void> =>
     new Promise((resolve, reject) => gzip.write(chunk, (error) => (error ? reject(error) : resolve())))
+
   try {
     for await (const chunk of chunks) {
-      await limited('gzip', MAX_COMPRESSED_CHUNKS, () => write(chunk))
+      await runLimited('gzip', MAX_COMPRESSED_CHUNKS, () => write(chunk))
       if (output.length > 0) yield Buffer.concat(output.splice(0))
     }
+
     gzip.end()
     await ended
     yield Buffer.concat(output)

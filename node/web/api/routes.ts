@@ -2,29 +2,35 @@
  * Serves the HTTP API under `api/`, which gives news sites and other software the elections, results,
  * polls and blocks as JSON and CSV. Most responses are cached for a few seconds and shared by all clients.
  */
-import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { asResult, countGroup, type GroupResult, noBoardText, requireResult } from '../../../client/index.ts'
+import {
+  asResult,
+  type CertifiedElection,
+  countGroup,
+  type GroupResult,
+  noBoardText,
+  requireResult,
+} from '../../../client/index.ts'
 import { groupTable } from '../../../client/records/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
+import { computeEtag } from '../files.ts'
 import { DATA_HEADERS } from '../headers.ts'
 import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
 import { RequestQueue } from '../request-queue.ts'
 import { ResponseCache } from '../response-cache.ts'
 import type { ReadyFile } from '../static.ts'
-import { ballotResponse, blockResponse, headResponse, validatorsResponse } from './chain.ts'
+import { fetchBallotDetails, fetchBlockDetails, fetchNewestHeader, fetchValidatorList } from './chain.ts'
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
-  companionView,
-  ELECTIONS_HEADING,
-  electionRows,
-  electionsView,
-  electionView,
-  pollView,
-  proofsView,
-  resultView,
+  describeElection,
+  describeElectionList,
+  describeFactorProofs,
+  describePoll,
+  describeResult,
+  requireCompanion,
+  tabulateElections,
 } from './views.ts'
 
 /** A response with its HTTP status. */
@@ -38,35 +44,40 @@ export interface ApiResponse {
 /** A value to write as JSON, a table, or the finished text of a JSON file. */
 type Content = object | CsvRows | string
 
-/** Creates the content for a URL. `id` is the part of the URL that names an election, a poll or a height. */
-type Make<T> = (read: ApiReader, id: string, tracker: string) => Promise<T | string>
+/** Fetches the content for a URL. `id` is the part of the URL that names an election, a poll or a height. */
+type FetchContent<T> = (read: ApiReader, id: string, tracker: string) => Promise<T | string>
 
-const ADDRESSES: { readonly [Path in keyof ApiResponses]: Make<ApiResponses[Path]> } = {
-  'elections.json': async (read) => electionsView(await read((client) => asResult(client.elections()))),
+const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiResponses[Path]> } = {
+  'elections.json': async (read) =>
+    describeElectionList(await read((client) => asResult(client.elections()))),
   'elections.csv': async (read) => {
     const { value } = await read((client) => asResult(client.elections()))
-    return [ELECTIONS_HEADING, ...electionRows(value.elections)]
+    return tabulateElections(value.elections)
   },
-  'elections/{uuid}.json': async (read, uuid) =>
-    electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
-  'elections/{uuid}/result.json': async (read, id) => resultView(await fetchResult(read, id)),
+  'elections/{uuid}.json': async (read, uuid) => describeElection(await fetchElection(read, uuid)),
+  'elections/{uuid}/result.json': async (read, id) => describeResult(await fetchResult(read, id)),
   'elections/{uuid}/result.csv': async (read, id) => groupTable((await fetchResult(read, id)).value),
   'elections/{uuid}/proofs.json': async (read, uuid) =>
-    proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
+    describeFactorProofs((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
-    companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
+    requireCompanion((await fetchElection(read, uuid)).value.record),
   'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
-    const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
+    const { record } = (await fetchElection(read, uuid)).value
     if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
     return { archive: uuid }
   },
-  'elections/{uuid}/ballots/{tracker}.json': ballotResponse,
-  'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.pollResult(id)))),
+  'elections/{uuid}/ballots/{tracker}.json': fetchBallotDetails,
+  'polls/{id}.json': async (read, id) =>
+    describePoll(await read((client) => asResult(client.pollResult(id)))),
   'polls/{id}.csv': async (read, id) =>
     groupTable((await read((client) => asResult(client.pollResult(id)))).value),
-  'head.json': headResponse,
-  'blocks/{height}.json': blockResponse,
-  'validators/{height}.json': validatorsResponse,
+  'head.json': fetchNewestHeader,
+  'blocks/{height}.json': fetchBlockDetails,
+  'validators/{height}.json': fetchValidatorList,
+}
+
+function fetchElection(read: ApiReader, uuid: string): Promise<ProvenValue<CertifiedElection>> {
+  return read((client) => asResult(client.electionWithoutVotes(uuid)))
 }
 
 /** Reads the result of an election, a poll or a series. Fails with `not-tallied` if there is none. */
@@ -78,19 +89,19 @@ type Path = keyof ApiResponses
 type QueueName = keyof typeof API_QUEUES
 
 /** The addresses of which a visitor can name endlessly many, and whose answers need the node's disk. */
-const QUEUED: Readonly<Partial<Record<Path, QueueName>>> = {
+const QUEUE_BY_PATH: Readonly<Partial<Record<Path, QueueName>>> = {
   'blocks/{height}.json': 'blocks',
   'validators/{height}.json': 'blocks',
   'elections/{uuid}/ballots/{tracker}.json': 'ballots',
 }
 
-const ROUTES = Object.entries(ADDRESSES).map(([path, make]) => {
+const ROUTES = Object.entries(ADDRESSES).map(([path, fetchContent]) => {
   // A tracker may contain slashes.
   const source = path.replaceAll('.', '\\.').replace('{tracker}', '(.+)')
   return {
     pattern: new RegExp(`^${source.replace(/\{\w+\}/, '([^/]+)')}$`),
-    make,
-    queue: QUEUED[path as Path],
+    fetchContent,
+    queue: QUEUE_BY_PATH[path as Path],
   }
 })
 
@@ -118,78 +129,94 @@ const STATUS: Readonly<Record<ApiErrorCode, number>> = {
  */
 export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiResponse | ArchiveDownload>
 
-/** Creates the API, which gets its data through `reading`. */
-export function createApi(reading: ApiReader): Api {
+/** Creates the API, which gets its data through `read`. */
+export function createApi(read: ApiReader): Api {
+  const cache = createCache()
   // Blocks have a cache of their own, so that they never take the room of a result.
-  const [shared, sharedBlocks] = [createCache(), createCache()]
+  const blockCache = createCache()
   const queues = {
     blocks: new RequestQueue(API_QUEUES.blocks),
     ballots: new RequestQueue(API_QUEUES.ballots),
   }
+
   return async (address, isRead, host = '') => {
-    if (!isRead) return errorResponse('read-only', 'these addresses can only be read: use GET')
+    if (!isRead) return createErrorResponse('read-only', 'these addresses can only be read: use GET')
+
     const route = ROUTES.find(({ pattern }) => pattern.test(address))
-    const load = (): ReturnType<Api> => answerAt(address, route, reading)
-    if (route?.queue === undefined) return shared.getOrLoad(address, load)
-    const known = sharedBlocks.get(address)
-    if (known !== undefined) return known
+    const load = (): ReturnType<Api> => fetchResponse(address, route, read)
+    if (route?.queue === undefined) return cache.getOrLoad(address, load)
+    const cached = blockCache.get(address)
+    if (cached !== undefined) return cached
+
     // Wait outside the cache, so that the refusal of one host does not reach the others.
-    const leave = await queues[route.queue].enter(host)
-    if (leave === undefined) return unavailable()
-    return (route.queue === 'blocks' ? sharedBlocks.getOrLoad(address, load) : load()).finally(leave)
+    const releaseSlot = await queues[route.queue].enter(host)
+    if (releaseSlot === undefined) return createUnavailableResponse()
+    const response = route.queue === 'blocks' ? blockCache.getOrLoad(address, load) : load()
+    return response.finally(releaseSlot)
   }
 }
 
 /** Returns the response of a node that is busy or has failed. */
-export function unavailable(): Promise<ApiResponse> {
-  return errorResponse('unavailable', UNAVAILABLE)
+export function createUnavailableResponse(): Promise<ApiResponse> {
+  return createErrorResponse('unavailable', UNAVAILABLE)
 }
 
 function createCache(): ResponseCache<ApiResponse | ArchiveDownload> {
-  return new ResponseCache(API_SECONDS * 1000, MAX_API_BYTES, (answer) => {
-    if ('archive' in answer) return 0
+  return new ResponseCache(API_SECONDS * 1000, MAX_API_BYTES, (response) => {
+    if ('archive' in response) return 0
     // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it. Never cache
     // a missing block either, because the head may name it a moment later.
-    const isBrief = answer.code === 'unavailable' || answer.code === 'unknown-block'
-    return isBrief ? Number.POSITIVE_INFINITY : answer.file.content.length
+    const isTransient = response.code === 'unavailable' || response.code === 'unknown-block'
+    return isTransient ? Number.POSITIVE_INFINITY : response.file.content.length
   })
 }
 
-async function answerAt(
+async function fetchResponse(
   address: string,
   route: (typeof ROUTES)[number] | undefined,
-  reading: ApiReader,
+  read: ApiReader,
 ): ReturnType<Api> {
-  if (route === undefined) return errorResponse('unknown-address', UNKNOWN_ADDRESS)
+  if (route === undefined) return createErrorResponse('unknown-address', UNKNOWN_ADDRESS)
+
   try {
-    const [, id = '', tracker = ''] = route.pattern.exec(address)!
-    const content = await route.make(reading, id, tracker)
+    const [, id = '', tracker = ''] = route.pattern.exec(address) ?? []
+    const content = await route.fetchContent(read, id, tracker)
     if (typeof content === 'object' && 'archive' in content) return content
+
     // No cache keeps a ballot, because programs ask again until it is final.
-    return await responseOf(200, content, route.queue !== 'ballots')
+    const mayCache = route.queue !== 'ballots'
+    return await createResponse(200, content, mayCache)
   } catch (error) {
     if (!(error instanceof ApiError)) throw error
-    return error.code in STATUS ? errorResponse(error.code as ApiErrorCode, error.message) : unavailable()
+    if (error.code in STATUS) return createErrorResponse(error.code as ApiErrorCode, error.message)
+    return createUnavailableResponse()
   }
 }
 
-async function errorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
-  return { ...(await responseOf(STATUS[code], { error: { code, message } } satisfies ApiFailure)), code }
+async function createErrorResponse(code: ApiErrorCode, message: string): Promise<ApiResponse> {
+  const failure: ApiFailure = { error: { code, message } }
+  return { ...(await createResponse(STATUS[code], failure)), code }
 }
 
-async function responseOf(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
-  // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
-  const [type, text] = Array.isArray(value)
-    ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
-    : ['application/json', typeof value === 'string' ? value : `${JSON.stringify(value)}\n`]
-  const content = utf8(text)
-  const headers = {
+async function createResponse(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
+  const { type, text } = formatContent(value)
+  const headers: Record<string, string> = {
     ...DATA_HEADERS,
     'access-control-expose-headers': 'etag, retry-after',
     'cache-control': mayCache ? `public, max-age=${API_SECONDS}` : 'no-cache',
     'content-type': `${type}; charset=utf-8`,
-    ...(status === 503 && { 'retry-after': String(RETRY_AFTER_S) }),
   }
-  const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
+  if (status === 503) headers['retry-after'] = String(RETRY_AFTER_S)
+
+  const content = utf8(text)
+  const etag = computeEtag(content)
   return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }
+}
+
+function formatContent(value: Content): { readonly type: string; readonly text: string } {
+  if (typeof value === 'string') return { type: 'application/json', text: value }
+  if (!Array.isArray(value)) return { type: 'application/json', text: `${JSON.stringify(value)}\n` }
+
+  // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
+  return { type: 'text/csv', text: `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}` }
 }

@@ -15,7 +15,7 @@ import {
 } from '../../../client/index.ts'
 import { groupDecision } from '../../../client/records/index.ts'
 import { countJson, type DecidedElection, decide } from '../../../client/verdict/index.ts'
-import { assert, isoTime, toBase64 } from '../../../core/base/index.ts'
+import { assert, isoTime, present, toBase64 } from '../../../core/base/index.ts'
 import { proofsJson } from '../../../core/election/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
@@ -30,10 +30,10 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
-import { certificateIn } from './chain.ts'
+import { describeCertificate } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
-import { courseView, plansView } from './changes.ts'
+import { describeCourse, describePlans } from './changes.ts'
 import type {
   ApiElectionList,
   ApiElectionResult,
@@ -42,6 +42,7 @@ import type {
   ApiTurnout,
   ApiVotes,
   CountedPoll,
+  CsvRows,
   ElectionDetails,
   ListCertificate,
   PollResult,
@@ -50,8 +51,8 @@ import type {
 } from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
-export function electionsView(
-  read: ProvenValue<{
+export function describeElectionList(
+  proven: ProvenValue<{
     readonly elections: readonly ElectionSummary[]
     readonly administrators?: readonly string[]
     readonly omitted?: number
@@ -59,43 +60,36 @@ export function electionsView(
     readonly time: number
   }>,
 ): ApiElectionList {
-  const { elections, administrators, omitted = 0, height, time } = read.value
-  return {
-    elections: summaryViews(elections, administrators),
-    height,
-    time: isoTime(time),
-    // If the list omits elections, it has no certificates. Each election's own URL still has a certificate.
-    certificates: omitted > 0 ? [] : listCertificates(read, elections.length),
-    ...(omitted > 0 && { omitted }),
-  }
+  const { elections, administrators, omitted = 0, height, time } = proven.value
+  const list = { elections: summariseElections(elections, administrators), height, time: isoTime(time) }
+
+  // If the list omits elections, it has no certificates. Each election's own URL still has a certificate.
+  if (omitted > 0) return { ...list, certificates: [], omitted }
+  return { ...list, certificates: collectPageCertificates(proven, elections.length) }
 }
 
 /**
- * Summarises each election. An entry that is really an exchange of credentials (docs/guides/exchange.md) has
- * the field `exchangeFor`, with the uuid of the election that the exchange belongs to.
+ * An entry that is really an exchange of credentials (docs/guides/exchange.md) has the field `exchangeFor`,
+ * with the uuid of the election that the exchange belongs to.
  */
-function summaryViews(
+function summariseElections(
   elections: readonly ElectionSummary[],
   administrators?: readonly string[],
 ): readonly ApiListedElection[] {
-  const exchanges = exchangesAmong(
-    elections.map(({ uuid }) => uuid),
-    administrators,
-  )
+  const uuids = elections.map(({ uuid }) => uuid)
+  const exchanges = exchangesAmong(uuids, administrators)
+
   return elections.map((election) => {
     const { uuid, name, phase, voted, ballots, paper } = election
     // A summary lacks the voters on paper who are not on the roll.
     const paperOnRoll = paper?.struck ?? 0
-    const [poll, series, exchangeFor] = [pollIdIn(uuid), seriesIdIn(uuid), exchanges.get(uuid)]
     return {
       uuid,
       name,
       phase,
       status: statusOf(election),
-      ...(poll !== undefined && { poll }),
-      ...(exchangeFor !== undefined && { exchangeFor }),
-      ...(series !== undefined && { series }),
-      ...courseView(election),
+      ...present({ poll: pollIdIn(uuid), exchangeFor: exchanges.get(uuid), series: seriesIdIn(uuid) }),
+      ...describeCourse(election),
       voters: eligibleOf(election)?.voters ?? 0,
       voted,
       ballots,
@@ -105,8 +99,7 @@ function summaryViews(
   })
 }
 
-/** The columns of the CSV table of elections. */
-export const ELECTIONS_HEADING: readonly (keyof ApiListedElection)[] = [
+const ELECTION_COLUMNS: readonly (keyof ApiListedElection)[] = [
   'uuid',
   'name',
   'phase',
@@ -121,43 +114,46 @@ export const ELECTIONS_HEADING: readonly (keyof ApiListedElection)[] = [
   'status',
 ]
 
-/** Returns the rows of the CSV table of elections. */
-export function electionRows(elections: readonly ElectionSummary[]): readonly (readonly string[])[] {
-  return summaryViews(elections).map((view) => ELECTIONS_HEADING.map((name) => String(view[name] ?? '')))
+/** Returns the CSV table of elections, with its heading. */
+export function tabulateElections(elections: readonly ElectionSummary[]): CsvRows {
+  const rows = summariseElections(elections).map((summary) =>
+    ELECTION_COLUMNS.map((column) => String(summary[column] ?? '')),
+  )
+  return [ELECTION_COLUMNS, ...rows]
 }
 
 /** Describes one election, without its result. */
-export function electionView(read: ProvenValue<CertifiedElection>): ElectionDetails {
-  const { record, height, time } = read.value
+export function describeElection(proven: ProvenValue<CertifiedElection>): ElectionDetails {
+  const { record, height, time } = proven.value
   const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
-  const waiting = waitingText(read.value)
   return {
     uuid,
     name,
     description: splitDescription(description).text,
     phase: record.phase,
     status: statusOf(record),
-    ...(record.reason !== undefined && { reason: record.reason }),
-    ...(waiting !== undefined && { waiting }),
-    missing: missingNames(read.value),
-    ...plansView(record),
+    ...present({ reason: record.reason, waiting: waitingText(proven.value) }),
+    missing: missingNames(proven.value),
+    ...describePlans(record),
     questions,
-    ...(rules && { rules }),
-    ...(timeZone !== undefined && { timeZone }),
-    ...turnoutView(record),
+    ...present({ rules, timeZone }),
+    ...describeTurnout(record),
     height,
     time: isoTime(time),
-    certificate: electionCertificate(read, uuid),
+    certificate: findElectionCertificate(proven, uuid),
   }
 }
 
 /** Describes the result of an election, a poll or a series. */
-export function resultView(read: ProvenValue<GroupResult>): ApiElectionResult | CountedPoll | SeriesResult {
-  const group = read.value
+export function describeResult(
+  proven: ProvenValue<GroupResult>,
+): ApiElectionResult | CountedPoll | SeriesResult {
+  const group = proven.value
   const { id, name, kind, isComplete, missing } = group
-  if (kind === 'poll') return { questions: [], ...pollView(read) }
-  const members = group.members.map((member) => ({ name: member.name, ...memberView(read, member) }))
+  if (kind === 'poll') return { questions: [], ...describePoll(proven) }
+
+  const members = group.members.map((member) => ({ name: member.name, ...describeMember(proven, member) }))
   if (kind !== 'election') {
     const questions = members.flatMap((member) => member.questions ?? [])
     return { id, name, kind, isComplete, missing, questions, ...groupDecision(group), members }
@@ -172,7 +168,7 @@ export function resultView(read: ProvenValue<GroupResult>): ApiElectionResult | 
  * Returns the proofs that the trustees' decryption factors are correct. The response is the file that
  * `psephos audit` reads together with the election's archive.
  */
-export function proofsView(record: ElectionRecord): ReturnType<typeof proofsJson> {
+export function describeFactorProofs(record: ElectionRecord): ReturnType<typeof proofsJson> {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
     throw new ApiError(
@@ -183,51 +179,53 @@ export function proofsView(record: ElectionRecord): ReturnType<typeof proofsJson
 }
 
 /** Returns the election's companion byte for byte, because the election names its hash. */
-export function companionView({ companion }: ElectionRecord): string {
+export function requireCompanion({ companion }: ElectionRecord): string {
   if (companion !== undefined) return companion
   throw new ApiError('no-companion', 'the network has no rules, translations or time zone for this election')
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function pollView(read: ProvenValue<GroupResult>): PollResult {
-  const { id, name, members, isComplete, otherDescriptions, otherQuestions } = read.value
-  const figures = publishedPollFigures(read.value)
+export function describePoll(proven: ProvenValue<GroupResult>): PollResult {
+  const { id, name, members, isComplete, otherDescriptions, otherQuestions } = proven.value
+  const figures = publishedPollFigures(proven.value)
+  const questions = figures && describeVotes(decide(figures))
   return {
     id,
     name,
     isComplete,
-    ...(otherDescriptions && { otherDescriptions }),
-    ...(otherQuestions && { otherQuestions }),
-    ...(figures && { questions: votesView(decide(figures)) }),
-    ...groupDecision(read.value),
-    electorates: members.map((member) => ({ electorate: member.name, ...memberView(read, member) })),
-    end: electionCertificate(read, electorateUuid(id, members.length)),
+    ...present({ otherDescriptions, otherQuestions, questions }),
+    ...groupDecision(proven.value),
+    electorates: members.map((member) => ({ electorate: member.name, ...describeMember(proven, member) })),
+    end: findElectionCertificate(proven, electorateUuid(id, members.length)),
   }
 }
 
-function memberView(read: ProvenValue<unknown>, member: CountedMember): ApiMember {
+function describeMember(proven: ProvenValue<unknown>, member: CountedMember): ApiMember {
   const { record, height, time } = member.read
   const { uuid } = record.draft
-  // The group's id covers the original of a copy, so a reader needs its certificate, too.
-  const corrected = member.corrected.map(({ record: { draft } }) => {
-    return { uuid: draft.uuid, certificate: electionCertificate(read, draft.uuid) }
-  })
-  return {
+  const questions = member.result && describeVotes(decide(recordFigures(record)))
+  const description = {
     uuid,
     phase: record.phase,
     status: statusOf(record),
-    ...plansView(record),
-    ...(member.result && { questions: votesView(decide(recordFigures(record))) }),
-    ...turnoutView(record),
+    ...describePlans(record),
+    ...present({ questions }),
+    ...describeTurnout(record),
     height,
     time: isoTime(time),
-    certificate: electionCertificate(read, uuid),
-    ...(corrected.length > 0 && { corrected }),
+    certificate: findElectionCertificate(proven, uuid),
   }
+  if (member.corrected.length === 0) return description
+
+  // The group's id covers the original of a copy, so a reader needs its certificate, too.
+  const corrected = member.corrected.map(({ record: { draft } }) => {
+    return { uuid: draft.uuid, certificate: findElectionCertificate(proven, draft.uuid) }
+  })
+  return { ...description, corrected }
 }
 
-/** Describes the turnout. The record may lack the votes of a large count. */
-function turnoutView(record: ElectionRecord): ApiTurnout {
+/** The record may lack the votes of a large count. */
+function describeTurnout(record: ElectionRecord): ApiTurnout {
   const { roll = 0, voters, cast } = turnoutOf(turnoutFigures(record))
   return { voters: roll, voted: record.voted, votedOnPaper: Number(voters.paper ?? 0n), ballots: cast }
 }
@@ -236,47 +234,50 @@ function turnoutView(record: ElectionRecord): ApiTurnout {
  * Returns the votes for each answer. Rankings and grades are counted by the method that their question
  * specifies.
  */
-function votesView({ questions }: DecidedElection): readonly QuestionVotes[] {
-  return questions.map((one) => {
-    const { question } = one.question
-    if (one.kind === 'numbers') {
-      const answers = one.question.answers.map((answer) => ({ answer }))
-      return { question, answers, count: countJson(one) }
+function describeVotes({ questions }: DecidedElection): readonly QuestionVotes[] {
+  return questions.map((decided) => {
+    const { question } = decided.question
+    if (decided.kind === 'numbers') {
+      const answers = decided.question.answers.map((answer) => ({ answer }))
+      return { question, answers, count: countJson(decided) }
     }
-    const answers = one.rows.flatMap((row) =>
-      row.kind === 'blank' ? [] : [{ answer: row.name, ...amountsView(row) }],
+
+    const answers = decided.rows.flatMap((row) =>
+      row.kind === 'blank' ? [] : [{ answer: row.name, ...describeVoteAmounts(row) }],
     )
-    const blank = one.rows.find(({ kind }) => kind === 'blank')
-    return { question, answers, ...(blank && { blank: amountsView(blank) }) }
+    const blank = decided.rows.find(({ kind }) => kind === 'blank')
+    if (blank === undefined) return { question, answers }
+    return { question, answers, blank: describeVoteAmounts(blank) }
   })
 }
 
-function amountsView({ electronic, paper, sum }: VoteAmounts): ApiVotes {
-  return {
-    electronic: Number(electronic),
-    ...(paper !== undefined && { paper: Number(paper) }),
-    sum: Number(sum),
-  }
+function describeVoteAmounts({ electronic, paper, sum }: VoteAmounts): ApiVotes {
+  if (paper === undefined) return { electronic: Number(electronic), sum: Number(sum) }
+  return { electronic: Number(electronic), paper: Number(paper), sum: Number(sum) }
 }
 
-function electionCertificate(read: ProvenValue<unknown>, uuid: string): ApiCertificate | undefined {
-  const [chunk] = read.answerTo('election', encodeUuid(uuid))
-  return chunk && certificateIn(chunk)
+function findElectionCertificate(proven: ProvenValue<unknown>, uuid: string): ApiCertificate | undefined {
+  const [chunk] = proven.answerTo('election', encodeUuid(uuid))
+  return chunk && describeCertificate(chunk)
 }
 
 /**
  * Returns a certificate for each page of the list of elections, because each page is proved against its own
  * block header.
  */
-function listCertificates(read: ProvenValue<unknown>, length: number): readonly ListCertificate[] {
-  const found: ListCertificate[] = []
+function collectPageCertificates(
+  proven: ProvenValue<unknown>,
+  electionCount: number,
+): readonly ListCertificate[] {
+  const certificates: ListCertificate[] = []
   let from = 0
-  while (from < length) {
-    const [first, ...others] = read.answerTo('elections', encodeElectionsRequest({ from }))
+  while (from < electionCount) {
+    const [first, ...others] = proven.answerTo('elections', encodeElectionsRequest({ from }))
     if (first === undefined) break
-    const { proof, ...head } = certificateIn(first)
-    found.push({ from, ...head, proofs: [proof, ...others.map(toBase64)] })
+
+    const { proof, ...head } = describeCertificate(first)
+    certificates.push({ from, ...head, proofs: [proof, ...others.map(toBase64)] })
     from += 1 + others.length
   }
-  return found
+  return certificates
 }

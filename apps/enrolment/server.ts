@@ -273,8 +273,8 @@ async function keepCertificate(
 
 /** Creates a TLS server that picks up a renewed certificate without a restart. */
 function serveTls(certificate: WatchedCertificate, handler: RequestListener): Server {
-  const { server, renew } = createTlsServer(certificate.current)
-  certificate.onRenewal(renew)
+  const { server, setCertificate } = createTlsServer(certificate.current)
+  certificate.onRenewal(setCertificate)
   return server.on('request', handler)
 }
 

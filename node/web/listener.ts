@@ -100,7 +100,7 @@ export async function listen(
     port: (server.address() as AddressInfo).port,
     countConnections: () => table.size,
     takeRefusedCount: () => table.takeRefusedCount(),
-    setCertificate: (next) => tls?.renew(next),
+    setCertificate: (next) => tls?.setCertificate(next),
     close: async (graceMs) => {
       clearInterval(checks)
       const closed = closer.close(graceMs)

@@ -16,7 +16,7 @@ const CIPHERS = [
 export interface TlsServer {
   readonly server: Server
   /** Switches to another certificate for new connections. */
-  readonly renew: (certificate: TlsCertificate) => void
+  readonly setCertificate: (certificate: TlsCertificate) => void
 }
 
 /** Creates an HTTPS server. All handshakes fail until it has a certificate. */
@@ -26,7 +26,7 @@ export function createTlsServer(
 ): TlsServer {
   const server = createServer({ ...options, ...contextOptionsOf(certificate) })
   // `setSecureContext` resets each option that it is not given.
-  return { server, renew: (next) => server.setSecureContext(contextOptionsOf(next)) }
+  return { server, setCertificate: (next) => server.setSecureContext(contextOptionsOf(next)) }
 }
 
 function contextOptionsOf(certificate: TlsCertificate | undefined): SecureContextOptions {

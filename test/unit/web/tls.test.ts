@@ -40,10 +40,10 @@ const secretSuites = (key: string): readonly string[] =>
 
 describe('TLS has only suites with forward secrecy and AEAD', () => {
   it('at the port of the pages, also after a renewal of the certificate', async () => {
-    const { port, renew, close } = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, () => {})
+    const { port, setCertificate, close } = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, () => {})
     try {
       assert.deepEqual(await suitesAt(port), secretSuites('ECDSA'))
-      renew(RSA)
+      setCertificate(RSA)
       assert.deepEqual(await suitesAt(port), secretSuites('RSA'))
     } finally {
       await close()

@@ -14,6 +14,7 @@ import {
   countMissingSignatures,
   type ElectionRecord,
   eligibleOf,
+  findVacantSeatsAt,
   isSameAct,
   isStandIn,
   isVoterChange,
@@ -24,7 +25,6 @@ import {
   provisionsOf,
   type Transaction,
   tooFewBallots,
-  vacantSeatsAt,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
@@ -152,7 +152,9 @@ async function verifyAgreement(
   if (act.kind === 'succeed' && last?.height !== undefined) {
     const { amendments, governance } = await readGovernance(reader)
     const network = { genesis: reader.trust.genesis, inside: { amendments } }
-    const vacant = applies('vacantSeats', governance.version) ? vacantSeatsAt(network, then, last.height) : []
+    const vacant = applies('vacantSeats', governance.version)
+      ? findVacantSeatsAt(network, then, last.height)
+      : []
     if (areEnough(vacant)) return
     const found = await transactionOf(reader, last)
     const isAlike =

@@ -5,10 +5,10 @@ import {
   applies,
   checkNear,
   type ElectionRecord,
+  findVacantSeatsAt,
   hasEnded,
   type Measure,
   statusOf,
-  vacantSeatsAt,
 } from '../../../core/ledger/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
@@ -84,7 +84,7 @@ async function blockedBy(
     if (hasEnded(record) && exchangeIn(questions) !== undefined) continue
     const needed = Math.max(1, Math.min(registrarThreshold, registrars.length - 1))
     const areEnough = (decided: typeof network): boolean =>
-      registrars.length - vacantSeatsAt(decided, record, Infinity).length >= needed
+      registrars.length - findVacantSeatsAt(decided, record, Infinity).length >= needed
     if (areEnough(network) && !areEnough({ ...network, inside: { amendments } })) blocked.push(record)
   }
   return blocked

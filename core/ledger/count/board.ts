@@ -19,7 +19,7 @@ import { formatRoll, measureRollText } from '../state/roll.ts'
 import { findElection, type State } from '../state/state.ts'
 import { voterAt } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
-import { buildList, listRoot, valueAt, valuesOf, zeroList } from '../trees/list-tree.ts'
+import { buildList, iterateValues, listRoot, valueAt, zeroList } from '../trees/list-tree.ts'
 import type { ElectionRecord, ReviewedWork } from '../types.ts'
 import { countSortedBallots } from './sorting.ts'
 
@@ -31,7 +31,7 @@ export function archiveTimestamp(record: ElectionRecord): number {
 /** Returns the ids of all ballots in board order, including those of voters struck off. */
 export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
   const election = findElection(state, uuid)
-  return election === undefined ? [] : valuesOf(election.ballots)
+  return election === undefined ? [] : iterateValues(election.ballots)
 }
 
 /**

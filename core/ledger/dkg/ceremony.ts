@@ -52,7 +52,7 @@ import { type Cause, causeOf, causeSentence, joinedNames } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
-import { buildListBranch, type ListTree, listOf, listRoot } from '../trees/list-tree.ts'
+import { buildListBranch, buildListFromValues, type ListTree, listRoot } from '../trees/list-tree.ts'
 import type {
   BlockMoment,
   Ceremony,
@@ -301,7 +301,7 @@ export function commitmentTo(
 }
 
 function sharesList(shares: readonly Uint8Array[]): ListTree {
-  return listOf(
+  return buildListFromValues(
     TRUSTEES_DEPTH,
     shares.map((share) => sha256(share)),
   )

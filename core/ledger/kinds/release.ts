@@ -3,7 +3,7 @@
 import type { Release } from '../protocol-version.ts'
 import { OLDEST_VERSION, VERSIONS } from '../protocol-version.ts'
 import type { State } from '../state/state.ts'
-import { firstState } from '../state/state.ts'
+import { createFirstState } from '../state/state.ts'
 import type { Genesis } from '../types.ts'
 import { kindOf } from './kinds.ts'
 
@@ -17,5 +17,5 @@ export const RELEASE: Release = {
 
 /** Returns the state before the first block. */
 export function genesisState(genesis: Genesis, networkId: Uint8Array, release: Release = RELEASE): State {
-  return firstState(genesis, networkId, release)
+  return createFirstState(genesis, networkId, release)
 }

@@ -32,7 +32,7 @@ import {
 } from '../state/roll.ts'
 import {
   decodeNamedTicket,
-  emptyBook,
+  emptyTicketBook,
   type NamedTicket,
   type TicketBook,
   withTickets,
@@ -243,7 +243,7 @@ function* iterateVotedIndexes(lastPositions: Uint32Array): Generator<number> {
 
 function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> {
   const knownTickets = new Set<string>()
-  let book = emptyBook()
+  let book = emptyTicketBook()
   for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {

@@ -17,7 +17,7 @@ import { decodeConviction } from '../state/evidence-ssz.ts'
 import { decodeGovernance } from '../state/governance-ssz.ts'
 import { headRange, type KeyRange, listRanges, rangesBesideLists } from '../state/image.ts'
 import { findEntry, type State, stateRoot, withConviction, withElection, withKeysAt } from '../state/state.ts'
-import { elementsOf } from '../trees/vector.ts'
+import { iterateElements } from '../trees/vector.ts'
 import type { Genesis } from '../types.ts'
 import {
   DamagedImageError,
@@ -91,7 +91,7 @@ export async function loadLiveState(
     const parts = await readParts(rangesBesideLists(head?.elections ?? 0), read)
     let state = rebuildState(genesisState(genesis, networkId, release), parts, createAdderWithoutLists(cache))
 
-    for (const entry of elementsOf(state.inside.elections)) {
+    for (const entry of iterateElements(state.inside.elections)) {
       if (isEvictable(state, entry)) continue
       const lists = await loadLists(state, entry.record.draft.uuid, read)
       if (!lists.ok) return lists

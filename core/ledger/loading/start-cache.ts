@@ -17,7 +17,7 @@ import { type ElectionEntry, hasLists } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
 import { valueAt } from '../trees/list-tree.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../trees/merkle.ts'
-import { elementsOf } from '../trees/vector.ts'
+import { iterateElements } from '../trees/vector.ts'
 import { decodeStoredCeremony, decodeStoredRecord, type EntryParts } from './image-parts.ts'
 
 export interface StartCacheItem extends ElectionBrief {
@@ -91,7 +91,7 @@ export function buildStartCache({ inside: { elections, records } }: State): read
     return item
   }
 
-  return [...elementsOf(elections)].flatMap((entry) =>
+  return [...iterateElements(elections)].flatMap((entry) =>
     hasLists(entry) ? [] : (itemsByEntry.get(entry) ?? createItem(entry)),
   )
 }

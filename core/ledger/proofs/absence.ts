@@ -7,7 +7,7 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
-import { buildRollBranch, isOnRoll, rollEntryAt, rollLowerBound } from '../state/roll.ts'
+import { buildRollBranch, findRollLowerBound, isOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildUuidsBranch,
   findElection,
@@ -17,7 +17,7 @@ import {
   type State,
   UUIDS_FIELD,
 } from '../state/state.ts'
-import { type AbsenceProof, computeAbsenceRoot, isAbsent, proveAbsence } from '../trees/id-trie.ts'
+import { type AbsenceProof, computeAbsenceRoot, isProvedAbsent, proveAbsence } from '../trees/id-trie.ts'
 import { checkProved, isValidBranch, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -84,7 +84,7 @@ export function verifyNotOnBoard(
   ballotId: Uint8Array,
   proof: AbsenceProof,
 ): ProofResult {
-  const isProved = isAbsent(idsRoot, ballotId, proof)
+  const isProved = isProvedAbsent(idsRoot, ballotId, proof)
   return checkProved(isProved, 'the record does not commit to the absence of this ballot')
 }
 
@@ -101,7 +101,7 @@ export function proveNotOnRoll(
     ...rollEntryAt(roll, at),
     branch: buildRollBranch(roll, at),
   })
-  const place = rollLowerBound(roll, credential)
+  const place = findRollLowerBound(roll, credential)
   if (place < roll.voters && equalBytes(rollEntryAt(roll, place).credential, credential)) return undefined
   return {
     place,

@@ -41,7 +41,7 @@ import {
   findCountingBallots,
 } from '../state/election-state.ts'
 import { declareResult } from '../state/lifecycle.ts'
-import { vacantSeats } from '../state/offices.ts'
+import { findVacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
 import { changesOf, requestsOf, withChanges, withEnding, withRequests } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
@@ -125,7 +125,7 @@ function findNamedElection({ find }: CheckContext, uuid: string): ElectionEntry 
 function resolveParts({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
     const found = dropExpiredRequests(upgradeSafeguards(findNamedElection(at, uuid), at), at.time)
-    const removed = vacantSeats(at.state, found.record)
+    const removed = findVacantSeats(at.state, found.record)
     const election = voidSignaturesOfSeats(found, removed)
 
     const vacant = applies('vacantSeats', at) ? removed : []

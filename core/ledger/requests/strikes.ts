@@ -8,7 +8,7 @@ import { applies } from '../protocol-version.ts'
 import { madeStrikes } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { vacantSeats } from '../state/offices.ts'
+import { findVacantSeats } from '../state/offices.ts'
 import { requestsOf, withNewRevision, withRequests } from '../state/update.ts'
 import { applyTickets, checkTickets } from '../tickets/tickets.ts'
 import type { ApplyContext, CheckContext } from '../transactions/kind.ts'
@@ -26,7 +26,7 @@ function strikeSignerOf(
   return {
     seat: seatOf(record, registrar),
     isRetraction,
-    vacant: vacantSeats(at.state, record),
+    vacant: findVacantSeats(at.state, record),
     time: at.time,
   }
 }

@@ -13,7 +13,7 @@ import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { mixedQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
-import { elementAt, elementsOf, findChangedIndexes, withElement } from '../trees/vector.ts'
+import { elementAt, findChangedIndexes, iterateElements, withElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { briefOf } from './brief.ts'
 import { type ElectionEntry, type ElectionState, hasLists } from './election-state.ts'
@@ -36,7 +36,9 @@ export function isEvicted(state: State, uuid: string): boolean {
 }
 
 export function listEvictedUuids({ inside }: State): readonly string[] {
-  return [...elementsOf(inside.elections)].flatMap((entry) => (hasLists(entry) ? [] : briefOf(entry).uuid))
+  return [...iterateElements(inside.elections)].flatMap((entry) =>
+    hasLists(entry) ? [] : briefOf(entry).uuid,
+  )
 }
 
 /** Evicts the elections that have ended between two states. Returns the later state, and their lists. */

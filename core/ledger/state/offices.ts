@@ -27,12 +27,18 @@ export function isRemoved(state: State, office: ElectionOffice, key: Uint8Array)
 }
 
 /** Returns the registrars' seats whose keys are removed. */
-export function vacantSeats(state: State, record: ElectionRecord): readonly number[] {
-  return applies('successors', nextBlock(state)) ? vacantSeatsAt(state, record, state.head.height + 1) : []
+export function findVacantSeats(state: State, record: ElectionRecord): readonly number[] {
+  return applies('successors', nextBlock(state))
+    ? findVacantSeatsAt(state, record, state.head.height + 1)
+    : []
 }
 
 /** Returns the registrars' seats whose keys have lost their office by `height`. */
-export function vacantSeatsAt(network: Amended, record: ElectionRecord, height: number): readonly number[] {
+export function findVacantSeatsAt(
+  network: Amended,
+  record: ElectionRecord,
+  height: number,
+): readonly number[] {
   return registrarsOf(record).flatMap((key, seat) =>
     hasLeftOffice(network, 'registrar', key, height) ? [seat] : [],
   )

@@ -151,7 +151,7 @@ function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
 
 export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== CREDENTIAL_BYTES) return undefined
-  const rollIndex = rollLowerBound(roll, credential)
+  const rollIndex = findRollLowerBound(roll, credential)
   return rollIndex < roll.voters && compareCredentialAt(roll, rollIndex, credential) === 0
     ? rollIndex
     : undefined
@@ -178,7 +178,7 @@ function compareCredentialAt(roll: StoredRoll, rollIndex: number, credential: Ui
  * Finds the first index on the roll whose credential does not sort before `credential`. Returns the number of
  * voters if there is no such index.
  */
-export function rollLowerBound(roll: StoredRoll, credential: Uint8Array): number {
+export function findRollLowerBound(roll: StoredRoll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
   let low = roll.sections[section]!
   let high = roll.sections[section + 1]!

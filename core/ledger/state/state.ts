@@ -47,7 +47,13 @@ import {
   zeroList,
 } from '../trees/list-tree.ts'
 import { hashPair, isValidBranch } from '../trees/merkle.ts'
-import { elementAt, elementsOf, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
+import {
+  elementAt,
+  emptyVector,
+  iterateElements,
+  type PersistentVector,
+  withElement,
+} from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Agenda, agendaOfElection, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
@@ -137,7 +143,7 @@ export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
 }
 
 /** Returns the state before the first block, for a node that runs this release. */
-export function firstState(genesis: Genesis, networkId: Uint8Array, release: Release): State {
+export function createFirstState(genesis: Genesis, networkId: Uint8Array, release: Release): State {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return {
     networkId,
@@ -342,11 +348,11 @@ export function withConviction(state: State, conviction: Conviction): State {
 }
 
 export function elections(state: State): readonly ElectionRecord[] {
-  return [...elementsOf(state.inside.elections)].map((election) => election.record)
+  return [...iterateElements(state.inside.elections)].map((election) => election.record)
 }
 
 export function listElectionBriefs({ inside }: State): readonly ElectionBrief[] {
-  return Array.from(elementsOf(inside.elections), briefOf)
+  return Array.from(iterateElements(inside.elections), briefOf)
 }
 
 export function electionRecord(state: State, uuid: string): ElectionRecord | undefined {

@@ -43,7 +43,7 @@ export interface TicketBook {
   readonly waiting: readonly number[]
 }
 
-export function emptyBook(): TicketBook {
+export function emptyTicketBook(): TicketBook {
   return { entries: emptyVector(), positions: EMPTY_TRIE, hashes: zeroList(ROLL_DEPTH), waiting: [] }
 }
 
@@ -121,7 +121,7 @@ export function withTickets(
 }
 
 /** Whether a registrar has named this ticket. */
-export function hasNamed({ by }: NamedTicket, registrar: number): boolean {
+export function hasNamedTicket({ by }: NamedTicket, registrar: number): boolean {
   return by.some((naming) => naming.registrar === registrar)
 }
 

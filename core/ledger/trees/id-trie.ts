@@ -217,7 +217,7 @@ export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
-export function isAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
+export function isProvedAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
   const found = computeAbsenceRoot(proof, id)
   return found !== undefined && equalBytes(found, root)
 }

@@ -81,7 +81,7 @@ export function buildList(
   return { depth, length, tree: buildSubtree(heightOf({ depth, length }), 0), root: undefined }
 }
 
-export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
+export function buildListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
   return buildList(depth, values.length, (index) => values[index])
 }
 
@@ -190,7 +190,7 @@ export function withValuesFrom(list: ListTree, first: number, values: readonly U
   )
 }
 
-export function* valuesOf(list: ListTree): IterableIterator<Uint8Array> {
+export function* iterateValues(list: ListTree): IterableIterator<Uint8Array> {
   for (let index = 0; index < list.length; index++) yield valueAt(list, index)
 }
 

@@ -50,7 +50,7 @@ function replaceInBranch<T>(branch: Branch<T>, level: number, index: number, ele
   return copy
 }
 
-export function* elementsOf<T>(vector: PersistentVector<T>): IterableIterator<T> {
+export function* iterateElements<T>(vector: PersistentVector<T>): IterableIterator<T> {
   for (let index = 0; index < vector.length; index++) yield elementAt(vector, index)
 }
 

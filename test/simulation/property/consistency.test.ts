@@ -7,15 +7,15 @@ import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/l
 import { BOARD_DEPTH } from '../../../core/ledger/limits.ts'
 import {
   buildListBranch,
+  buildListFromValues,
   type ListTree,
-  listOf,
   listRoot,
   valueAt,
 } from '../../../core/ledger/trees/list-tree.ts'
 
 const id = (name: string | number): Uint8Array => sha256(`ballot ${name}`)
 const ids = (count: number): readonly Uint8Array[] => Array.from({ length: count }, (_, i) => id(i))
-const board = (all: readonly Uint8Array[]): ListTree => listOf(BOARD_DEPTH, all)
+const board = (all: readonly Uint8Array[]): ListTree => buildListFromValues(BOARD_DEPTH, all)
 const sizeOf = (list: ListTree): BoardSize => ({ ballotsRoot: listRoot(list), ballots: list.length })
 
 /** What `proveExtends` says, of a list. */

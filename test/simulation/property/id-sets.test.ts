@@ -7,7 +7,7 @@ import {
   type AbsenceProof,
   EMPTY_TRIE,
   type IdTrie,
-  isAbsent,
+  isProvedAbsent,
   positionOf,
   proveAbsence,
   trieRoot,
@@ -61,7 +61,7 @@ describe('a set of ids', () => {
     const [absent, ...ids] = Array.from({ length: 40 }, (_, i) => sha256(`id ${i}`).with(0, 0xab))
     const proof = proveAbsence(trieOf(ids), absent!)
     assert.equal(proof.siblings.length, 3 * 15)
-    assert.ok(isAbsent(plainRoot(ids.map(toHex)), absent!, proof))
+    assert.ok(isProvedAbsent(plainRoot(ids.map(toHex)), absent!, proof))
   })
 
   it('is the same of ids that were put in together, and every older version stays as it was', () => {
@@ -92,7 +92,7 @@ describe('a set of ids', () => {
           const [trie, ids] = versions[number % versions.length]!
           const root = plainRoot(ids.map(toHex))
           assert.deepEqual(trieRoot(trie), root)
-          assert.ok(isAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'))))
+          assert.ok(isProvedAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'))))
         }
         for (const [number, { from, count, asked }] of steps.entries()) {
           const [trie, ids] = versions.at(-1 - (from % Math.min(3, versions.length)))!
@@ -114,8 +114,8 @@ describe('a set of ids', () => {
         for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), i)
         for (const other of others.filter((id) => positionOf(trie, id) === undefined)) {
           const proof = proveAbsence(trie, other)
-          assert.ok(isAbsent(root, other, proof))
-          for (const id of ids) assert.equal(isAbsent(root, id, proof), false)
+          assert.ok(isProvedAbsent(root, other, proof))
+          for (const id of ids) assert.equal(isProvedAbsent(root, id, proof), false)
         }
       }),
       { numRuns: 100 },
@@ -140,7 +140,7 @@ describe('a set of ids', () => {
             { ...without, siblings: [] },
             { siblings: without.siblings.slice(0, 15 * drop), bucket: without.bucket },
           ]
-          for (const proof of forged) assert.equal(isAbsent(root, id, proof), false)
+          for (const proof of forged) assert.equal(isProvedAbsent(root, id, proof), false)
         },
       ),
       { numRuns: 150 },
@@ -153,14 +153,14 @@ describe('a set of ids', () => {
     const root = trieRoot(trie)
     const other = sha256('other')
     const proof = proveAbsence(trie, other)
-    assert.ok(isAbsent(root, other, proof))
+    assert.ok(isProvedAbsent(root, other, proof))
     const parts = [...proof.siblings, ...proof.bucket]
     fc.assert(
       fc.property(fc.nat(parts.length - 1), fc.nat(255), (part, at) => {
         const flipped = parts.with(part, parts[part]!.with(at >> 3, parts[part]![at >> 3]! ^ (1 << (at & 7))))
         const siblings = flipped.slice(0, proof.siblings.length)
         const bucket = flipped.slice(proof.siblings.length)
-        assert.equal(isAbsent(root, other, { siblings, bucket }), false)
+        assert.equal(isProvedAbsent(root, other, { siblings, bucket }), false)
       }),
       { numRuns: 150 },
     )
@@ -172,7 +172,7 @@ describe('a set of ids', () => {
       { bucket: [new Uint8Array(3)] },
       { bucket: [...proof.bucket].reverse() },
     ]
-    for (const shape of shapes) assert.equal(isAbsent(root, other, { ...proof, ...shape }), false)
-    assert.equal(isAbsent(root, other.slice(1), proof), false)
+    for (const shape of shapes) assert.equal(isProvedAbsent(root, other, { ...proof, ...shape }), false)
+    assert.equal(isProvedAbsent(root, other.slice(1), proof), false)
   })
 })

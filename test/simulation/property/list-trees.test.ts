@@ -13,9 +13,9 @@ import {
   withVoters,
 } from '../../../core/ledger/state/voter-indexes.ts'
 import {
+  iterateValues,
   type ListTree,
   listRoot,
-  valuesOf,
   withValues,
   withValuesFrom,
   zeroList,
@@ -58,7 +58,7 @@ describe('a list that is changed at many places at once', () => {
           ])
         }
         for (const [list, plain] of versions) {
-          assert.deepEqual([...valuesOf(list)], plain.map(value))
+          assert.deepEqual([...iterateValues(list)], plain.map(value))
           assert.equal(toHex(listRoot(list)), toHex(LIST.hashTreeRoot(plain.map(value))))
         }
       }),

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
-  emptyBook,
+  emptyTicketBook,
   type NamedTicket,
   type TicketStatus,
   ticketPosition,
@@ -23,7 +23,7 @@ const upTo = (length: number): readonly number[] => Array.from({ length }, (_, a
 
 describe('the book of named tickets', () => {
   it('lists those who wait by their positions, in whatever order they began to wait', () => {
-    const named = withTickets(emptyBook(), entries(upTo(6), 'named'))
+    const named = withTickets(emptyTicketBook(), entries(upTo(6), 'named'))
     assert.deepEqual(named.waiting, [])
     const waiting = withTickets(withTickets(named, entries([4, 1], 'waiting')), entries([2, 6], 'waiting'))
     assert.deepEqual(waiting.waiting, [1, 2, 4, 6])
@@ -32,7 +32,7 @@ describe('the book of named tickets', () => {
   })
 
   it('indexes a ticket once, however often its entry changes', () => {
-    const named = withTickets(emptyBook(), entries([0, 1], 'named'))
+    const named = withTickets(emptyTicketBook(), entries([0, 1], 'named'))
     assert.deepEqual(
       trieRoot(withTickets(named, entries([1], 'waiting')).positions),
       trieRoot(named.positions),
@@ -41,7 +41,7 @@ describe('the book of named tickets', () => {
 
   it('reads a long list of those who wait once for many tickets, not once for each', () => {
     const length = 1000
-    const book = withTickets(emptyBook(), entries(upTo(length), 'waiting'))
+    const book = withTickets(emptyTicketBook(), entries(upTo(length), 'waiting'))
     let reads = 0
     const waiting = new Proxy(book.waiting, {
       get: (target, name, receiver) => {

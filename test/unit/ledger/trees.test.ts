@@ -14,21 +14,21 @@ import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '..
 import {
   buildRoll,
   buildRollBranch,
+  findRollLowerBound,
   hashChunk,
   isOnRoll,
   packEntries,
   rollIndexOf,
-  rollLowerBound,
 } from '../../../core/ledger/state/roll.ts'
 import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
   buildList,
   buildListBranch,
+  buildListFromValues,
   hashLists,
-  listOf,
+  iterateValues,
   listRoot,
   valueAt,
-  valuesOf,
   withAppended,
   withValue,
   withValues,
@@ -37,9 +37,9 @@ import {
 import { isInList } from '../../../core/ledger/trees/merkle.ts'
 import {
   elementAt,
-  elementsOf,
   emptyVector,
   findChangedIndexes,
+  iterateElements,
   withElement,
 } from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
@@ -56,7 +56,7 @@ describe('a list tree', () => {
     let list = zeroList(DEPTH)
     for (let length = 0; length <= 2 ** DEPTH; length++) {
       assert.equal(toHex(listRoot(list)), toHex(LIST.hashTreeRoot([...values(length)])))
-      assert.equal(toHex(listRoot(listOf(DEPTH, values(length)))), toHex(listRoot(list)))
+      assert.equal(toHex(listRoot(buildListFromValues(DEPTH, values(length)))), toHex(listRoot(list)))
       if (length < 2 ** DEPTH) list = withAppended(list, value(length))
     }
     assert.throws(() => withAppended(list, value(0)), /not longer than its limit/)
@@ -66,7 +66,7 @@ describe('a list tree', () => {
     const lengths = [0, 1, 32, 33, 64, ...Array.from({ length: 520 }, (_, i) => 2 + (i % 3))]
     for (const depth of [DEPTH, 20]) {
       const type = new ListCompositeType(BYTES32, 2 ** depth)
-      const lists = lengths.map((length) => listOf(depth, values(length)))
+      const lists = lengths.map((length) => buildListFromValues(depth, values(length)))
       hashLists([zeroList(DEPTH + 1, 3), ...lists])
       assert.deepEqual(
         lists.map((list) => toHex(listRoot(list))),
@@ -76,7 +76,7 @@ describe('a list tree', () => {
   })
 
   it('keeps the values of an earlier version when a later one replaces them', () => {
-    const earlier = listOf(DEPTH, values(2 ** DEPTH))
+    const earlier = buildListFromValues(DEPTH, values(2 ** DEPTH))
     const later = withValue(earlier, 3, value(100))
     assert.deepEqual([valueAt(earlier, 3), valueAt(later, 3)], [value(3), value(100)])
   })
@@ -94,7 +94,7 @@ describe('a list tree', () => {
   })
 
   it('proves each of its values', () => {
-    const list = listOf(DEPTH, values(37))
+    const list = buildListFromValues(DEPTH, values(37))
     for (let i = 0; i < 37; i++) {
       assert.equal(toHex(valueAt(list, i)), toHex(value(i)))
       assert.ok(isInList(listRoot(list), DEPTH, i, value(i), buildListBranch(list, i)))
@@ -103,18 +103,18 @@ describe('a list tree', () => {
   })
 
   it('has no second index for a value: not one beyond its limit, with the same lower bits', () => {
-    const list = listOf(DEPTH, values(37))
+    const list = buildListFromValues(DEPTH, values(37))
     assert.ok(!isInList(listRoot(list), DEPTH, 5 + 2 ** DEPTH, value(5), buildListBranch(list, 5)))
   })
 
   it('leaves older versions as they were', () => {
-    const old = listOf(DEPTH, values(10))
+    const old = buildListFromValues(DEPTH, values(10))
     const before = toHex(listRoot(old))
     const changed = withValue(old, 3, value(99))
     withAppended(old, value(98))
     assert.equal(toHex(listRoot(old)), before)
     assert.notEqual(toHex(listRoot(changed)), before)
-    assert.deepEqual([...valuesOf(old)].map(toHex), values(10).map(toHex))
+    assert.deepEqual([...iterateValues(old)].map(toHex), values(10).map(toHex))
   })
 
   it('is the same built at once as changed one by one, zeros left out', () => {
@@ -140,7 +140,7 @@ describe('a list tree', () => {
   it('of any depth has the SSZ root and proves its values, also beyond its pages', () => {
     for (const depth of [1, 5, 20, 30]) {
       const length = Math.min(2 ** depth, 100)
-      const list = listOf(depth, values(length))
+      const list = buildListFromValues(depth, values(length))
       const ssz = new ListCompositeType(BYTES32, 2 ** depth)
       assert.equal(toHex(listRoot(list)), toHex(ssz.hashTreeRoot([...values(length)])))
       for (const i of [0, length - 1])
@@ -236,7 +236,7 @@ describe('a vector', () => {
     assert.equal(elementAt(changed, 1000), -1)
     for (const length of [0, 1, 32, 33, 1024, 1025, 1100])
       assert.deepEqual(
-        [...elementsOf(old[length]!)],
+        [...iterateElements(old[length]!)],
         Array.from({ length }, (_, i) => i),
       )
     assert.throws(() => elementAt(old[32]!, 32), /inside/)
@@ -288,7 +288,7 @@ describe('a roll', () => {
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
       const roll = buildRoll([hashChunk(packEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
-        assert.equal(rollLowerBound(roll, credential), i >> 1)
+        assert.equal(findRollLowerBound(roll, credential), i >> 1)
         assert.equal(rollIndexOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
       }
     }

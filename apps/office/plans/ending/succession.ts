@@ -8,6 +8,7 @@ import {
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
+  findVacantSeatsAt,
   hasLeftOffice,
   holdersOf,
   isDraft,
@@ -20,7 +21,6 @@ import {
   seatHolders,
   statusError,
   successorError,
-  vacantSeatsAt,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
@@ -113,7 +113,7 @@ export function vacanciesOf(
 /** Returns the seats without which a registrar's succession is made. */
 function vacantIn(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
   const { version, height = Infinity } = decisions
-  return offersOf(version).skipsVacantSeats ? vacantSeatsAt(decisions, record, height) : []
+  return offersOf(version).skipsVacantSeats ? findVacantSeatsAt(decisions, record, height) : []
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {

@@ -274,13 +274,13 @@ function createDaemonReadings(
     ...parts,
     isShortOfFiles,
     droppedLogLines,
-    closedPorts: () => [...(web()?.closedPorts() ?? []), ...opener.listClosedPorts()],
-    refusedVisitors: () => web()?.refusedVisitors() ?? 0,
+    closedPorts: () => [...(web()?.listClosedPorts() ?? []), ...opener.listClosedPorts()],
+    refusedVisitors: () => web()?.countRefusedConnections() ?? 0,
   })
   return () => ({
     faults: faults(),
     droppedLogLines: droppedLogLines(),
-    certificateFailures: web()?.certificateFailures(),
+    certificateFailures: web()?.countCertificateFailures(),
   })
 }
 

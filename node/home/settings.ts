@@ -16,7 +16,7 @@ import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import { httpSockets, parseHttpListen } from '../web/listen-address.ts'
+import { listHttpSockets, parseHttpListen } from '../web/listen-address.ts'
 import {
   challengeAddressOf,
   findPagesSettingErrors,
@@ -231,9 +231,9 @@ function* findContradictions({
 
   const listeners = [
     ...listen.map((address, i) => ({ path: ['listen', i], sockets: [listenSocket(address)] })),
-    { path: ['httpListen'], sockets: httpSockets(httpListen) },
-    { path: ['pages', 'listen'], sockets: httpSockets(pages?.listen) },
-    { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengeAddressOf(pages)) },
+    { path: ['httpListen'], sockets: listHttpSockets(httpListen) },
+    { path: ['pages', 'listen'], sockets: listHttpSockets(pages?.listen) },
+    { path: ['pages', 'acme', 'listen'], sockets: listHttpSockets(pages && challengeAddressOf(pages)) },
   ]
   for (const [i, { path, sockets }] of listeners.entries()) {
     const isTaken = (earlier: (typeof listeners)[number]): boolean =>

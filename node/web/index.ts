@@ -11,7 +11,7 @@ export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './
 export type { HttpHeaders } from './headers.ts'
 export { chooseOtherHosts } from './hosts.ts'
 export { MAX_HOSTS } from './limits.ts'
-export { type HttpAddress, httpSockets, parseHttpListen } from './listen-address.ts'
+export { type HttpAddress, listHttpSockets, parseHttpListen } from './listen-address.ts'
 export { MemoryQuota, RequestQueue } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { ServerCloser } from './server-closer.ts'

@@ -34,7 +34,7 @@ export function splitListenAddress(text: string): HttpAddress {
  * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
  * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function httpSockets(listenAddress: string | undefined): readonly SocketAddress[] {
+export function listHttpSockets(listenAddress: string | undefined): readonly SocketAddress[] {
   const address = listenAddress === undefined ? undefined : parseHttpListen(listenAddress)
   if (address === undefined) return []
   return expandHost(address.host).map((host) => ({ host, port: address.port }))

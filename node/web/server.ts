@@ -48,11 +48,11 @@ export interface RunningWeb {
   readonly url: string
   readonly port: number
   /** Counts the failed attempts to get a certificate since the last success. Undefined without ACME. */
-  certificateFailures(): number | undefined
+  countCertificateFailures(): number | undefined
   /** Lists the ports that the server keeps trying to open. */
-  closedPorts(): readonly ClosedPort[]
+  listClosedPorts(): readonly ClosedPort[]
   /** Counts the connections that were closed for lack of room. */
-  refusedVisitors(): number
+  countRefusedConnections(): number
   /** Changes the checkpoint, and the other nodes that the pages ask. */
   setValidators(validators: SiteValidators): void
   /** Ends the responses that all clients share. Call it after each block. */
@@ -95,9 +95,10 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(port))
   const url = settings.address ?? `http://${listen}/`
-  const closedPorts = (): readonly ClosedPort[] =>
+  const listClosedPorts = (): readonly ClosedPort[] =>
     thread === undefined ? [{ setting: 'pages.listen', port, code: 'failed' }] : (latest?.closedPorts ?? [])
-  if (closedPorts().every(({ setting }) => setting !== 'pages.listen')) logger.info('serving pages', { url })
+  const isListening = listClosedPorts().every(({ setting }) => setting !== 'pages.listen')
+  if (isListening) logger.info('serving pages', { url })
 
   const stopping = new AbortController()
   const superviseThread = async (): Promise<void> => {
@@ -128,9 +129,9 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   return {
     url,
     port,
-    closedPorts,
-    refusedVisitors: () => refusedCount,
-    certificateFailures: () => latest?.certificateFailures,
+    listClosedPorts,
+    countRefusedConnections: () => refusedCount,
+    countCertificateFailures: () => latest?.certificateFailures,
     setValidators: (next) => {
       if (!isSameValidators(next, validators)) thread?.send({ kind: 'validators', ...next })
       validators = next

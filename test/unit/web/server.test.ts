@@ -385,7 +385,7 @@ describe('the server of the pages with a certificate', () => {
       const settings = { listen: `127.0.0.1:${port}`, address: 'https://localhost/', certificate, key }
       const { web, log } = await serve(directory, NO_QUESTION, settings).finally(close)
       try {
-        await until(() => web.closedPorts().length === 0)
+        await until(() => web.listClosedPorts().length === 0)
         assert.deepEqual(log, [
           'a port cannot be opened; the node goes on, and tries again',
           'a port is open now',

@@ -8,10 +8,9 @@ export type { BlockDetails } from './api/chain-types.ts'
 export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
 export { type ClosedPort, describeClosedPort } from './closed-port.ts'
 export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './files.ts'
-export type { HttpHeaders } from './headers.ts'
 export { chooseOtherHosts } from './hosts.ts'
 export { MAX_HOSTS } from './limits.ts'
-export { type HttpAddress, listHttpSockets, parseHttpListen } from './listen-address.ts'
+export { type HttpAddress, parseHttpListen } from './listen-address.ts'
 export { MemoryQuota, RequestQueue } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export { ServerCloser } from './server-closer.ts'
@@ -24,5 +23,5 @@ export {
   PAGES_SETTINGS,
   type PagesSettings,
 } from './settings.ts'
-export { type CertificateError, loadRoots, readCertificate } from './tls-certificate.ts'
+export { loadRoots, readCertificate } from './tls-certificate.ts'
 export { createTlsServer } from './tls-server.ts'

@@ -10,7 +10,7 @@ import type { HttpHeaders } from './headers.ts'
 import type { ReadyFile } from './static.ts'
 
 /** The name of the directory that holds the translations, both in a node's home and in the site's URLs. */
-export const TRANSLATIONS = 'translations'
+const TRANSLATIONS = 'translations'
 
 /**
  * Caches the contents of the files whose hashes were checked, so that a visitor cannot make the server hash a

@@ -37,6 +37,7 @@ import {
 } from '../../core/crypto/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
+import { hexSchema } from '../keys/keystore.ts'
 import { refusePracticeKey } from '../keys/practice.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
@@ -80,8 +81,6 @@ export interface TrusteeCard {
   readonly publicKey: string
 }
 
-const hexSchema = (bytes: number): z.ZodType<string> =>
-  z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 const NAME_RULE = `a name has 1 to ${MAX_NAME_LENGTH} characters, none of them a control character`
 const FIELDS = {
   name: z.string().refine(isPartyName, NAME_RULE),

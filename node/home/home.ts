@@ -78,7 +78,7 @@ export const BACKUP_MANIFEST = 'backup.json'
 /**
  * Paths of a node's stored data. `restored`, `goesFirst` and `keyInUse` mark a home that must recover
  * (`repair/restored-home.ts`). `copyWait` and `consent` exist only during a start (`repair/consent.ts`), and
- * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`../keys/key-lock.ts`).
+ * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`key-lock.ts`).
  */
 export type DataPaths = Readonly<
   Record<

@@ -1,6 +1,5 @@
 /** Exports an institution's directory: its settings, card, keys and records, its owner and its service. */
 
-export { sweepKeyDrafts, withKeyLock } from '../keys/key-lock.ts'
 export {
   createKeys,
   encodeKeyFile,
@@ -20,8 +19,6 @@ export {
 } from '../keys/keystore.ts'
 export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
 export { createPracticeKey, refusePracticeKey } from '../keys/practice.ts'
-export { type ProtectedKeys, protectHome, protectKey } from '../keys/protect.ts'
-export { decodeBackup, encodeBackup, openBackup, type TrusteeBackup } from '../keys/trustee-backup.ts'
 export {
   deriveMonthKey,
   joinTrusteeKeys,
@@ -74,6 +71,7 @@ export {
   requireGenesis,
   settingsPath,
 } from './home.ts'
+export { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
 export {
   CARD_LIFETIME_MS,
   MAX_ADDRESS_LENGTH,
@@ -85,6 +83,7 @@ export {
 } from './limits.ts'
 export { loadNote, saveNote } from './notes.ts'
 export { asCaller, asOwner, type HomeOwner, isWithin, stayOwner } from './owner.ts'
+export { type ProtectedKeys, protectHome, protectKey } from './protect-keys.ts'
 export { createReload } from './reload.ts'
 export {
   choicesPath,
@@ -109,6 +108,7 @@ export {
   withDefaults,
 } from './settings.ts'
 export { causeText, SECOND_COUNT_WARNING } from './trustee-advice.ts'
+export { decodeBackup, encodeBackup, openBackup, type TrusteeBackup } from './trustee-backup.ts'
 export { openDecryptions, type WaitingDecryption } from './trustee-decryptions.ts'
 export {
   beginForgettingRecord,

@@ -74,8 +74,10 @@ export interface SealedSecret {
   readonly secret: string
 }
 
-const hexSchema = (bytes: number): z.ZodType<string> =>
-  z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+/** Returns the schema of this many bytes in lower-case hexadecimal. */
+export function hexSchema(bytes: number): z.ZodType<string> {
+  return z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+}
 
 /** The schemas of an encrypted secret's fields, in file order. Keystores and backups add their own fields. */
 export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<SealedSecret[K]> } = {

@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url'
 import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
-import { decodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
+import { decodeBackup, openBackup } from '../../node/home/trustee-backup.ts'
 import {
   deriveMonthKey,
   monthOf,

@@ -11,6 +11,7 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
+import { decodeBackup, encodeBackup, openBackup } from '../../../node/home/trustee-backup.ts'
 import { encodeKeyFile, openKey } from '../../../node/keys/keys.ts'
 import {
   decodeKeystore,
@@ -21,7 +22,6 @@ import {
   type SealedSecret,
 } from '../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/keys/limits.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../../node/keys/trustee-backup.ts'
 import { deriveMonthKey, joinTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 

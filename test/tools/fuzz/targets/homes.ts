@@ -7,10 +7,10 @@ import { utf8 } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { createHome, readHome } from '../../../../node/home/home.ts'
+import { decodeBackup, encodeBackup, openBackup } from '../../../../node/home/trustee-backup.ts'
 import { createKeys, openKey } from '../../../../node/keys/keys.ts'
 import { decodeKeystore, encryptKey } from '../../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../../../node/keys/trustee-backup.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
@@ -48,7 +48,7 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
     },
     {
       name: 'backup under its passphrase',
-      covers: ['node/keys/trustee-backup.ts openBackup'],
+      covers: ['node/home/trustee-backup.ts openBackup'],
       form: 'json',
       samples: [backup, withMonths],
       take: async (input) => {

@@ -35,9 +35,9 @@ import { NodeError } from '../../../../node/error.ts'
 import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
 import { decodeCard, decodeTrusteeCard, encodeCard, trusteeCard } from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
+import { decodeBackup } from '../../../../node/home/trustee-backup.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
 import { decodeKeystore, encodeFile } from '../../../../node/keys/keystore.ts'
-import { decodeBackup } from '../../../../node/keys/trustee-backup.ts'
 import { parseHttpListen } from '../../../../node/web/index.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
 import {
@@ -135,7 +135,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: "trustee's backup",
-        covers: 'node/keys/trustee-backup.ts decodeBackup',
+        covers: 'node/home/trustee-backup.ts decodeBackup',
         form: 'json',
         samples: [withoutNewline(backup)],
       },

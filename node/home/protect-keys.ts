@@ -4,11 +4,11 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { askOnlyOnce, exists, homeKeyFiles, type KeyFile, readAnyHome, savePeerId } from '../home/home.ts'
+import { encodeKeyFile, openKey, type PassphraseProvider, readKeyFile } from '../keys/keys.ts'
+import { isKeystore, type KeyProtection, type KeyPurpose } from '../keys/keystore.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
+import { askOnlyOnce, exists, homeKeyFiles, type KeyFile, readAnyHome, savePeerId } from './home.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
-import { encodeKeyFile, openKey, type PassphraseProvider, readKeyFile } from './keys.ts'
-import { isKeystore, type KeyProtection, type KeyPurpose } from './keystore.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]

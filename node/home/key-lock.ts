@@ -3,8 +3,8 @@ import { mkdir, readdir, realpath, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { dataPaths } from '../home/home.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
+import { dataPaths } from './home.ts'
 
 /** The locks that this process holds. If LevelDB itself refused a second lock here, it would release the first. */
 const held = new Set<string>()

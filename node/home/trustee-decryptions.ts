@@ -201,32 +201,36 @@ export class DecryptionRecords {
   }
 
   /** Records a decryption durably. Rejects if another tally of the election is already recorded. */
-  async record(decryption: RecordedDecryption): Promise<void> {
-    const known = await this.loadDecryption(decryption)
-    if (known?.hash === decryption.hash) return
-    if (known !== undefined)
-      throw new NodeError(
-        'failed',
-        `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
-      )
+  record(decryption: RecordedDecryption): Promise<void> {
+    return this.#changes.runExclusive(async () => {
+      const known = await this.loadDecryption(decryption)
+      if (known?.hash === decryption.hash) return
+      if (known !== undefined)
+        throw new NodeError(
+          'failed',
+          `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
+        )
 
-    await this.#changes.runExclusive(() => this.#add(decryption))
+      await this.#add(decryption)
+    })
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
-  async recordTickets(batch: TicketDecryption): Promise<void> {
-    const earlierBatches = (await this.#loadAllDecryptions(batch)) as readonly TicketDecryption[]
-    if (earlierBatches.some(({ hash }) => hash === batch.hash)) return
+  recordTickets(batch: TicketDecryption): Promise<void> {
+    return this.#changes.runExclusive(async () => {
+      const earlierBatches = (await this.#loadAllDecryptions(batch)) as readonly TicketDecryption[]
+      if (earlierBatches.some(({ hash }) => hash === batch.hash)) return
 
-    const opened = new Set(earlierBatches.flatMap(({ tickets }) => tickets))
-    const repeated = batch.tickets.find((ticket) => opened.has(ticket))
-    if (repeated !== undefined)
-      throw new NodeError(
-        'failed',
-        `election ${batch.election}: ticket ${repeated} was decrypted in another batch, so this one is refused`,
-      )
+      const opened = new Set(earlierBatches.flatMap(({ tickets }) => tickets))
+      const repeated = batch.tickets.find((ticket) => opened.has(ticket))
+      if (repeated !== undefined)
+        throw new NodeError(
+          'failed',
+          `election ${batch.election}: ticket ${repeated} was decrypted in another batch, so this one is refused`,
+        )
 
-    await this.#changes.runExclusive(() => this.#add(batch))
+      await this.#add(batch)
+    })
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */

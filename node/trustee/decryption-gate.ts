@@ -52,7 +52,6 @@ import type {
   DecryptionOf,
   DecryptionRecords,
   RecordedDecryption,
-  TicketDecryption,
   TrusteeMark,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
@@ -99,9 +98,8 @@ export class DecryptionGate {
   /** The early requests for permission, and when they were listed. */
   #earlyRequests: readonly WaitingDecryption[] = []
   #earlyListedAt = Number.NEGATIVE_INFINITY
-  /** Each record file has a lock, so that reading and rewriting it is atomic. */
+  /** Makes reading and rewriting the list of waiting decryptions atomic. */
   readonly #waitingLock = new Mutex()
-  readonly #decryptedLock = new Mutex()
   #savedWaitingJson: string | undefined
   #isStopped = false
   /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
@@ -222,14 +220,6 @@ export class DecryptionGate {
   }
 
   /**
-   * Records that the trustee decrypts a batch of tickets. Rejects if one of the tickets was already decrypted
-   * in another batch, or if the disk fails.
-   */
-  recordTickets(batch: TicketDecryption): Promise<void> {
-    return this.#decryptedLock.runExclusive(() => this.#dependencies.decryptions.recordTickets(batch))
-  }
-
-  /**
    * Records that the trustee is about to decrypt this election's tally. Returns the shuffled ballots that the
    * trustee must also decrypt, or an empty list if the election does not shuffle ballots. Returns undefined
    * if the trustee is not allowed to decrypt now.
@@ -270,7 +260,7 @@ export class DecryptionGate {
         !(await this.#allowsTally(election, decryption))
       )
         return undefined
-      await this.#decryptedLock.runExclusive(() => decryptions.record(decryption))
+      await decryptions.record(decryption)
       return shuffledRows
     } catch (error) {
       const fields = { reason: reasonOf(error) }

@@ -43,6 +43,7 @@ import {
   ticketRow,
   trusteePlace,
 } from '../../core/ledger/index.ts'
+import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { OpenBatch } from './board.ts'
@@ -59,7 +60,8 @@ import { draftHash, hashOf, stepView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
-  readonly gate: Pick<DecryptionGate, 'allowsTickets' | 'recordTickets'>
+  readonly gate: Pick<DecryptionGate, 'allowsTickets'>
+  readonly decryptions: Pick<DecryptionRecords, 'recordTickets'>
   readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndDraft' | 'recordDraft'>
   readonly mixer: Mixer
 }
@@ -188,8 +190,8 @@ export class TicketOpener {
 
   /** Rejects if a ticket was decrypted in another batch, or if the disk fails. */
   async #recordBatch({ election, batch }: OpenBatch): Promise<void> {
-    const { gate, clock } = this.#dependencies
-    await gate.recordTickets({
+    const { decryptions, clock } = this.#dependencies
+    await decryptions.recordTickets({
       network: toHex(this.#actor.networkId),
       election: election.draft.uuid,
       trustee: toHex(this.#publicKey),

@@ -40,6 +40,19 @@ describe('the record of what a trustee has decrypted', () => {
     assert.deepEqual(await decryptions.loadDecryption(ONE), ONE)
   })
 
+  it('T22 takes only the first of two tallies that come at once', async () => {
+    const decryptions = memoryDecryptions()
+    const outcomes = await Promise.allSettled([
+      decryptions.record(ONE),
+      decryptions.record({ ...ONE, hash: 'dd' }),
+    ])
+    assert.deepEqual(
+      outcomes.map(({ status }) => status),
+      ['fulfilled', 'rejected'],
+    )
+    assert.deepEqual(await decryptions.loadDecryption(ONE), ONE)
+  })
+
   it('T22 follows the disk after a failed write, the write of another process, and damage', async () => {
     const files = memoryFiles()
     const other = openDecryptions('home', files)

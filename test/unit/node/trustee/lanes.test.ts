@@ -6,7 +6,7 @@ import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { memoryDecryptions, type RecordedDecryption } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
@@ -144,12 +144,10 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     const on = await aChainOfTwo()
     const decryptions = memoryDecryptions()
     const record = decryptions.record.bind(decryptions)
-    const steps: string[] = []
-    decryptions.record = async (one) => {
-      steps.push('begins')
-      for (let turn = 0; turn < 5; turn++) await on.clock.pause()
-      await record(one)
-      steps.push('ends')
+    const recorded: RecordedDecryption[] = []
+    decryptions.record = (decryption) => {
+      recorded.push(decryption)
+      return record(decryption)
     }
     startTrusteeOn(on, 'A', { decryptions })
     const drafts = [await drafted(on, HOSTILE), await drafted(on, HONEST)]
@@ -160,7 +158,8 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     for (let step = 0; step < 4; step++) await finaliseWaiting(on)
     await passTo(on, drafts[1]!.opensAt)
     await passTo(on, drafts[1]!.closesAt)
-    assert.deepEqual(steps, ['begins', 'ends', 'begins', 'ends'])
+    assert.equal(recorded.length, 2)
+    assert.deepEqual(await Promise.all(recorded.map((entry) => decryptions.loadDecryption(entry))), recorded)
   })
 
   for (const isExecuted of [true, false])

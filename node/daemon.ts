@@ -31,7 +31,7 @@ import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
 import { watchIncidents } from './health/incidents.ts'
-import { addReadings, type MachineReadings, watchMachine } from './health/machine.ts'
+import { type MachineReadings, watchMachine } from './health/machine.ts'
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
@@ -151,10 +151,8 @@ export async function startDaemon(options: {
     }
     ports = await openPorts(home, daemonState, logger, fail, metrics)
 
-    const machine = addReadings(
-      ports.machine,
-      createDaemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
-    )
+    const readDaemon = createDaemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web })
+    const machine = { ...ports.machine, readings: () => ({ ...ports.machine.readings(), ...readDaemon() }) }
     const watching = { machine, releases: new PeerReleases(ports), ...damage }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: checkpoints.pin() },

@@ -380,7 +380,7 @@ export class Chain {
   async stop(): Promise<void> {
     this.#isStopped = true
     this.#lists.stop()
-    await this.#commits.runExclusive(async () => {})
+    await this.#commits.waitForUnlock()
     await this.#dependencies.startCache?.update(this.#state)
   }
 

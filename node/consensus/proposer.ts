@@ -9,6 +9,7 @@ import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
 import type { CommittedBlock, CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
 import type { OwnTransactions } from '../gossip/own-transactions.ts'
+import { nextBlockTime } from '../mempool/admission.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { BUILD_ROUND_FRACTION, CONSENSUS_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
@@ -47,7 +48,7 @@ export class Proposer {
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.flush()
 
-    const time = Math.max(clock.now(), chain.state().head.time + 1)
+    const time = nextBlockTime(chain.state(), clock.now())
     const candidates = mempool.selectCandidates(this.#maxTransactions(), MAX_BLOCK_BYTES)
 
     const startedAt = clock.monotonic()

@@ -203,7 +203,7 @@ export class ConsensusRunner {
     this.#pacer.stop()
     this.#isStopped = true
     this.#run?.end()
-    await this.#enqueue(async () => {})
+    await this.#mutex.waitForUnlock()
   }
 
   /**

@@ -5,7 +5,7 @@
  */
 
 import type { Signed, ValidatorSet } from '../../consensus/index.ts'
-import { equalBytes, toHex } from '../../core/base/index.ts'
+import { equalBytes, memoize, toHex } from '../../core/base/index.ts'
 import type { Signer } from '../../core/crypto/index.ts'
 import { type Genesis, genesisAt, SETTLED_AHEAD, type State, validatorsAt } from '../../core/ledger/index.ts'
 import type { CheckpointPin } from '../chain/chain.ts'
@@ -16,7 +16,7 @@ export interface OwnSeat {
 }
 
 /** Caches one set for each list of keys, so that the same list always gives the same object. */
-const sets = new WeakMap<readonly Uint8Array[], ValidatorSet>()
+const setOf = memoize((keys: readonly Uint8Array[]): ValidatorSet => ({ keys }))
 
 export class ValidatorSets {
   /**
@@ -33,10 +33,7 @@ export class ValidatorSets {
 
   /** Returns the validator set of a height. It may still change unless {@link isCertain} is true. */
   at(height: number): ValidatorSet {
-    const keys = validatorsAt(this.#chain.state(), height)
-    const set = sets.get(keys) ?? { keys }
-    sets.set(keys, set)
-    return set
+    return setOf(validatorsAt(this.#chain.state(), height))
   }
 
   isCertain(height: number): boolean {

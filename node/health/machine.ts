@@ -69,11 +69,6 @@ export async function watchMachine(
   }
 }
 
-/** Adds what only the daemon knows to a machine's readings. */
-export function addReadings(machine: MachineMonitor, readMore: () => MachineReadings): MachineMonitor {
-  return { ...machine, readings: () => ({ ...machine.readings(), ...readMore() }) }
-}
-
 /**
  * Measures the disk. If the file system does not report its space, the values are absent and raise no alarm.
  */

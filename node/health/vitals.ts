@@ -10,7 +10,7 @@
 import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensus/index.ts'
 import { present, toHex } from '../../core/base/index.ts'
 import type { Genesis, Parameters } from '../../core/ledger/index.ts'
-import type { PeerName, Transport } from '../../network/index.ts'
+import type { PeerName } from '../../network/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
@@ -92,10 +92,9 @@ export interface VitalsSources {
   readonly clock: Clock
   readonly consensus: Pick<ConsensusReactor, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'restedSince' | 'heardAt'>
-  readonly sync: Pick<BlockSync, 'isNode' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
+  readonly sync: Pick<BlockSync, 'nodes' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
     readonly isCaughtUp: boolean
   }
-  readonly transport: Pick<Transport, 'peers'>
   readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifying'>
   readonly machine?: MachineMonitor | undefined
@@ -103,9 +102,9 @@ export interface VitalsSources {
 }
 
 export function measureVitals(sources: VitalsSources): Vitals {
-  const { genesis, self, clock, sync, chain, transport, mempool, rest } = sources
+  const { genesis, self, clock, sync, chain, mempool, rest } = sources
   const n = genesis.validators.length
-  const nodes = transport.peers().flatMap(({ id }) => (sync.isNode(id) ? [id] : []))
+  const nodes = sync.nodes()
   const claims = collectPeerClaims(sources, nodes)
   const lead = medianTowardsZero(claims.map(({ clockLeadMs }) => clockLeadMs))
 

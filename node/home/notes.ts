@@ -11,6 +11,7 @@ import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { KIB } from '../limits.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
+import { choicesPath } from './service.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of indexes or heights. */
 const MAX_NOTE_BYTES = 16 * KIB
@@ -117,7 +118,7 @@ export async function loadNote<K extends keyof HomeNotes>(
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
 export async function loadBackupFolder(home: string): Promise<string | undefined> {
-  const bytes = await systemFiles.read(join(home, 'setup.json'), MAX_NOTE_BYTES).catch(() => undefined)
+  const bytes = await systemFiles.read(choicesPath(home), MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && z.object({ backup: z.string().refine(isAbsolute) }).safeParse(fromJson(bytes)).data?.backup
 }
 
@@ -169,6 +170,6 @@ export async function createDamageNote(home: string, clock: { now(): number }): 
     damagedBlocks: note?.blocks ?? [],
     onDamage: ({ uuid, name }) => updateNote({ uuid, name }),
     onDamagedBlocks: (blocks) => updateNote({ blocks }),
-    close: () => writes.runExclusive(async () => {}),
+    close: () => writes.waitForUnlock(),
   }
 }

@@ -14,6 +14,7 @@ import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
 import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
+import { nextBlockTime } from './admission.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { HeldTransaction } from './held-transaction.ts'
 import type { TransactionSender } from './unverified-quota.ts'
@@ -112,7 +113,7 @@ async function verifyNonBallot(
     // Repeat the cheap checks, because the verification relies on them and a new block may have changed the
     // state.
     const state = chain.state()
-    const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))
+    const checked = checkTransaction(state, transaction, nextBlockTime(state, clock.now()))
     const verified = checked.ok ? verifyTransaction(state, transaction) : checked
     if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
 

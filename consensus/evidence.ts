@@ -20,7 +20,7 @@ const evidence: ssz.SszCodec<Evidence> = ssz.codecOf(
 export const encodeEvidence: ssz.SszEncode<Evidence> = evidence.encode
 export const decodeEvidence: ssz.SszDecode<Evidence> = evidence.decode
 
-export function isEquivocation(first: Signed, second: Signed): boolean {
+function isEquivocation(first: Signed, second: Signed): boolean {
   const a = first.statement
   const b = second.statement
   const isSameSlot = a.kind === b.kind && a.height === b.height && a.round === b.round

@@ -11,7 +11,7 @@ import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
 import type { ValidatorSet } from './types.ts'
 
 /** The domain tag for signed reports of a height. It is padded with zeros to 32 bytes. */
-export const REACHED_DOMAIN: string = 'psephos/reached/1'
+const REACHED_DOMAIN: string = 'psephos/reached/1'
 
 export const NONCE_BYTES = 32
 

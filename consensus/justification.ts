@@ -103,7 +103,7 @@ export function buildJustification(state: State, round: number): Justification |
  * Returns the block that was prepared in the highest round, according to these round changes. In a tie, the
  * first one wins.
  */
-export function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
+function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {
     const claim = statement.prepared

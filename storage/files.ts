@@ -139,7 +139,7 @@ export function toStorageError(path: string, error: unknown): StorageError {
 }
 
 /** Makes the entries of a directory durable: new, renamed and removed names. */
-export function syncDirectory(path: string): Promise<void> {
+function syncDirectory(path: string): Promise<void> {
   return syncFile(path, 'r')
 }
 

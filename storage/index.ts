@@ -7,11 +7,10 @@ export { loadLastHeight, openChainStore } from './chain-store.ts'
 export { type GuardPaths, openGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
-export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
+export { copyAside, moveAside, systemFiles } from './files.ts'
 export { digestBlocks, digestState } from './history-digest.ts'
 export {
   compareSlots,
-  type LastSignedContent,
   memoryLastSigned,
   openLastSigned,
   readLastSigned,
@@ -28,21 +27,17 @@ export {
   MAX_WAL_RECORD_BYTES,
 } from './limits.ts'
 export { memoryFiles } from './memory-files.ts'
-export type { MigrationHooks } from './migrations.ts'
 export { type DataKind, measureBlockSizes, measureSizesByKind } from './sizes.ts'
 export type {
   BatchOperation,
   ChainStore,
   Database,
   DatabaseMaintenance,
-  DatabaseRange,
   DurableFiles,
   FinalisedHeight,
   LastSigned,
   OpenFile,
   SigningSlot,
-  TransactionLocation,
   WriteAheadLog,
 } from './types.ts'
 export { memoryWal, openWal, readWal, saveWal } from './wal.ts'
-export type { WalContent } from './wal-format.ts'

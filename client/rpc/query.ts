@@ -131,7 +131,7 @@ export async function streamResponse<T>(
 }
 
 /** Returns a signal that aborts when `signal` does, or after `timeoutMs`. */
-export function timeoutSignal(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
+function timeoutSignal(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
   return timeoutMs === undefined ? signal : anySignal(AbortSignal.timeout(timeoutMs), signal)
 }
 

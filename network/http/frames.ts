@@ -7,7 +7,7 @@ import { concat, concatAll } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
 /** Size in bytes of the length prefix before each frame. */
-export const PREFIX_BYTES = 4
+const PREFIX_BYTES = 4
 
 /** Returns the bytes that stand before a frame of this length. */
 export function encodeLengthPrefix(length: number): Uint8Array {

@@ -25,7 +25,7 @@ const CHECKS_BEFORE_PING: number = PING_INTERVAL_MS / SILENCE_CHECK_MS
 const CHECKS_BEFORE_END: number = CHECKS_BEFORE_PING + PING_TIMEOUT_MS / SILENCE_CHECK_MS
 
 /** Checks all connections every SILENCE_CHECK_MS. Returns a function that stops the checks. */
-export function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
+function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
   const silences = new WeakMap<C, number>()
   const pinged = new WeakSet<C>()
   const checkSilence = (connection: C): void => {

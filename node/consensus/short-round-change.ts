@@ -27,7 +27,7 @@ export function shortenMessage<M extends Message>(message: M): M {
 }
 
 /** Adds the prepares to a short form, if the state has them. Returns any other message unchanged. */
-export function completeMessage<M extends Message>(message: M, state: State): M {
+function completeMessage<M extends Message>(message: M, state: State): M {
   return isShort(message) ? { ...message, prepares: preparesFor(state, message.signed) ?? [] } : message
 }
 

@@ -47,7 +47,7 @@ export {
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
-export { checkpointPath, foundingTrust, loadCheckpoint, loadTrustRoot, saveCheckpoint } from './checkpoint.ts'
+export { checkpointPath, foundingTrust, loadCheckpoint, loadTrustRoot } from './checkpoint.ts'
 export {
   askOnlyOnce,
   cardPath,

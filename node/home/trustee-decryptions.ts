@@ -130,7 +130,7 @@ export const DECRYPTED_PATH = 'trustee/decrypted.json'
 export const WAITING_PATH = 'trustee/waiting.json'
 export const ALLOWED_PATH = 'trustee/allowed.json'
 const DECRYPTED_FOLDER = 'trustee/decrypted'
-export const CEREMONY_PATHS: readonly string[] = Array.from(
+const CEREMONY_PATHS: readonly string[] = Array.from(
   { length: 256 },
   (_, file) => `trustee/ceremonies/${file}.json`,
 )

@@ -9,7 +9,7 @@ import type { RunningNode } from '../node.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../operator-api/limits.ts'
 import { jsonResponse, type OperatorEndpoint } from '../operator-api/server.ts'
 import type { HistorySample, MetricsHistory } from '../operator-api/types.ts'
-import { readResidentBytes } from '../system/process/resident-memory.ts'
+import { measureResidentBytes } from '../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import { countBallots } from './readings.ts'
 
@@ -68,7 +68,7 @@ async function readSample({
     isCatchingUp,
     ballots: countAllBallots(node.chain.state()),
     mempool: node.mempool.size,
-    ...present({ memoryBytes: readResidentBytes(), diskFreeBytes }),
+    ...present({ memoryBytes: measureResidentBytes(), diskFreeBytes }),
   }
 
   const [blocks, rounds, steps, traffic] = await Promise.all([

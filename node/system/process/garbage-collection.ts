@@ -5,7 +5,7 @@
 import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
 import { agendaOf, type State } from '../../../core/ledger/index.ts'
-import { readResidentBytes } from './resident-memory.ts'
+import { measureResidentBytes } from './resident-memory.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
 const GROWTH_PERCENT = 50
@@ -36,7 +36,7 @@ export function fitHeapTo(state: State): void {
  * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
 export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
-  const residentBytes = readResidentBytes()
+  const residentBytes = measureResidentBytes()
   if (residentBytes === undefined || residentBytes > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
 }
 

@@ -14,6 +14,7 @@ import {
   countMissingSignatures,
   type ElectionRecord,
   eligibleOf,
+  findBallotShortage,
   findVacantSeatsAt,
   isSameAct,
   isStandIn,
@@ -24,7 +25,6 @@ import {
   madeChanges,
   provisionsOf,
   type Transaction,
-  tooFewBallots,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
@@ -114,7 +114,7 @@ export async function verifyChanges(
   const isCounted = record.result !== undefined
   if (isCounted && provisionsOf(record).reconcile && !(record.ending?.release && record.ending.totals))
     throw urnError('the ballots were counted without the paper totals and the release that the draft demands')
-  if (isCounted && tooFewBallots(record) !== undefined)
+  if (isCounted && findBallotShortage(record) !== undefined)
     throw urnError('fewer ballots were decrypted than the draft allows')
   if (provisionsOf(record).paper === false && agreedTotals(record) !== undefined)
     throw urnError('the record has paper totals, but the draft allows no paper ballots')

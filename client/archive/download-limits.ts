@@ -3,7 +3,7 @@
  * the certified election record, because the archive itself cannot be trusted until all of it has arrived.
  */
 import { arrivingParts, choiceCount } from '../../core/election/index.ts'
-import { type ElectionRecord, leftOutCount } from '../../core/ledger/index.ts'
+import { countLeftOutBallots, type ElectionRecord } from '../../core/ledger/index.ts'
 import { ARCHIVE_PART_BYTES, RECOUNT_TIMEOUT_MS } from '../limits.ts'
 
 interface Pace {
@@ -24,7 +24,7 @@ export function archiveBounds(record: ElectionRecord): { readonly file: number; 
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question) + 2, 0)
   const mixed = mixing === undefined ? 0 : Math.min(voters, ballots) * draft.questions.length * choice
   const events = (board?.height ?? 0) + 1
-  const otherEvents = Math.max(0, events - ballots + leftOutCount(record))
+  const otherEvents = Math.max(0, events - ballots + countLeftOutBallots(record))
   return {
     file: setup + Math.max(voters * voter, mixed),
     whole: 2 * setup + voters * voter + events * (event + choices * choice) + otherEvents * mixed,

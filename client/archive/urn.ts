@@ -13,10 +13,10 @@ import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../
 import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
+  countLeftOutBallots,
   decodeTransaction,
   type ElectionRecord,
   hasFinalTally,
-  leftOutCount,
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
@@ -69,7 +69,7 @@ export async function readUrn(
   await verifyChanges(reader, record, records.acts)
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)
-  const hasLeftOut = leftOutCount(record) > 0
+  const hasLeftOut = countLeftOutBallots(record) > 0
   // A cancellation or failure has interrupted the sorting, so the archive is incomplete. None of its ballots
   // counts.
   if (hasLeftOut && !isFinal) return undefined
@@ -269,7 +269,7 @@ async function readLeftOut(
   })
   const check: PeerQuery<LeftOut>['check'] = async (first, peer) => {
     const all = new Map<number, ArchivedBallot>()
-    for (let from = 0; all.size < leftOutCount(record); ) {
+    for (let from = 0; all.size < countLeftOutBallots(record); ) {
       const chunks = from === 0 ? first : await reader.peers.collect(peer, pageAt(from))
       const page = checkPage(chunks, { uuid, from, ballots })
       if (!page.ok) return page

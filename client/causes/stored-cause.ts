@@ -3,7 +3,13 @@
  * sentence, so this file reads that sentence back. It matches names against the draft's trustees, because a
  * name can contain the words and separators of a sentence.
  */
-import { allTrustees, blanksOf, type Cause, type ElectionRecord, SENTENCES } from '../../core/ledger/index.ts'
+import {
+  allTrustees,
+  type Cause,
+  type ElectionRecord,
+  SENTENCES,
+  valueNamesOf,
+} from '../../core/ledger/index.ts'
 
 export interface StoredCause {
   /** The record's English sentence; undefined if the election has not ended without a result. */
@@ -35,7 +41,7 @@ function causesIn(text: string, trustee: string): readonly Cause[] {
       .map((part, i) => (i % 2 === 0 ? escaped(part) : `(${patternOf(part, trustee)})`))
     const [whole, ...found] = new RegExp(`^${pattern.join('')}(?:${SEPARATOR}|$)`, 's').exec(text) ?? []
     if (whole === undefined) continue
-    const values = blanksOf(code)!.map((blank, i) => {
+    const values = valueNamesOf(code).map((blank, i) => {
       const inner = ['parts', 'faults', 'step', 'names'].includes(blank) ? causesIn(found[i]!, trustee) : []
       return inner.length === 0 || (blank === 'names' && inner[0]!.code !== 'moreNames') ? found[i]! : inner
     })

@@ -1,5 +1,5 @@
 /** Words the ledger's causes. The build compiles the English texts from `apps/locales/en/causes.json`. */
-import { blanksOf, type Cause, causeSentence } from '../../core/ledger/index.ts'
+import { type Cause, formatCauseInEnglish, valueNamesOf } from '../../core/ledger/index.ts'
 import type { Texts } from '../compiled/causes.ts'
 import type { StoredCause } from './stored-cause.ts'
 
@@ -23,7 +23,7 @@ export function causeText({ code, values }: Cause, locale: CauseLocale): string 
   const message = sentences[code]
   if (typeof message === 'string') return message
   return message(
-    Object.fromEntries(blanksOf(code)!.map((blank, i) => [blank, textOf(blank, values[i])])) as never,
+    Object.fromEntries(valueNamesOf(code).map((blank, i) => [blank, textOf(blank, values[i])])) as never,
   )
 }
 
@@ -32,5 +32,5 @@ export function storedCauseText({ sentence, cause }: StoredCause, locale: CauseL
   if (sentence === undefined) return locale.causes.none
   if (locale.causes.tag === 'en') return sentence
   if (cause === undefined) return locale.name(sentence)
-  return causeText(cause, locale) + (causeSentence(cause).length < sentence.length ? '…' : '')
+  return causeText(cause, locale) + (formatCauseInEnglish(cause).length < sentence.length ? '…' : '')
 }

@@ -9,7 +9,7 @@ import { isoTime } from '../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../core/election/index.ts'
 import { createExchangeBallot, exchangeIn, isReserveOf } from '../../core/election/internal.ts'
 import {
-  countingIn,
+  countedBallotIn,
   electionOf,
   exchangeFault,
   isUpcoming,
@@ -46,7 +46,7 @@ export async function prepareExchange(
       'unknown-credential',
       `this code is not on the roll of exchange ${held}. Compare it with your letter again: capital and small letters differ`,
     )
-  const { ballotId, isStruckOff } = countingIn(counting)
+  const { ballotId, isStruckOff } = countedBallotIn(counting)
   if (isStruckOff)
     throw new PsephosError(
       'struck-off',

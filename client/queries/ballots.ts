@@ -4,7 +4,7 @@
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
-import { countingIn, isVoid } from '../../core/ledger/index.ts'
+import { countedBallotIn, isVoid } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { CertifiedElection, CertifiedVoter } from '../types.ts'
@@ -41,7 +41,7 @@ export function certifiedVoterIn(uuid: string, proved: ProvedBallot): CertifiedV
   const about = { election: uuid, phase: read.election.phase, height, time }
   if (counting === undefined) return { ...about, isOnRoll: false, isStruckOff: false }
   const { weight } = counting.entry
-  const { ballotId, isStruckOff } = countingIn(counting)
+  const { ballotId, isStruckOff } = countedBallotIn(counting)
   const isSealed = read.election.reconciliation?.sealed !== undefined
   const tracker = ballotId && (isSealed ? { isSealed } : { tracker: trackerOf(ballotId) })
   return { ...about, isOnRoll: true, weight, place: counting.place, isStruckOff, ...tracker }
@@ -118,7 +118,7 @@ export async function readBallotStatus(
       'untrusted-answer',
       'the ballot is on the board, but no peer shows which credential cast it; try again, or name other peers',
     )
-  const now = counting && countingIn(counting)
+  const now = counting && countedBallotIn(counting)
   const isLast = isOnBoard && now?.ballotId !== undefined && equalBytes(now.ballotId, id)
   if (isOnBoard && !isLast && given !== undefined) {
     // Check that the ballot was cast with the given credential. This is needed because anyone can combine the
@@ -166,7 +166,7 @@ export async function readCounting(
   credential: Uint8Array,
 ): Promise<AnyBallot | undefined> {
   const { value } = await readBallot(reader, { uuid, credential })
-  const id = value?.counting && countingIn(value.counting).ballotId
+  const id = value?.counting && countedBallotIn(value.counting).ballotId
   if (id === undefined) return undefined
   const ballot = await storedBallot(reader, uuid, id)
   if (ballot !== undefined) return ballot

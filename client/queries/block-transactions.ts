@@ -2,8 +2,8 @@
 import { toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId, tracker } from '../../core/election/index.ts'
 import {
+  computeReplacingBallotId,
   decodeTransaction,
-  replacingId,
   type Transaction,
   type TransactionKind,
   transactionId,
@@ -17,7 +17,7 @@ export function describeTransaction(
   const transaction = unwrap(decodeTransaction(bytes))
   const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
   return {
-    id: toHex(replacingId(bytes) ?? ballot ?? transactionId(transaction)),
+    id: toHex(computeReplacingBallotId(bytes) ?? ballot ?? transactionId(transaction)),
     kind: transaction.kind,
     elections: electionsNamedBy(transaction),
     ...(ballot && { tracker: tracker(ballot) }),

@@ -17,7 +17,7 @@ import {
   hasEnded,
   LIVE_FROM,
   NEWEST_MAX,
-  selectionFrom,
+  selectionOffsetOf,
   verifyListed,
 } from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
@@ -82,7 +82,7 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
 }
 
-/** Reads a selection of the list; see `selectionFrom` for `newest`. The result may have further elections. */
+/** Reads a selection of the list (`selectionOffsetOf` explains `newest`), and perhaps further elections. */
 export async function fetchSelection(
   reader: ChainReader,
   newest: number,
@@ -95,7 +95,7 @@ export async function fetchSelection(
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...pageQuery(reader, selectionFrom(newest) + from), ofOlderNode }
+    const query = { ...pageQuery(reader, selectionOffsetOf(newest) + from), ofOlderNode }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)

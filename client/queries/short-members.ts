@@ -2,10 +2,10 @@
 import {
   awaitsCount,
   type ElectionRecord,
+  findBallotShortage,
   provisionsOf,
   sealsFewBallots,
   takesBallots,
-  tooFewBallots,
 } from '../../core/ledger/index.ts'
 import type { ElectionGroup, GroupMember } from './group.ts'
 
@@ -29,7 +29,7 @@ export function shortageOf(record: ElectionRecord): BallotShortage | undefined {
   const { leastBallots: minimum = 0 } = provisionsOf(record)
   const isShort = takesBallots(record)
     ? record.voted < minimum
-    : awaitsCount(record) && tooFewBallots(record) !== undefined
+    : awaitsCount(record) && findBallotShortage(record) !== undefined
   return isShort ? { ballots: record.voted, minimum, isFatal: !sealsFewBallots(record) } : undefined
 }
 

@@ -2,11 +2,11 @@
 
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import {
+  countLeftOutBallots,
   type ElectionRecord,
   hasFinalTally,
   isUnderWay,
   isVoid,
-  leftOutCount,
   madeChanges,
   provisionsOf,
   resultOf,
@@ -25,7 +25,7 @@ export function ballotsOnBoard(record: ElectionRecord): number {
   const { ballots, board } = record
   // If the sorting was interrupted, the board has only its setup and some of the ballots.
   if (isStopped(record)) return board?.height ?? 0
-  return ballots - leftOutCount(record)
+  return ballots - countLeftOutBallots(record)
 }
 
 /** Whether `client.urn` has anything to verify that an audit of the archive does not cover. */
@@ -36,7 +36,7 @@ export function needsUrn(record: ElectionRecord): boolean {
   const hasAgreements =
     madeChanges(record).length + successionsOf(record).length > 0 ||
     (unstrikes ?? ending?.release ?? ending?.totals ?? ending?.declaration) !== undefined
-  return leftOutCount(record) > 0 || hasProvisions || course !== undefined || hasAgreements
+  return countLeftOutBallots(record) > 0 || hasProvisions || course !== undefined || hasAgreements
 }
 
 /**

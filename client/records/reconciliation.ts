@@ -6,10 +6,10 @@ import {
   countDeadlineOf,
   type ElectionRecord,
   eligibleOf,
+  findBallotShortage,
   lacksTotals,
   provisionsOf,
   sealsFewBallots,
-  tooFewBallots,
   undecidedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
@@ -57,7 +57,7 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
   const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
   const waitingTickets = tickets?.waiting ?? 0
   const deadline = countDeadlineOf(record)
-  const wouldSeal = awaitsCount(record) && tooFewBallots(record) !== undefined && sealsFewBallots(record)
+  const wouldSeal = awaitsCount(record) && findBallotShortage(record) !== undefined && sealsFewBallots(record)
   return {
     ...(roll && { eligible: roll.voters }),
     cast: record.ballots,

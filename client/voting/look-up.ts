@@ -10,7 +10,7 @@
 import { type CodedError, LruMap, memoize, ok, type Result, toHex } from '../../core/base/index.ts'
 import {
   closingOf,
-  countingIn,
+  countedBallotIn,
   isDraft,
   isUnusedSpare,
   membershipOf,
@@ -162,12 +162,12 @@ function hasBadNews(election: ElectionWithCeremony | undefined, voter: ProvedBal
   // Most motions of a meeting are not open, or have the voter's ballot already. That is no news.
   const isMeeting = membershipOf(record)?.series.kind === 'meeting'
   if (counting === undefined) return !isMeeting || !isDraft(record)
-  if (countingIn(counting).isStruckOff || isUnusedSpare(record, counting.place)) return true
+  if (countedBallotIn(counting).isStruckOff || isUnusedSpare(record, counting.place)) return true
   return !isMeeting && (!takesBallots(record) || hasUsedOnlyBallot(election, voter))
 }
 
 function hasUsedOnlyBallot({ record }: ElectionWithCeremony, { value }: ProvedBallot): boolean {
-  const counting = value?.counting && countingIn(value.counting)
+  const counting = value?.counting && countedBallotIn(value.counting)
   return counting?.ballotId !== undefined && provisionsOf(record).oneBallot === true
 }
 

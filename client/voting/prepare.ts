@@ -18,7 +18,7 @@ import {
 import {
   closingOf,
   companionOf,
-  countingIn,
+  countedBallotIn,
   type ElectionRecord,
   electionOf,
   provisionsOf,
@@ -73,7 +73,7 @@ export async function prepareBallot(
   if (isNoVote !== undefined) throw new PsephosError('answers-invalid', isNoVote)
   const election = openElection(record)
   const { counting, time, height } = requireElection(uuid, voter)
-  const found = { record, counting: counting && countingIn(counting).ballotId, isPrompt: isPrompt() }
+  const found = { record, counting: counting && countedBallotIn(counting).ballotId, isPrompt: isPrompt() }
   const named = prepareReplacement(reader, found, secret, () => signWith(secret, reader.random))
   const chance = recorded(reader.random)
   const { unsigned, sign: signWith } = encryptAnswers(election, credential, answers, chance.random)

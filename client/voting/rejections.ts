@@ -7,7 +7,7 @@ import {
   type CountingProof,
   cancellationOf,
   closingOf,
-  countingIn,
+  countedBallotIn,
   type ElectionRecord,
   hasCountBegun,
   isUnderWay,
@@ -62,7 +62,7 @@ export async function voterRejection(
   counting: CountingProof,
   height: number,
 ): Promise<PsephosError | undefined> {
-  const { isStruckOff, ballotId } = countingIn(counting)
+  const { isStruckOff, ballotId } = countedBallotIn(counting)
   const { place, entry } = counting
   const proved = {
     election: read.record.draft.uuid,
@@ -145,7 +145,7 @@ export async function provedRejection(
   if (closed !== undefined) return new PsephosError('not-open', closed)
   if (!isUnderWay(election)) return undefined
   const rejection = await voterRejection(reader, read, counting, height)
-  const other = countingIn(counting).ballotId
+  const other = countedBallotIn(counting).ballotId
   if (rejection !== undefined || other === undefined || !applies('replacements', read.record))
     return rejection
   if (replaced === undefined) return otherBallot(other)

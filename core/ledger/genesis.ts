@@ -6,7 +6,16 @@
  * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
  * and values beyond the limits.
  */
-import { type CodedError, fromHex, fromUtf8, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import {
+  type CodedError,
+  fromHex,
+  fromUtf8,
+  present,
+  type Result,
+  refuse,
+  toHex,
+  utf8,
+} from '../base/index.ts'
 import { checkedJson, list, object, throwJsonError } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
 import * as limits from './limits.ts'
@@ -23,7 +32,7 @@ export const DEFAULT_PARAMETERS = {
   roundTimeoutCapMs: 30_000,
 } as const
 
-const LIMITS: Readonly<Record<keyof Parameters, readonly [number, number]>> = {
+const PARAMETER_RANGES: Readonly<Record<keyof Parameters, readonly [number, number]>> = {
   blockIntervalMs: [0, limits.MAX_PARAMETER_MS],
   heartbeatMs: [1, limits.MAX_PARAMETER_MS],
   roundTimeoutMs: [1, limits.MAX_PARAMETER_MS],
@@ -32,14 +41,14 @@ const LIMITS: Readonly<Record<keyof Parameters, readonly [number, number]>> = {
   noticeBlocks: [limits.MIN_NOTICE_BLOCKS, limits.MAX_NOTICE_BLOCKS],
 }
 
-function name(value: unknown, where: string): string {
+function parseName(value: unknown, where: string): string {
   if (typeof value !== 'string' || value.length === 0 || value.length > limits.MAX_NAME_LENGTH)
     throwJsonError(where, `must be a text of 1 to ${limits.MAX_NAME_LENGTH} characters`)
   if (/\p{C}/u.test(value)) throwJsonError(where, 'must not contain control characters')
   return value
 }
 
-function address(value: unknown, where: string): string {
+function parseAddress(value: unknown, where: string): string {
   if (typeof value !== 'string' || !isMultiaddr(value))
     throwJsonError(where, `must be a multiaddr of at most ${limits.MAX_ADDRESS_LENGTH} characters`)
   if (!isAddress(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
@@ -50,70 +59,75 @@ function isMultiaddr(text: string): boolean {
   return text.length <= limits.MAX_ADDRESS_LENGTH && /^(?:\/[!-.0-~]+)+$/.test(text)
 }
 
+/** Whether a text is a multiaddr with a peer id, as a validator's address must be. */
 export function isAddress(text: string): boolean {
   return isMultiaddr(text) && text.includes('/p2p/')
 }
 
-function wholeNumber(value: unknown, where: string, [min, max]: readonly [number, number]): number {
+function parseWholeNumber(value: unknown, where: string, [min, max]: readonly [number, number]): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < min || value > max)
     throwJsonError(where, `must be a whole number from ${min} to ${max}`)
   return value
 }
 
-export function party(item: unknown, where: string): Party {
+export function parseParty(item: unknown, where: string): Party {
   const fields = object(item, where, ['name', 'publicKey'])
   return {
-    name: name(fields.name, `${where}.name`),
-    publicKey: publicKey(fields.publicKey, `${where}.publicKey`),
+    name: parseName(fields.name, `${where}.name`),
+    publicKey: parsePublicKey(fields.publicKey, `${where}.publicKey`),
   }
 }
 
-function validator(item: unknown, where: string): GenesisValidator {
-  const { addresses, ...rest } = object(item, where, ['name', 'publicKey', 'addresses'])
+function parseValidator(item: unknown, where: string): GenesisValidator {
+  const { addresses, ...party } = object(item, where, ['name', 'publicKey', 'addresses'])
   return {
-    ...party(rest, where),
-    addresses: list(addresses, `${where}.addresses`, [0, limits.MAX_ADDRESSES], address),
+    ...parseParty(party, where),
+    addresses: list(addresses, `${where}.addresses`, [0, limits.MAX_ADDRESSES], parseAddress),
   }
 }
 
-function distinct<P extends Party>(read: readonly P[], where: string): readonly P[] {
+function requireDistinctParties<P extends Party>(parties: readonly P[], where: string): readonly P[] {
   for (const field of ['name', 'publicKey'] as const) {
     const seen = new Set<string>()
-    for (const [i, party] of read.entries()) {
+    for (const [i, party] of parties.entries()) {
       const value = field === 'name' ? party.name : toHex(party.publicKey)
       if (seen.has(value)) throwJsonError(`${where}[${i}].${field}`, `"${value}" is there twice`)
       seen.add(value)
     }
   }
-  return read
+  return parties
 }
 
-function parameters(value: unknown): Parameters {
+function parseParties(value: unknown, where: string, min = 1): readonly Party[] {
+  return requireDistinctParties(list(value, where, [min, limits.MAX_PARTIES], parseParty), where)
+}
+
+function parseParameters(value: unknown): Parameters {
   const given = value === undefined ? {} : object(value, 'parameters', [], PARAMETER_NAMES)
-  const read: { -readonly [K in keyof Parameters]: number } = { ...DEFAULT_PARAMETERS }
-  for (const key of PARAMETER_NAMES)
-    if (given[key] !== undefined) read[key] = wholeNumber(given[key], `parameters.${key}`, LIMITS[key])
-  if (read.heartbeatMs < read.blockIntervalMs)
+  const parameters: { -readonly [K in keyof Parameters]: number } = { ...DEFAULT_PARAMETERS }
+  for (const name of PARAMETER_NAMES)
+    if (given[name] !== undefined)
+      parameters[name] = parseWholeNumber(given[name], `parameters.${name}`, PARAMETER_RANGES[name])
+
+  if (parameters.heartbeatMs < parameters.blockIntervalMs)
     throwJsonError('parameters.heartbeatMs', 'must not be below blockIntervalMs')
-  if (read.roundTimeoutCapMs < read.roundTimeoutMs)
+  if (parameters.roundTimeoutCapMs < parameters.roundTimeoutMs)
     throwJsonError('parameters.roundTimeoutCapMs', 'must not be below roundTimeoutMs')
-  return read
+  return parameters
 }
 
 /**
  * Returns the reason why these parameters would be invalid in a genesis file; undefined if they are valid.
  */
 export function parametersFault(given: Parameters): string | undefined {
-  const read = checkedJson('genesis-invalid', () => parameters(given))
-  return read.ok ? undefined : read.error.detail
+  const parsed = checkedJson('genesis-invalid', () => parseParameters(given))
+  return parsed.ok ? undefined : parsed.error.detail
 }
 
-/**
- * Reads the protocol version. Version 1 is expressed by omitting the field, so that older releases can still
- * read the file.
- */
-function protocolVersion(value: unknown): number {
-  const version = wholeNumber(value, 'protocolVersion', [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION])
+/** Version 1 is expressed by omitting the field, so that older releases can still read the file. */
+function parseProtocolVersion(value: unknown): number {
+  const range = [OLDEST_VERSION + 1, limits.MAX_PROTOCOL_VERSION] as const
+  const version = parseWholeNumber(value, 'protocolVersion', range)
   if (version > NEWEST_VERSION)
     throwJsonError(
       'protocolVersion',
@@ -127,47 +141,49 @@ export function parseGenesis(bytes: Uint8Array): Result<Genesis, CodedError<'gen
     return refuse('genesis-invalid', `${bytes.length} bytes, at most ${limits.MAX_GENESIS_BYTES}`)
   const text = fromUtf8(bytes)
   if (text === undefined) return refuse('genesis-invalid', 'not UTF-8')
-  const parties = (value: unknown, where: string, min = 1): readonly Party[] =>
-    distinct(list(value, where, [min, limits.MAX_PARTIES], party), where)
-  return checkedJson('genesis-invalid', () => {
-    const keys = ['network', 'time', 'validators', 'administrators', 'registrars', 'trustees']
-    const fields = object(JSON.parse(text), 'genesis', keys, ['parameters', 'protocolVersion', 'practice'])
-    if (fields.practice !== undefined && fields.practice !== true)
-      throwJsonError('practice', 'must be true or absent')
-    return {
-      network: name(fields.network, 'network'),
-      ...(fields.practice === true && { practice: true as const }),
-      time: wholeNumber(fields.time, 'time', [0, Number.MAX_SAFE_INTEGER]),
-      validators: distinct(
-        list(fields.validators, 'validators', [1, limits.MAX_VALIDATORS], validator),
-        'validators',
-      ),
-      administrators: parties(fields.administrators, 'administrators'),
-      registrars: parties(fields.registrars, 'registrars'),
-      trustees: parties(fields.trustees, 'trustees', 0),
-      parameters: parameters(fields.parameters),
-      ...(fields.protocolVersion !== undefined && {
-        protocolVersion: protocolVersion(fields.protocolVersion),
-      }),
-    }
+
+  return checkedJson('genesis-invalid', () => parseGenesisFields(JSON.parse(text)))
+}
+
+function parseGenesisFields(json: unknown): Genesis {
+  const required = ['network', 'time', 'validators', 'administrators', 'registrars', 'trustees']
+  const fields = object(json, 'genesis', required, ['parameters', 'protocolVersion', 'practice'])
+  const { practice, protocolVersion } = fields
+  if (practice !== undefined && practice !== true) throwJsonError('practice', 'must be true or absent')
+
+  return present({
+    network: parseName(fields.network, 'network'),
+    practice: practice as true | undefined,
+    time: parseWholeNumber(fields.time, 'time', [0, Number.MAX_SAFE_INTEGER]),
+    validators: requireDistinctParties(
+      list(fields.validators, 'validators', [1, limits.MAX_VALIDATORS], parseValidator),
+      'validators',
+    ),
+    administrators: parseParties(fields.administrators, 'administrators'),
+    registrars: parseParties(fields.registrars, 'registrars'),
+    trustees: parseParties(fields.trustees, 'trustees', 0),
+    parameters: parseParameters(fields.parameters),
+    protocolVersion: protocolVersion === undefined ? undefined : parseProtocolVersion(protocolVersion),
   })
 }
 
 export function genesisFile(genesis: Genesis): Uint8Array {
-  const party = ({ name, publicKey }: Party) => ({ name, publicKey: toHex(publicKey) })
+  const formatParty = ({ name, publicKey }: Party) => ({ name, publicKey: toHex(publicKey) })
+
+  // `JSON.stringify` leaves out the fields that are undefined.
   const file = {
     network: genesis.network,
-    ...(genesis.practice && { practice: true }),
+    practice: genesis.practice ? true : undefined,
     time: genesis.time,
     validators: genesis.validators.map((validator) => ({
-      ...party(validator),
+      ...formatParty(validator),
       addresses: validator.addresses,
     })),
-    administrators: genesis.administrators.map(party),
-    registrars: genesis.registrars.map(party),
-    trustees: genesis.trustees.map(party),
+    administrators: genesis.administrators.map(formatParty),
+    registrars: genesis.registrars.map(formatParty),
+    trustees: genesis.trustees.map(formatParty),
     parameters: Object.fromEntries(PARAMETER_NAMES.map((name) => [name, genesis.parameters[name]])),
-    ...(genesis.protocolVersion !== undefined && { protocolVersion: genesis.protocolVersion }),
+    protocolVersion: genesis.protocolVersion,
   }
   return utf8(`${JSON.stringify(file, null, 2)}\n`)
 }
@@ -176,7 +192,7 @@ export function networkIdOf(file: Uint8Array): Uint8Array {
   return sha256(file)
 }
 
-export function publicKey(value: unknown, where: string): Uint8Array {
+export function parsePublicKey(value: unknown, where: string): Uint8Array {
   const key = typeof value === 'string' ? fromHex(value, PUBLIC_KEY_BYTES) : undefined
   return key ?? throwJsonError(where, `must be ${2 * PUBLIC_KEY_BYTES} lower-case hexadecimal digits`)
 }

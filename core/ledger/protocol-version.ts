@@ -171,7 +171,7 @@ export function applies(rule: ProtocolRule, where: number | VersionedBlock): boo
 export function applies(rule: RecordRule, where: Recorded): boolean
 export function applies(rule: ProtocolRule, where: number | VersionedBlock | Recorded): boolean {
   const flag = FLAGS[rule]
-  if (typeof where === 'number') return numbered(where)?.[flag] === true
+  if (typeof where === 'number') return versionByNumber(where)?.[flag] === true
   if ('versionRules' in where)
     return where.versionRules?.[flag] === true || (where.isPool === true && rule === 'limits')
   // A record does not state a version. It shows only which of the later fields it has, and since when.
@@ -181,8 +181,8 @@ export function applies(rule: ProtocolRule, where: number | VersionedBlock | Rec
   return rule in DRAFT_RULES ? draftedAt(where) > 0 : where.safeguards !== undefined
 }
 
-/** Returns the version with this number. A later version than this release knows counts as the newest. */
-function numbered(version: number): Version | undefined {
+/** A later version than this release knows counts as the newest. */
+function versionByNumber(version: number): Version | undefined {
   return VERSIONS[Math.min(version, NEWEST_VERSION) - OLDEST_VERSION]
 }
 
@@ -196,7 +196,7 @@ export function draftedAt({ safeguards }: Recorded): number {
 
 /** Returns how long a network of this protocol version may rest, in milliseconds; 0 if it never rests. */
 export function longestRestMs(version: number = OLDEST_VERSION): number {
-  return numbered(version)?.rest?.restMs ?? 0
+  return versionByNumber(version)?.rest?.restMs ?? 0
 }
 
 /** Returns the longest time between two blocks of a network that is awake, in milliseconds. */
@@ -204,7 +204,7 @@ export function longestHeartbeatMs(
   { heartbeatMs }: { readonly heartbeatMs: number },
   version: number = OLDEST_VERSION,
 ): number {
-  if (!numbered(version)?.[BLOCK_RULES.slowHeartbeat]) return heartbeatMs
+  if (!versionByNumber(version)?.[BLOCK_RULES.slowHeartbeat]) return heartbeatMs
   return Math.max(heartbeatMs, Math.min(SLOW_HEARTBEATS * heartbeatMs, MAX_SLOW_HEARTBEAT_MS))
 }
 
@@ -220,10 +220,12 @@ export interface Release {
   readonly versions: readonly VersionRules[]
 }
 
+/** Returns the newest protocol version that a release supports. */
 export function newestOf({ oldest, versions }: Release): number {
   return oldest + versions.length - 1
 }
 
+/** Returns the rules of a protocol version; undefined if the release does not support it. */
 export function rulesOf({ oldest, versions }: Release, version: number): VersionRules | undefined {
   return versions[version - oldest]
 }

@@ -53,7 +53,7 @@ const LATER_TEMPLATES = {
 } as const
 
 const TEMPLATES: typeof SENTENCES & typeof LATER_TEMPLATES = { ...SENTENCES, ...LATER_TEMPLATES }
-const BLANK = /\{(\w+)\}/g
+const BLANK = /\{\w+\}/g
 
 export type CauseCode = keyof typeof TEMPLATES
 
@@ -70,29 +70,31 @@ type Value = string | number | bigint | readonly Cause[]
 type Values<C extends CauseCode> = Readonly<Record<Blanks<(typeof TEMPLATES)[C]>, Value>>
 
 /** Returns the names of a code's values, in order; undefined if there is no such code. */
-export function blanksOf(code: string): readonly string[] | undefined {
+export function valueNamesOf(code: CauseCode): readonly string[]
+export function valueNamesOf(code: string): readonly string[] | undefined
+export function valueNamesOf(code: string): readonly string[] | undefined {
   if (!Object.hasOwn(TEMPLATES, code)) return undefined
-  return [...TEMPLATES[code as CauseCode].matchAll(BLANK)].map(([, blank]) => blank!)
+  return [...TEMPLATES[code as CauseCode].matchAll(BLANK)].map(([blank]) => blank.slice(1, -1))
 }
 
 export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause {
-  const given = blanksOf(code)!.map((blank): Value => values[blank as keyof Values<C>])
-  return { code, values: given.map((value) => (typeof value === 'object' ? value : String(value))) }
+  const ordered = valueNamesOf(code).map((name): Value => values[name as keyof Values<C>])
+  return { code, values: ordered.map((value) => (typeof value === 'object' ? value : String(value))) }
 }
 
-/** Words a cause in English. Braces in the values stay as they are. */
-export function causeSentence({ code, values }: Cause): string {
+/** Fills the blanks of a cause's sentence. Braces in the values stay as they are. */
+export function formatCauseInEnglish({ code, values }: Cause): string {
   const texts = values.map((value) =>
-    typeof value === 'string' ? value : value.map(causeSentence).join('; '),
+    typeof value === 'string' ? value : value.map(formatCauseInEnglish).join('; '),
   )
   return TEMPLATES[code].replace(BLANK, () => texts.shift() ?? '')
 }
 
 /** Keeps the first parts or faults of a cause, so that the summary of its election stays small. */
-export function cutCause({ code, values }: Cause): Cause {
+export function truncateCause({ code, values }: Cause): Cause {
   return {
     code,
-    values: values.map((one) => (typeof one === 'string' ? one : one.slice(0, MAX_CAUSE_PARTS))),
+    values: values.map((value) => (typeof value === 'string' ? value : value.slice(0, MAX_CAUSE_PARTS))),
   }
 }
 
@@ -100,20 +102,23 @@ export function cutCause({ code, values }: Cause): Cause {
 const MAX_NAMES = 4
 
 /** Lists the first names, and counts the others. */
-export function joinedNames(all: readonly string[]): string | readonly Cause[] {
-  const names = all.slice(0, MAX_NAMES).join(', ')
-  return all.length > MAX_NAMES ? [causeOf('moreNames', { names, count: all.length - MAX_NAMES })] : names
+export function abbreviateNames(names: readonly string[]): string | readonly Cause[] {
+  const listed = names.slice(0, MAX_NAMES).join(', ')
+  if (names.length <= MAX_NAMES) return listed
+  return [causeOf('moreNames', { names: listed, count: names.length - MAX_NAMES })]
 }
 
 /** Shortens a reason to `MAX_REASON_BYTES` of UTF-8, with an ellipsis at the end if it was longer. */
-export function cutReason(text: string): string {
+export function truncateReason(text: string): string {
   if (utf8(text).length <= MAX_REASON_BYTES) return text
-  let cut = ''
-  let bytes = 3
+
+  const ellipsis = '\u2026'
+  let kept = ''
+  let bytes = utf8(ellipsis).length
   for (const character of text) {
     bytes += utf8(character).length
     if (bytes > MAX_REASON_BYTES) break
-    cut += character
+    kept += character
   }
-  return `${cut}\u2026`
+  return kept + ellipsis
 }

@@ -14,7 +14,7 @@ import { assert } from '../../core/base/index.ts'
 import {
   beleniosElection,
   decodeBlock,
-  decodeSparingWithId,
+  decodeLazilyWithId,
   type FindBelenios,
 } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
@@ -165,7 +165,7 @@ export class BallotRecheck {
     // state at the block's height.
     const findElection: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
-      const decoded = decodeSparingWithId(encoded, findElection)
+      const decoded = decodeLazilyWithId(encoded, findElection)
       if (!decoded.ok) return undefined
       const { transaction, id } = decoded.value
       if (transaction.kind !== 'ballot' || chain.isVerified(id)) continue

@@ -14,8 +14,8 @@ import {
   blockId,
   decodeBlock,
   decodeHeaderOf,
+  decodeLazilyWithId,
   decodeReferring,
-  decodeSparingWithId,
   decodeWholeBlock,
   executeWholeBlock,
   validatorsRoot,
@@ -122,7 +122,7 @@ export async function commitProvenBlock(
   if (height === chain.height() && id !== toHex(chain.state().head.id)) throw createForkError(height)
   if (height !== chain.height() + 1) return
 
-  const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid), decodeSparingWithId)
+  const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid), decodeLazilyWithId)
   await executeAndCommit(block, certificate, proofsBy, dependencies)
 }
 

@@ -20,7 +20,7 @@
 import { setMaxListeners } from 'node:events'
 import { assert, fromHex, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
-import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
+import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
@@ -257,7 +257,7 @@ export class BlockAssembly {
         bytes += offered.bytes.length
 
         // Copy the bytes, because a view would keep the peer's whole message in memory.
-        const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
+        const decoded = decodeLazilyWithId(new Uint8Array(offered.bytes), electionBy)
         // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
         // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return

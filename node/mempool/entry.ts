@@ -6,7 +6,7 @@ import { toHex, unwrap } from '../../core/base/index.ts'
 import { EncodedBallot } from '../../core/election/index.ts'
 import {
   type Decoded,
-  decodeSparing,
+  decodeLazily,
   type FindBelenios,
   type RejectionCode,
   type State,
@@ -123,7 +123,7 @@ export function copyEntry(
   // Decode a ballot again from the copied bytes, because a decoded ballot keeps references into the bytes
   // that it was decoded from. Other transactions keep no such references.
   const transaction =
-    entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, findElection)) : entry.transaction
+    entry.transaction.kind === 'ballot' ? unwrap(decodeLazily(bytes, findElection)) : entry.transaction
 
   const copy = {
     transaction,

@@ -7,7 +7,7 @@
  */
 import { assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
-import { beleniosElection, carried, decodeSparing } from '../../core/ledger/index.ts'
+import { attachId, beleniosElection, decodeLazily } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
@@ -107,7 +107,7 @@ export class Mempool {
    * transaction is malformed.
    */
   findQuotaClaim(bytes: Uint8Array): QuotaClaim | undefined {
-    const decoded = decodeSparing(bytes, this.#findElection)
+    const decoded = decodeLazily(bytes, this.#findElection)
     if (!decoded.ok) return undefined
 
     const transaction = decoded.value
@@ -249,7 +249,7 @@ export class Mempool {
           continue
         }
 
-        const decoded = decodeSparing(offered.bytes, this.#findElection)
+        const decoded = decodeLazily(offered.bytes, this.#findElection)
         if (decoded.ok) {
           prechecks.push(this.#precheck(decoded.value, offered, from, isOurs, isWithinRate, toVerify))
         } else {
@@ -308,7 +308,7 @@ export class Mempool {
     }
 
     // Compute the id, and look for an earlier copy.
-    const decoded = carried(transaction, bytes)
+    const decoded = attachId(transaction, bytes)
     const { id } = decoded
     const earlier = this.#store.find(id)
     if (isOurs && earlier !== undefined) this.#store.adoptForGossip(earlier)

@@ -3,7 +3,13 @@
  * So a voter needs one request for the ballot and its proof.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
-import { encodeBallotProof, isEvicted, isOnBoard, proveBallot, replacingId } from '../../core/ledger/index.ts'
+import {
+  computeReplacingBallotId,
+  encodeBallotProof,
+  isEvicted,
+  isOnBoard,
+  proveBallot,
+} from '../../core/ledger/index.ts'
 import {
   decodeCastRequest,
   encodeOutcomes,
@@ -37,7 +43,7 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     await waitForBatch()
     const outcomes = await submissions.submit([cast], from, signal)
 
-    const id = toHex(replacingId(cast.bytes) ?? ballotId)
+    const id = toHex(computeReplacingBallotId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
       mempool.get(id) === undefined || clock.monotonic() >= deadline || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots

@@ -2,7 +2,12 @@
  * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
  * voter was struck off the roll, or if it stayed sealed.
  */
-import { countSortedBallots, electionRecord, leftOutBallots, leftOutCount } from '../../core/ledger/index.ts'
+import {
+  countLeftOutBallots,
+  countSortedBallots,
+  electionRecord,
+  leftOutBallots,
+} from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodeIndexedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -31,7 +36,7 @@ export async function* streamLeftOutBallots(
 ): AsyncGenerator<Uint8Array> {
   const { uuid, from } = requireWellFormed(decodeLeftOutRequest(request))
   const record = electionRecord(chain.state(), uuid)
-  if (record === undefined || leftOutCount(record) === 0) return
+  if (record === undefined || countLeftOutBallots(record) === 0) return
 
   // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
   const findLeftOutFrom = async (start: number) => {

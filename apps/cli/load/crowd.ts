@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assert, unwrap } from '../../../core/base/index.ts'
 import type { AnyElection } from '../../../core/election/index.ts'
-import { carried, decodeSparing } from '../../../core/ledger/index.ts'
+import { attachId, decodeLazily } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import { type DeviceOptions, SimulatedBrowser } from './device.ts'
@@ -34,10 +34,10 @@ export interface CrowdOutcome {
 
 /** Adds to a prepared ballot what the requests about it need. */
 export function readyBallot(election: AnyElection, offered: OfferedTransaction): ReadyBallot {
-  const transaction = unwrap(decodeSparing(offered.bytes, () => election))
+  const transaction = unwrap(decodeLazily(offered.bytes, () => election))
   assert(transaction.kind === 'ballot', 'a file of ballots has only ballots')
   const { uuid, credential } = transaction.ballot
-  return { ...offered, uuid, credential, ballotId: carried(transaction, offered.bytes, () => election).hash }
+  return { ...offered, uuid, credential, ballotId: attachId(transaction, offered.bytes, () => election).hash }
 }
 
 /** Returns how many files and sockets this process may open. */

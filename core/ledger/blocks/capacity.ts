@@ -1,7 +1,7 @@
 /** Checks the size, the cost and the order of a block's transactions. */
 
 import { compareBytes, ok, type Result, refuse } from '../../base/index.ts'
-import { kindOf } from '../kinds/kinds.ts'
+import { rulesOfKind } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { findEntry, nextBlock, nextRules, type State } from '../state/state.ts'
@@ -39,7 +39,7 @@ export function blockRoom(state?: State): BlockRoom {
     ceremonyOf: (uuid) => state && measureCeremony(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
   }
   const costOf = (transaction: Transaction): number => {
-    const { cost } = kindOf(transaction.kind)
+    const { cost } = rulesOfKind(transaction.kind)
     return cost === 'none' ? 0 : cost(transaction, prices)
   }
 

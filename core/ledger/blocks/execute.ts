@@ -18,8 +18,8 @@ import { addBallots, ballotId, type WeightedBallot } from '../../election/index.
 import { applyBallots } from '../ballots/ballot.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import { beginGovernance } from '../governance/governance.ts'
-import { checkIn, verifyIn } from '../kinds/check.ts'
-import { dependsOnState, kindOf, uuidOf } from '../kinds/kinds.ts'
+import { checkInContext, verifyInContext } from '../kinds/check.ts'
+import { dependsOnState, electionUuidOf, rulesOfKind } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
@@ -110,11 +110,11 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
 /** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
 export function executeTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction, id } = decoded
-  const checked = checkIn(transaction, workspace)
+  const checked = checkInContext(transaction, workspace)
   if (!checked.ok) return checked
 
   const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
-  const verified = isVerified ? checked : verifyIn(transaction, workspace)
+  const verified = isVerified ? checked : verifyInContext(transaction, workspace)
   if (!verified.ok) return verified
 
   assert(transaction.kind === 'ballot' || workspace.cast.size === 0, "a block's ballots come last")
@@ -123,13 +123,13 @@ export function executeTransaction(workspace: BlockWorkspace, decoded: Decoded):
 
 function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction } = decoded
-  const kind = kindOf(transaction.kind)
+  const kind = rulesOfKind(transaction.kind)
   if (kind.phases === 'none') {
     workspace.state = kind.apply(workspace.state, transaction, workspace, decoded)
     return ok(undefined)
   }
 
-  const election = workspace.find(uuidOf(transaction))
+  const election = workspace.find(electionUuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
   const current = upgradeSafeguards(election, workspace)
   const applied = isRecordKind(kind)
@@ -272,11 +272,11 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
 }
 
 function findWithdrawnBallots(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
-  const kind = kindOf(transaction.kind)
+  const kind = rulesOfKind(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)
 
-  const election = find(uuidOf(transaction))
+  const election = find(electionUuidOf(transaction))
   if (election === undefined || hasEnded(election.record)) return []
   return kind.withdraws(asLive(election), transaction)
 }

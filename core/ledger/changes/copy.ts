@@ -13,7 +13,7 @@ import { encodeCompanion, splitDescription } from '../../election/rules/index.ts
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
-import { electoratesOf, INCOMPLETE_POLL, originOf } from '../record/group.ts'
+import { electoratesOf, firstOriginalOf, INCOMPLETE_POLL } from '../record/group.ts'
 import { isVoided, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
@@ -68,7 +68,7 @@ export function pollCopyError(copy: WithCompanion, find: FindElection): string |
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
 
-  const origin = originOf(original, createRecordFinder(find))
+  const origin = firstOriginalOf(original, createRecordFinder(find))
   if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
     ? undefined

@@ -11,7 +11,7 @@ import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
 import { reviewedFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
-import { hasFinalTally, leftOutCount } from '../record/course.ts'
+import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { trusteesOf } from '../record/trustees.ts'
 import { type ElectionState, isLeftOut } from '../state/election-state.ts'
@@ -45,7 +45,7 @@ export function* leftOutBallots(
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
   const election = findElection(state, uuid)
-  if (election === undefined || leftOutCount(election.record) === 0) return
+  if (election === undefined || countLeftOutBallots(election.record) === 0) return
 
   const end = Math.min(to, countSortedBallots(election.record))
   for (let position = from; position < end; position++)
@@ -136,7 +136,7 @@ async function* streamEntries(
  */
 function* keptBallotIds(election: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = election
-  const isWhole = leftOutCount(record) === 0
+  const isWhole = countLeftOutBallots(record) === 0
   const length = countSortedBallots(record)
   for (let position = 0; position < length; position++)
     if (isWhole || !isLeftOut(election, voterAt(voters, position))) yield valueAt(ballots, position)

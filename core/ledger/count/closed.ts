@@ -13,9 +13,9 @@
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { closingOf, madeStrikes, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
-import { countedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
-import { sealsFewBallots, tooFewBallots } from '../record/preconditions.ts'
+import { closingOf, countMadeStrikes, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
+import { electionsCountedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
+import { findBallotShortage, sealsFewBallots } from '../record/preconditions.ts'
 import { isMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
 import { waitingRequestsOf } from '../requests/waiting.ts'
@@ -66,7 +66,7 @@ export function createWaitFinder(find: FindRecord, at: ElapsedTime): (record: El
     const cached = cache.get(record.draft.uuid)
     if (cached !== undefined) return cached
 
-    const members = countedWith(record, find)
+    const members = electionsCountedWith(record, find)
     const groupTimes = computeGroupTimes(members, at.time)
     const closed = members.filter((member) => isBeforeCount(member) && !canGetBallots(member, at.time))
     const areAllDue = closed.every(
@@ -139,7 +139,7 @@ function reasonToWait(
   calmAt = 0,
 ): CountAwaits | undefined {
   if (groupTimes.copyVotesUntil > 0 && !isCountReleased(record)) return 'voting' // [C4]
-  if (tooFewBallots(record) && !(isCountReleased(record) && sealsFewBallots(record))) return 'ballots'
+  if (findBallotShortage(record) && !(isCountReleased(record) && sealsFewBallots(record))) return 'ballots'
   if (isCountReleased(record)) return undefined
 
   if (provisionsOf(record).release) return 'release'
@@ -169,7 +169,9 @@ export function countUnfinishedStrikes(record: ElectionRecord, find: FindRecord)
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
   return Math.max(
     undecidedStrikes(record),
-    ...originals.map((original) => undecidedStrikes(original) + madeStrikes(original) - madeStrikes(record)),
+    ...originals.map(
+      (original) => undecidedStrikes(original) + countMadeStrikes(original) - countMadeStrikes(record),
+    ),
   )
 }
 

@@ -15,9 +15,9 @@ import { NO_FACTOR_PROOF, withResult } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
   areDecryptionsComplete,
+  describeTrustee,
   neededOwners,
   ownerOf,
-  trusteeName,
   trusteePlace,
   verificationKeyOf,
 } from '../record/trustees.ts'
@@ -25,7 +25,7 @@ import { asLoaded, type ElectionState, withRecord } from '../state/election-stat
 import { withFactorProof } from '../state/update.ts'
 import {
   type ApplyResult,
-  cappedCost,
+  capCost,
   decryptionPoints,
   type KindRules,
   type StateContext,
@@ -41,7 +41,7 @@ export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
   apply: applyDecryption,
-  cost: ({ decryption }) => cappedCost(decryptionPoints(decryption)),
+  cost: ({ decryption }) => capCost(decryptionPoints(decryption)),
 }
 
 function refuseUnknownTrustee(trustee: Uint8Array): Checked {
@@ -62,16 +62,16 @@ function checkDecryption(
   if (owner === undefined)
     return refuse(
       'trustee-excluded',
-      `${trusteeName(draft, trusteeIndex)} was left out of the ceremony and has no share`,
+      `${describeTrustee(draft, trusteeIndex)} was left out of the ceremony and has no share`,
     )
 
   if (decryptions.some((given) => given.owner === owner))
     return refuse(
       'decryption-exists',
-      `${trusteeName(draft, trusteeIndex)} has published its decryption already`,
+      `${describeTrustee(draft, trusteeIndex)} has published its decryption already`,
     )
   if (applies('factorProofs', record) && factorProof === undefined)
-    return refuse('decryption-invalid', `of ${trusteeName(draft, trusteeIndex)}: ${NO_FACTOR_PROOF}`)
+    return refuse('decryption-invalid', `of ${describeTrustee(draft, trusteeIndex)}: ${NO_FACTOR_PROOF}`)
   return neededOwners(record, ceremony).includes(owner)
     ? ok(undefined)
     : refuse(
@@ -102,7 +102,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const statement = [found.election, found.tally, key]
   if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return ok(undefined)
 
-  const author = trusteeName(record.draft, trusteeIndex)
+  const author = describeTrustee(record.draft, trusteeIndex)
   const decoded = decodePartialDecryption(transaction.decryption)
   if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)

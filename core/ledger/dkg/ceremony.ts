@@ -48,7 +48,7 @@ import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { type Cause, causeOf, causeSentence, joinedNames } from '../reasons.ts'
+import { abbreviateNames, type Cause, causeOf, formatCauseInEnglish } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
@@ -228,7 +228,7 @@ export function leaveOut(
 }
 
 export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
-  return causeSentence(faultCause(draft, fault))
+  return formatCauseInEnglish(faultCause(draft, fault))
 }
 
 export function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
@@ -256,7 +256,7 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  * only steps are commitments and dealings.
  */
 export function stepText(ceremony: Ceremony): string {
-  return causeSentence(stepCause(ceremony))
+  return formatCauseInEnglish(stepCause(ceremony))
 }
 
 function stepCause({ step, members }: Ceremony): Cause {
@@ -266,14 +266,14 @@ function stepCause({ step, members }: Ceremony): Cause {
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
-  return ceremonyWaits(draft, ceremony).map(causeSentence)
+  return ceremonyWaits(draft, ceremony).map(formatCauseInEnglish)
 }
 
 /** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */
 export function ceremonyWaits(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
   if (ceremony.step === 'done') return []
   const all = allTrustees(draft)
-  const names = joinedNames(awaitedPlaces(ceremony).map((place) => all[place]?.name ?? ''))
+  const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => all[place]?.name ?? ''))
   const { attempt } = ceremony
   const first = [stepCause(ceremony)]
   const step = attempt > 1 ? [causeOf('laterAttempt', { step: first, attempt })] : first

@@ -6,7 +6,7 @@
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
-import { allTrustees, trusteeName, trusteePlace } from '../record/trustees.ts'
+import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
 import { asLoaded, type ElectionState } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { failElection, freezeIfReady } from '../state/lifecycle.ts'
@@ -20,7 +20,7 @@ import type {
   KindRules,
   StateContext,
 } from '../transactions/kind.ts'
-import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import { capCost, checkInElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
 import type { CeremonyOutcome } from './ceremony.ts'
@@ -96,7 +96,7 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
     const size = ceremonyOf(uuid)
     if (size === undefined) return 0
     const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
-    return cappedCost(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
+    return capCost(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
   },
 }
 
@@ -143,14 +143,14 @@ function checkStepContext(
   const parts: Parts | undefined =
     ceremony.mandatory[place] ?? ceremony.members.find((one) => one.place === place)
   if (parts === undefined)
-    return refuse('trustee-excluded', `${trusteeName(draft, place)} was left out of the ceremony`)
+    return refuse('trustee-excluded', `${describeTrustee(draft, place)} was left out of the ceremony`)
   if (attempt !== ceremony.attempt)
     return refuse('wrong-attempt', `the ceremony is in attempt ${ceremony.attempt}, not ${attempt}`)
   if (step !== ceremony.step)
     return refuse('wrong-step', `the ceremony is at its step "${ceremony.step}", this belongs to "${step}"`)
   return parts[part] === undefined
     ? ok(undefined)
-    : refuse('step-done', `${trusteeName(draft, place)} has published its ${name} already`)
+    : refuse('step-done', `${describeTrustee(draft, place)} has published its ${name} already`)
 }
 
 /** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
@@ -192,11 +192,14 @@ function proofsOf<T extends CeremonyAct>(
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
 ): KindProofs<T> {
   const verify = (act: T, known: StateContext): Checked =>
-    inElection(act.uuid, known, (entry) => {
+    checkInElection(act.uuid, known, (entry) => {
       const election = asLoaded(entry)
       const error = faultOf(election, act, known.state.networkId)
       if (error === undefined) return ok(undefined)
-      return refuse(code, `of ${trusteeName(election.record.draft, authorIndex(election, act))}: ${error}`)
+      return refuse(
+        code,
+        `of ${describeTrustee(election.record.draft, authorIndex(election, act))}: ${error}`,
+      )
     })
   return { verify, isLasting: true }
 }
@@ -222,7 +225,10 @@ function applyCertificate(
   const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
   return twin === undefined
     ? published(election, act, { certificate }, block)
-    : refuse('ceremony-invalid', `the verification key of ${trusteeName(election.record.draft, twin.place)}`)
+    : refuse(
+        'ceremony-invalid',
+        `the verification key of ${describeTrustee(election.record.draft, twin.place)}`,
+      )
 }
 
 /**

@@ -14,7 +14,7 @@ import {
   isUuid,
   parseAnyQuestions,
 } from '../../election/index.ts'
-import { party, publicKey } from '../genesis.ts'
+import { parseParty, parsePublicKey } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { draftCodec } from '../record/record.ts'
 import { allTrustees } from '../record/trustees.ts'
@@ -251,8 +251,13 @@ function draftOf(json: unknown): ElectionDraft {
       typeof value === 'number' ? value : throwJsonError(where, 'must be a number'),
     ),
     questions: questions.ok ? questions.value : throwJsonError('questions', questions.error.detail),
-    registrars: list(fields.registrars, 'registrars', [0, limits.MAX_REGISTRARS], publicKey),
-    mandatoryTrustees: list(fields.mandatoryTrustees, 'mandatoryTrustees', [0, limits.MAX_TRUSTEES], party),
-    trustees: list(fields.trustees, 'trustees', [0, limits.MAX_TRUSTEES], party),
+    registrars: list(fields.registrars, 'registrars', [0, limits.MAX_REGISTRARS], parsePublicKey),
+    mandatoryTrustees: list(
+      fields.mandatoryTrustees,
+      'mandatoryTrustees',
+      [0, limits.MAX_TRUSTEES],
+      parseParty,
+    ),
+    trustees: list(fields.trustees, 'trustees', [0, limits.MAX_TRUSTEES], parseParty),
   }
 }

@@ -10,7 +10,7 @@ import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
-import { companionError, companionOf, type WithCompanion } from '../record/companion.ts'
+import { companionOf, findCompanionError, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
@@ -94,7 +94,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     namesError(chosenTrustees(transaction, at), genesis) ??
     quotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
     accompaniedExchangeError(transaction) ??
-    companionError(transaction) ??
+    findCompanionError(transaction) ??
     closingRangeError(transaction) ??
     returnCodesError(transaction) ??
     membershipError(transaction, at) ??

@@ -6,7 +6,7 @@
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
-import { administratorOf, presentDraft } from '../record/registrars.ts'
+import { administratorOf, draftWithSuccessors } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { genesisAt } from '../state/amendments.ts'
@@ -52,7 +52,7 @@ export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
 export function chosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
   const predecessor = predecessorOf(drafted, at)
-  const inherited = predecessor === undefined ? [] : allTrustees(presentDraft(predecessor))
+  const inherited = predecessor === undefined ? [] : allTrustees(draftWithSuccessors(predecessor))
   return allTrustees(drafted.draft).filter(
     ({ name, publicKey }) =>
       !inherited.some((one) => one.name === name && equalBytes(one.publicKey, publicKey)),
@@ -102,11 +102,14 @@ export function keepsOfficers(
   if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
   const { registrars, registrarThreshold } = copy.draft
   return hasOfficersOf(
-    { ...copy, draft: { ...presentDraft(original), registrars, registrarThreshold } },
+    { ...copy, draft: { ...draftWithSuccessors(original), registrars, registrarThreshold } },
     original,
   )
 }
 
 function hasOfficersOf({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
-  return officersText(administrator, draft) === officersText(administratorOf(earlier), presentDraft(earlier))
+  return (
+    officersText(administrator, draft) ===
+    officersText(administratorOf(earlier), draftWithSuccessors(earlier))
+  )
 }

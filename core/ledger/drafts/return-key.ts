@@ -11,12 +11,12 @@ import { contextOf } from '../dkg/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/preconditions.ts'
-import { presentDraft, printerOf } from '../record/registrars.ts'
+import { draftWithSuccessors, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
 import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import type { KindRules } from '../transactions/kind.ts'
-import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
+import { capCost, checkInElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 
@@ -25,13 +25,13 @@ export const NEW_RETURN_KEY: KindRules<'returnKey'> = {
   phases: ['draft'],
   check: checkReturnKey,
   proofs: {
-    verify: (act, known) => inElection(act.uuid, known, (election) => verifyReturnKey(election, act)),
+    verify: (act, known) => checkInElection(act.uuid, known, (election) => verifyReturnKey(election, act)),
     isLasting: true,
   },
   apply: (election, { key }) => ok(freezeIfReady(withRecord(election, { returnKey: key }))),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
-    return size === undefined ? 0 : cappedCost(size.threshold + 1 + polynomialsPoints(size))
+    return size === undefined ? 0 : capCost(size.threshold + 1 + polynomialsPoints(size))
   },
 }
 
@@ -41,7 +41,7 @@ function checkReturnKey(
   { registrar }: TransactionOf<'returnKey'>,
 ): Checked {
   if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
-  if (!equalBytes(registrar, printerOf(presentDraft(record))))
+  if (!equalBytes(registrar, printerOf(draftWithSuccessors(record))))
     return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
   if (record.roll === undefined) return refuse('wrong-phase', 'the roll is not accepted yet')
@@ -86,5 +86,5 @@ export function returnKeyBody(
   const { uuid, trusteeThreshold: threshold } = record.draft
   const encryptionKeys = ceremony.members.map((member) => certificateOf(member).encryption)
   const key = dealReturnKey(secret, { networkId, uuid, threshold, encryptionKeys }, random)
-  return { kind: 'returnKey', uuid, registrar: printerOf(presentDraft(record)), key }
+  return { kind: 'returnKey', uuid, registrar: printerOf(draftWithSuccessors(record)), key }
 }

@@ -12,22 +12,23 @@ import { phaseAt } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
 import { createElectionFinder, nextRules } from '../state/state.ts'
 import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
-import { checkNotRemoved, inElection, isRecordKind } from '../transactions/kind.ts'
+import { checkInElection, checkNotRemoved, isRecordKind } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
-import { kindOf, uuidOf } from './kinds.ts'
+import { electionUuidOf, rulesOfKind } from './kinds.ts'
 
 /**
  * Checks whether a transaction may enter the mempool at `time`. Verifies no proofs. The limits on each party
  * apply even if the network's protocol version lets blocks exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
-  if (kindOf(transaction.kind).hasSlowCheck) {
-    const author = verifyAnyAuthor(state, transaction)
+  if (rulesOfKind(transaction.kind).hasSlowCheck) {
+    const author = verifyAuthorIfAny(state, transaction)
     if (!author.ok) return author
   }
-  return checkIn(transaction, {
+
+  return checkInContext(transaction, {
     state,
     find: createElectionFinder(state),
     time,
@@ -37,59 +38,65 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
 }
 
 /** Runs the cheap checks on a transaction for the next block. */
-export function checkIn(transaction: Transaction, at: CheckContext): Checked {
-  const known = checkVersion(transaction, at)
-  if (!known.ok) return known
-  const kind = kindOf(transaction.kind)
-  if (kind.phases === 'none') return kind.check(at.state, transaction, at)
-  return inElection(uuidOf(transaction), at, (election) =>
-    checkOnElection(kind, upgradeSafeguards(election, at), transaction, at),
+export function checkInContext(transaction: Transaction, context: CheckContext): Checked {
+  const version = checkVersion(transaction, context)
+  if (!version.ok) return version
+
+  const rules = rulesOfKind(transaction.kind)
+  if (rules.phases === 'none') return rules.check(context.state, transaction, context)
+  return checkInElection(electionUuidOf(transaction), context, (election) =>
+    checkElectionRules(rules, upgradeSafeguards(election, context), transaction, context),
   )
 }
 
-function checkVersion(transaction: Transaction, at: CheckContext): Checked {
+function checkVersion(transaction: Transaction, context: CheckContext): Checked {
   const { kind } = transaction
-  if (at.versionRules?.takes(kind) !== true)
+  if (context.versionRules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
-  if (applies('longerForms', at) || !isInLongerForm(transaction)) return ok(undefined)
+
+  if (applies('longerForms', context) || !isInLongerForm(transaction)) return ok(undefined)
   return refuse(
     'wrong-version',
     'companions, details of paper totals, steps and proofs of factors need protocol version 4',
   )
 }
 
-function checkOnElection(
-  kind: ElectionKind<Transaction>,
+function checkElectionRules(
+  rules: ElectionKind<Transaction>,
   election: ElectionEntry,
   transaction: Transaction,
-  at: CheckContext,
+  context: CheckContext,
 ): Checked {
-  const { phases, usesRecordedPhase, isReplacedByRequest, explainPhase } = kind
+  const { phases, usesRecordedPhase, isReplacedByRequest, explainPhase } = rules
   if ('registrar' in transaction && seatOf(election.record, transaction.registrar) < 0) {
     const key = toHex(transaction.registrar)
     return refuse('unknown-registrar', `the election has no registrar with the key ${key}`)
   }
-  const inOffice = checkOffice(transaction, at)
+  const inOffice = checkAuthorInOffice(transaction, context)
   if (!inOffice.ok) return inOffice
+
   if (isReplacedByRequest && applies('requests', election.record))
     return refuse(
       'wrong-version',
       `this election takes a request in place of ${transaction.kind}; install a newer psephos`,
     )
-  const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, at.time)
-  if (phases.includes(phase))
-    return isRecordKind(kind)
-      ? kind.check(election, transaction, at)
-      : kind.check(asLive(election), transaction, at)
-  const explained = explainPhase?.(phase, election, transaction, at)
-  if (explained?.ok === false) return explained
-  return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
+
+  const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, context.time)
+  if (!phases.includes(phase)) {
+    const explained = explainPhase?.(phase, election, transaction, context)
+    if (explained?.ok === false) return explained
+    return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
+  }
+
+  return isRecordKind(rules)
+    ? rules.check(election, transaction, context)
+    : rules.check(asLive(election), transaction, context)
 }
 
 /**
  * Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has.
  */
-function checkOffice(transaction: Transaction, { state }: CheckContext): Checked {
+function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext): Checked {
   if ('registrar' in transaction) return checkNotRemoved(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)
     return checkNotRemoved(state, 'administrator', transaction.administrator)
@@ -98,17 +105,18 @@ function checkOffice(transaction: Transaction, { state }: CheckContext): Checked
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
 export function verifyTransaction(state: State, transaction: Transaction): Checked {
-  return verifyIn(transaction, { state, find: createElectionFinder(state) })
+  return verifyInContext(transaction, { state, find: createElectionFinder(state) })
 }
 
-/** Verifies the signatures and proofs of a transaction that has passed {@link checkIn}. */
-export function verifyIn(transaction: Transaction, known: StateContext): Checked {
-  const author = verifyAnyAuthor(known.state, transaction)
+/** Verifies the signatures and proofs of a transaction that has passed {@link checkInContext}. */
+export function verifyInContext(transaction: Transaction, context: StateContext): Checked {
+  const author = verifyAuthorIfAny(context.state, transaction)
   if (!author.ok) return author
-  const { proofs } = kindOf(transaction.kind)
-  return proofs === 'none' ? author : proofs.verify(transaction, known)
+
+  const { proofs } = rulesOfKind(transaction.kind)
+  return proofs === 'none' ? author : proofs.verify(transaction, context)
 }
 
-function verifyAnyAuthor({ networkId }: State, transaction: Transaction): Checked {
+function verifyAuthorIfAny({ networkId }: State, transaction: Transaction): Checked {
   return hasAuthor(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
 }

@@ -65,13 +65,13 @@ const KINDS: { readonly [K in TransactionKind]: KindRules<K> } = {
 
 type SomeKind = ElectionKind<Transaction> | NetworkKind<Transaction>
 
-/** Returns the rules of a kind. Pass them only transactions of that kind. */
-export function kindOf(kind: TransactionKind): SomeKind {
+/** The returned rules accept only transactions of that kind, although their type allows any. */
+export function rulesOfKind(kind: TransactionKind): SomeKind {
   return KINDS[kind] as SomeKind
 }
 
-/** Returns the uuid of the election on which a transaction acts. Its kind must have phases. */
-export function uuidOf(transaction: Transaction): string {
+/** Returns the uuid of the election on which a transaction acts. Its kind must be an `ElectionKind`. */
+export function electionUuidOf(transaction: Transaction): string {
   if (transaction.kind === 'ballot') return transaction.ballot.uuid
   assert('uuid' in transaction, 'a kind with phases names its election')
   return transaction.uuid
@@ -81,6 +81,6 @@ export function uuidOf(transaction: Transaction): string {
  * Whether the proofs in this kind of transaction depend on the state. Execution always verifies them again.
  */
 export function dependsOnState(kind: TransactionKind): boolean {
-  const { proofs } = kindOf(kind)
+  const { proofs } = rulesOfKind(kind)
   return proofs !== 'none' && !proofs.isLasting
 }

@@ -5,12 +5,12 @@ import { OLDEST_VERSION, VERSIONS } from '../protocol-version.ts'
 import type { State } from '../state/state.ts'
 import { createFirstState } from '../state/state.ts'
 import type { Genesis } from '../types.ts'
-import { kindOf } from './kinds.ts'
+import { rulesOfKind } from './kinds.ts'
 
 export const RELEASE: Release = {
   oldest: OLDEST_VERSION,
   versions: VERSIONS.map((version, i) => ({
-    takes: (kind) => kindOf(kind).since <= OLDEST_VERSION + i,
+    takes: (kind) => rulesOfKind(kind).since <= OLDEST_VERSION + i,
     ...version,
   })),
 }

@@ -11,7 +11,7 @@ import { ROLL_DEPTH } from '../limits.ts'
 import { nextDigest } from '../mixing/mixing.ts'
 import { castRows } from '../mixing/mixnet.ts'
 import { hasFinalTally } from '../record/course.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
@@ -60,7 +60,7 @@ export function* rebuildMixnet(
     return election
   }
 
-  const rows = mixedQuestions(draft)
+  const rows = countMixedQuestions(draft)
   const asksForNumbers = draft.questions.map(isNumbers)
   const lengths = tally.ciphertexts.map(({ length }, i) => (asksForNumbers[i] ? voted : length))
   const requireStored = (number: number, hash: Uint8Array): Uint8Array => {

@@ -15,7 +15,7 @@ import {
 import { anyTallyJson, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { iterateNumbers, withNumbersAt } from '../state/cast-numbers.ts'
 import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'
@@ -49,7 +49,7 @@ export function splitRows(rows: FlatRows): Mixnet['rows'] {
 export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguards'>): number {
   const { draft } = record
   const reviewed = Math.min(MAX_REVIEWED, MAX_REVIEWED_BY_ALL / allTrustees(draft).length)
-  return Math.floor((applies('largeCounts', record) ? reviewed : MAX_MIXED) / mixedQuestions(draft))
+  return Math.floor((applies('largeCounts', record) ? reviewed : MAX_MIXED) / countMixedQuestions(draft))
 }
 
 /**
@@ -90,7 +90,10 @@ export function castRows(election: ElectionState): Mixnet['rows'] {
 /** Returns the ciphertexts of {@link castRows} in the order of the roll. */
 export function unsortedRows(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
-  const rows = Array.from({ length: mixedQuestions(draft) }, () => new Uint8Array(voted * CIPHERTEXT_BYTES))
+  const rows = Array.from(
+    { length: countMixedQuestions(draft) },
+    () => new Uint8Array(voted * CIPHERTEXT_BYTES),
+  )
   let count = 0
   for (const [rollIndex, bytes] of iterateNumbers(election.numbers)) {
     if (isLeftOut(election, rollIndex)) continue

@@ -2,7 +2,7 @@
 import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import { verificationKeyOf } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
@@ -16,7 +16,7 @@ export async function* reviewedFiles(
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {
   const { record, ceremony, election } = found
   const { questions } = record.draft
-  const rows = mixedQuestions(record.draft)
+  const rows = countMixedQuestions(record.draft)
   const tallyOf = (all: belenios.StoredBytes): belenios.FlatTally =>
     belenios.flatTally(questions, found.tally!, belenios.equalParts(all, rows))
   const textOf = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {

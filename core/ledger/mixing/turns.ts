@@ -6,12 +6,12 @@ import { assert } from '../../base/index.ts'
 import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import { shuffleBytes } from '../../election/internal.ts'
 import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import { neededOwners, placeOfOwner } from '../record/trustees.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { type ChangeLog, partKey } from '../state/image.ts'
 import { withFactorProof, withSafeguards } from '../state/update.ts'
-import { afterMixingStep } from '../transactions/steps.ts'
+import { advanceMixingStep } from '../transactions/steps.ts'
 import type { BlockMoment, Mixing, MixingFaultKind, Parameters } from '../types.ts'
 
 function mixingOf({ record }: ElectionState): Mixing {
@@ -43,7 +43,7 @@ export function nextTurn(election: ElectionState, moment: BlockMoment): Election
 /** Returns the length of a turn in this election. */
 export function turnMs({ record }: ElectionState, { bounds }: BlockMoment): number {
   assert(bounds !== undefined, 'protocol versions with a mixnet bound its steps')
-  return mixingTurnMs(mixedQuestions(record.draft), record.voted, bounds)
+  return mixingTurnMs(countMixedQuestions(record.draft), record.voted, bounds)
 }
 
 /**
@@ -82,7 +82,7 @@ export function passedOver(
 ): ElectionState {
   const { turn } = mixingOf(election)
   const place = placeOfOwner(election.record.draft, election.ceremony, turn)
-  const without = afterMixingStep(withoutParts(election, turn, log), place)
+  const without = advanceMixingStep(withoutParts(election, turn, log), place)
   return nextTurn(withFault(without, turn, kind), moment)
 }
 

@@ -2,7 +2,7 @@
  * Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures.
  */
 import { applies } from '../protocol-version.ts'
-import { madeStrikes } from '../record/course.ts'
+import { countMadeStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'
 import type { ElectionRecord } from '../types.ts'
 import { agreedTotals } from './paper-totals.ts'
@@ -23,7 +23,7 @@ export interface UncertainBallots {
 export function uncertainBallots(record: ElectionRecord): UncertainBallots {
   const { roll, tickets, reconciliation } = record
   const totals = agreedTotals(record)
-  const difference = totals === undefined ? 0 : totals.ballots - madeStrikes(record)
+  const difference = totals === undefined ? 0 : totals.ballots - countMadeStrikes(record)
 
   const details = tickets?.waiting ? undefined : totals?.details
   const weightDifference =

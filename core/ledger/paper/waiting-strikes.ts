@@ -8,7 +8,7 @@
  * voter may have voted on paper, so the record counts it until it is made or retracted.
  */
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
-import { everSeatOf, successionsOf } from '../record/registrars.ts'
+import { currentOrFormerSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { withRequests } from '../state/update.ts'
 import type { ElectionRecord, Requests, WaitingStrike } from '../types.ts'
@@ -54,7 +54,7 @@ function findValidSeats(
   const laterSuccessions = successionsOf(record).slice(waiting.successions)
   const passedOn = laterSuccessions
     .filter(({ office }) => office === 'registrar')
-    .map((succession) => everSeatOf(record, succession.joining))
+    .map((succession) => currentOrFormerSeatOf(record, succession.joining))
   return [...passedOn, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
 }
 

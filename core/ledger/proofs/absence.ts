@@ -4,7 +4,7 @@
  * a proof from only one peer, because the proof cannot be forged. The verifiers are safe to call with hostile
  * input.
  */
-import { equalBytes, refuse } from '../../base/index.ts'
+import { equalBytes, present, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
 import { buildRollBranch, findRollLowerBound, isOnRoll, rollEntryAt } from '../state/roll.ts'
@@ -97,17 +97,17 @@ export function proveNotOnRoll(
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }
-  const entryAt = (at: number): RollEntryProof => ({
-    ...rollEntryAt(roll, at),
-    branch: buildRollBranch(roll, at),
-  })
+
   const place = findRollLowerBound(roll, credential)
   if (place < roll.voters && equalBytes(rollEntryAt(roll, place).credential, credential)) return undefined
-  return {
-    place,
-    ...(place === 0 ? {} : { before: entryAt(place - 1) }),
-    ...(place === roll.voters ? {} : { behind: entryAt(place) }),
-  }
+
+  const proveEntry = (index: number): RollEntryProof => ({
+    ...rollEntryAt(roll, index),
+    branch: buildRollBranch(roll, index),
+  })
+  const before = place === 0 ? undefined : proveEntry(place - 1)
+  const behind = place === roll.voters ? undefined : proveEntry(place)
+  return present({ place, before, behind })
 }
 
 /**
@@ -120,31 +120,29 @@ export function verifyNotOnRoll(
   proof: NotOnRollProof,
 ): ProofResult {
   const { place, before, behind } = proof
-  return checkProved(
-    roll === undefined
-      ? place === 0 && before === undefined && behind === undefined
-      : isBetween(roll, credential, proof),
-    'the record does not commit to the absence of this credential',
-  )
+  const isEmptyProof = place === 0 && before === undefined && behind === undefined
+  const isProved = roll === undefined ? isEmptyProof : isBetweenNeighbours(roll, credential, proof)
+  return checkProved(isProved, 'the record does not commit to the absence of this credential')
 }
 
 /** Whether the proof shows adjacent entries of the roll between which the credential would be sorted. */
-function isBetween(
+function isBetweenNeighbours(
   { root, voters }: NonNullable<ElectionRecord['roll']>,
   credential: Uint8Array,
   { place, before, behind }: NotOnRollProof,
 ): boolean {
   if (credential.length !== ROOT_BYTES || !Number.isSafeInteger(place) || place < 0 || place > voters)
     return false
-  const isThere = (entry: RollEntryProof | undefined, at: number): entry is RollEntryProof =>
-    entry !== undefined && isOnRoll(root, entry, at, entry.branch)
-  const isBefore =
+
+  const isEntryAt = (entry: RollEntryProof | undefined, index: number): entry is RollEntryProof =>
+    entry !== undefined && isOnRoll(root, entry, index, entry.branch)
+  const isLowerBoundProved =
     place === 0
       ? before === undefined
-      : isThere(before, place - 1) && compareCredentials(before.credential, credential) < 0
-  const isBehind =
+      : isEntryAt(before, place - 1) && compareCredentials(before.credential, credential) < 0
+  const isUpperBoundProved =
     place === voters
       ? behind === undefined
-      : isThere(behind, place) && compareCredentials(credential, behind.credential) < 0
-  return isBefore && isBehind
+      : isEntryAt(behind, place) && compareCredentials(credential, behind.credential) < 0
+  return isLowerBoundProved && isUpperBoundProved
 }

@@ -50,11 +50,14 @@ export function verifyExtends(
     return refuse('bad-proof', 'no board has so many ballots')
   if (later.ballots <= ballots)
     return ok(later.ballots === ballots && equalBytes(earlier.ballotsRoot, later.ballotsRoot))
+
   if (proof === undefined || !isInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch))
     return refuse('bad-proof', 'the record does not commit to what would follow the earlier board')
-  const before = proof.branch.map((sibling, level) => {
+
+  const earlierBranch = proof.branch.map((sibling, level) => {
     if (level === BOARD_DEPTH) return encodeLength(ballots)
-    return Math.floor(ballots / 2 ** level) % 2 === 1 ? sibling : zeroHash(level)
+    const isLeftSibling = Math.floor(ballots / 2 ** level) % 2 === 1
+    return isLeftSibling ? sibling : zeroHash(level)
   })
-  return ok(equalBytes(computeBranchRoot(ZERO_ROOT, ballots, before), earlier.ballotsRoot))
+  return ok(equalBytes(computeBranchRoot(ZERO_ROOT, ballots, earlierBranch), earlier.ballotsRoot))
 }

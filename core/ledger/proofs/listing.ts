@@ -17,7 +17,7 @@ import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
-import { currentIndexes, recentIndexes } from './selection.ts'
+import { selectCurrentElections, selectRecentElections } from './selection.ts'
 
 export interface Listed {
   readonly length: number
@@ -36,7 +36,7 @@ export const LIVE_FROM: number = 2 ** 32
  * Returns the number to add to the start position to ask for a selection (selection.ts): the current
  * elections if `newest` is 0, and otherwise the recent ones. Nodes of earlier releases refuse such a request.
  */
-export function selectionFrom(newest: number): number {
+export function selectionOffsetOf(newest: number): number {
   return (2 + newest) * LIVE_FROM
 }
 
@@ -59,7 +59,8 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
   const { elections } = state.inside
   const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
   if (absence !== undefined) yield { absence }
-  for (const index of indexesFrom(state, from)) {
+
+  for (const index of listRequestedIndexes(state, from)) {
     const outline = proveOutline(state, elementAt(elections, index).record.draft.uuid, SUMMARY_FIELDS)
     if (outline !== undefined) yield { outline }
   }
@@ -69,16 +70,23 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
  * Yields the positions of the elections to list. A selection always ends with the network's last election,
  * even if that election is not selected. This tells the client that the answer ends there.
  */
-function* indexesFrom(state: State, from: number): Generator<number> {
-  const { elections, live } = state.inside
-  const last = elections.length - 1
-  const kind = Math.floor(from / LIVE_FROM)
-  if (kind === 0) {
+function* listRequestedIndexes(state: State, from: number): Generator<number> {
+  const last = state.inside.elections.length - 1
+  const selection = Math.floor(from / LIVE_FROM)
+  if (selection === 0) {
     for (let index = from; index <= last; index++) yield index
     return
   }
-  const selected = kind === 1 ? live : kind === 2 ? currentIndexes(state) : recentIndexes(state, kind - 2)
-  yield* [...selected.filter((index) => index < last), last].filter((index) => index >= from % LIVE_FROM)
+
+  const start = from % LIVE_FROM
+  const beforeLast = selectElections(state, selection).filter((index) => index < last)
+  yield* [...beforeLast, last].filter((index) => index >= start)
+}
+
+/** `selection` is the multiple of `LIVE_FROM` that the client has added; see {@link selectionOffsetOf}. */
+function selectElections(state: State, selection: number): readonly number[] {
+  if (selection === 1) return state.inside.live
+  return selection === 2 ? selectCurrentElections(state) : selectRecentElections(state, selection - 2)
 }
 
 /** Verifies a proof of the election at index `index`, or a proof that the state has no elections at all. */
@@ -93,6 +101,7 @@ export function verifyListed(
     const verified = verifyNoElections(stateRoot, absence)
     return verified.ok ? ok({ length: 0 }) : verified
   }
+
   if (outline.index !== index)
     return refuse('bad-proof', `the election at place ${outline.index} in place of ${index}`)
   const election = verifyOutline(stateRoot, outline, SUMMARY_FIELDS)
@@ -101,7 +110,8 @@ export function verifyListed(
   // this level. The branch has been verified, so the length can be trusted.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
-  return equalBytes(encodeLength(length), chunk) && index < length
-    ? ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
-    : refuse('bad-proof', 'the list of elections has no such length')
+  const isValidLength = equalBytes(encodeLength(length), chunk) && index < length
+  if (!isValidLength) return refuse('bad-proof', 'the list of elections has no such length')
+
+  return ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })
 }

@@ -10,12 +10,14 @@ import { hashInto } from '@chainsafe/persistent-merkle-tree'
 import { assert, concatAll, equalBytes, memoize, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
-import { type AnnexedRecord, annexed } from '../record/annex.ts'
+import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { hashFields } from '../record/field-roots.ts'
-import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
+
+import { countEncodedFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
 import { buildRecordBranch, findEntry, isRecordIn, RECORD_BRANCH_LENGTH, type State } from '../state/state.ts'
 import { isWellFormedBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
+
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**
@@ -63,34 +65,39 @@ export interface OutlineProof {
   readonly branch: readonly Uint8Array[]
 }
 
-type FieldCodecs<T> = ReadonlyMap<keyof T & string, ssz.SszCodec<unknown>>
-
-function codecsOf<T>(fields: ssz.SszFields<T>, maxBytes: number): FieldCodecs<T> {
-  const all = Object.entries(fields) as [keyof T & string, ssz.SszSchema<unknown>][]
-  return new Map(all.map(([name, field]) => [name, ssz.codecOf(field, maxBytes)]))
+/** A field of a record or of a draft, with its index among that container's fields. */
+interface Field<T> {
+  readonly name: keyof T & string
+  readonly index: number
+  readonly codec: ssz.SszCodec<unknown>
 }
 
-const OF_RECORD: FieldCodecs<AnnexedRecord> = codecsOf(RECORD_FIELDS, MAX_RECORD_BYTES)
-const OF_DRAFT: FieldCodecs<ElectionDraft> = codecsOf(DRAFT_FIELDS, MAX_DRAFT_BYTES)
-const DRAFT_INDEX: number = [...OF_RECORD.keys()].indexOf('draft')
+function listFields<T>(schemas: ssz.SszFields<T>, maxBytes: number): readonly Field<T>[] {
+  const entries = Object.entries(schemas) as [keyof T & string, ssz.SszSchema<unknown>][]
+  return entries.map(([name, schema], index) => ({ name, index, codec: ssz.codecOf(schema, maxBytes) }))
+}
+
+const OF_RECORD = listFields<AnnexedRecord>(RECORD_FIELDS, MAX_RECORD_BYTES)
+const OF_DRAFT = listFields<ElectionDraft>(DRAFT_FIELDS, MAX_DRAFT_BYTES)
+const DRAFT_INDEX = OF_RECORD.findIndex(({ name }) => name === 'draft')
 assert(
-  new Set([...OF_RECORD.keys(), ...OF_DRAFT.keys()]).size === OF_RECORD.size + OF_DRAFT.size,
+  OF_DRAFT.every(({ name }) => !(name in RECORD_FIELDS)),
   'no field of a draft has the name of a field of a record',
 )
 
 /** Returns the roots of a draft's fields, one after the other. */
 const hashDraftFields = /* @__PURE__ */ memoize((draft: ElectionDraft) =>
-  concatAll([...OF_DRAFT].map(([name, codec]) => codec.root(draft[name]))),
+  concatAll(OF_DRAFT.map(({ name, codec }) => codec.root(draft[name]))),
 )
 /**
  * The minimum number of fields in a record, which it has when all its trailing optional fields are absent.
  */
-const MIN_FIELDS = fieldCount({})
+const MIN_FIELDS = countEncodedFields({})
 
 export const OUTLINE: ssz.SszSchema<OutlineProof> = ssz.container({
-  roots: ssz.listOf(ssz.BYTES32, OF_RECORD.size),
-  draftRoots: ssz.listOf(ssz.BYTES32, OF_DRAFT.size),
-  values: ssz.listOf(ssz.bytesUpTo(MAX_RECORD_BYTES), OF_RECORD.size + OF_DRAFT.size),
+  roots: ssz.listOf(ssz.BYTES32, OF_RECORD.length),
+  draftRoots: ssz.listOf(ssz.BYTES32, OF_DRAFT.length),
+  values: ssz.listOf(ssz.bytesUpTo(MAX_RECORD_BYTES), OF_RECORD.length + OF_DRAFT.length),
   index: ssz.UINT32,
   branch: ssz.listOf(ssz.BYTES32, RECORD_BRANCH_LENGTH),
 })
@@ -102,16 +109,19 @@ export function proveOutline(
 ): OutlineProof | undefined {
   const election = findEntry(state, uuid)
   if (election === undefined) return undefined
+
   const { index } = election
-  const record = annexed(election.record)
-  const ofDraft = chosen(OF_DRAFT, fields)
+  const record = toAnnexedRecord(election.record)
   const roots = splitRoots(hashFields(record))
+  const recordFields = selectFields(OF_RECORD, fields, roots.length)
+  const draftFields = selectFields(OF_DRAFT, fields)
+
   return {
     roots,
-    draftRoots: ofDraft.length === 0 ? [] : splitRoots(hashDraftFields(record.draft)),
+    draftRoots: draftFields.length === 0 ? [] : splitRoots(hashDraftFields(record.draft)),
     values: [
-      ...chosen(OF_RECORD, fields, roots.length).map((name) => OF_RECORD.get(name)!.encode(record[name])),
-      ...ofDraft.map((name) => OF_DRAFT.get(name)!.encode(record.draft[name])),
+      ...recordFields.map(({ name, codec }) => codec.encode(record[name])),
+      ...draftFields.map(({ name, codec }) => codec.encode(record.draft[name])),
     ],
     index,
     branch: buildRecordBranch(state, index),
@@ -128,62 +138,67 @@ export function verifyOutline<F extends OutlineField>(
   fields: readonly F[],
 ): ProofResult<Outline<F>> {
   const { roots, draftRoots, values } = proof
-  const ofRecord = chosen(OF_RECORD, fields, roots.length)
-  const ofDraft = chosen(OF_DRAFT, fields)
+  const recordFields = selectFields(OF_RECORD, fields, roots.length)
+  const draftFields = selectFields(OF_DRAFT, fields)
   if (
-    !isRecord(roots) ||
-    !isWellFormedBranch(draftRoots, ofDraft.length === 0 ? 0 : OF_DRAFT.size) ||
-    values.length !== ofRecord.length + ofDraft.length
+    !areRecordRootsWellFormed(roots) ||
+    !isWellFormedBranch(draftRoots, draftFields.length === 0 ? 0 : OF_DRAFT.length) ||
+    values.length !== recordFields.length + draftFields.length
   )
     return refuse('bad-proof', 'the outline has not the fields that were asked for')
-  if (ofDraft.length > 0 && !equalBytes(rootOfFields(draftRoots), roots[DRAFT_INDEX]!))
+
+  if (draftFields.length > 0 && !equalBytes(hashFieldRoots(draftRoots), roots[DRAFT_INDEX]!))
     return refuse('bad-proof', "the draft's fields do not make the draft")
-  if (!isRecordIn(stateRoot, rootOfFields(roots), proof))
+  if (!isRecordIn(stateRoot, hashFieldRoots(roots), proof))
     return refuse('bad-proof', 'the state root does not commit to this outline')
-  const record = decoded(OF_RECORD, ofRecord, roots, values.slice(0, ofRecord.length))
+
+  const record = verifyFieldValues(recordFields, roots, values.slice(0, recordFields.length))
   if (!record.ok) return record
+  const draft = verifyFieldValues(draftFields, draftRoots, values.slice(recordFields.length))
+  if (!draft.ok) return draft
+
   const asked = Object.entries(withReason(record.value)).filter(([name]) => fields.includes(name as F))
-  const draft = decoded(OF_DRAFT, ofDraft, draftRoots, values.slice(ofRecord.length))
-  return draft.ok ? ok({ ...Object.fromEntries(asked), ...draft.value } as Outline<F>) : draft
+  return ok({ ...Object.fromEntries(asked), ...draft.value } as Outline<F>)
 }
 
 /**
- * Whether `roots` is well-formed as the list of a record's field roots. A record omits trailing optional
- * fields that are absent. So if the last root belongs to an optional field, it must not be all zeros.
+ * A record omits trailing optional fields that are absent. So if the last root belongs to an optional field,
+ * it must not be all zeros.
  */
-function isRecord(roots: readonly Uint8Array[]): boolean {
+function areRecordRootsWellFormed(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
-  const isFull = length >= MIN_FIELDS && length <= OF_RECORD.size && isWellFormedBranch(roots, length)
-  return isFull && (length === MIN_FIELDS || !isZero(roots[length - 1]!))
+  if (length < MIN_FIELDS || length > OF_RECORD.length || !isWellFormedBranch(roots, length)) return false
+  return length === MIN_FIELDS || !isZero(roots[length - 1]!)
 }
 
-/** Returns the fields that an outline carries. From protocol version 5 on, `reason` follows from `ending`. */
-function chosen<T>(
-  codecs: FieldCodecs<T>,
-  fields: readonly string[],
-  length = codecs.size,
-): readonly (keyof T & string)[] {
-  const needed = fields.includes('reason') ? [...fields, 'ending'] : fields
-  return [...codecs.keys()].slice(0, length).filter((name) => needed.includes(name))
+/**
+ * Returns the fields that an outline carries, among the first `count`. From protocol version 5 on, `reason`
+ * follows from `ending`.
+ */
+function selectFields<T>(
+  fields: readonly Field<T>[],
+  asked: readonly string[],
+  count = fields.length,
+): readonly Field<T>[] {
+  const needed = asked.includes('reason') ? [...asked, 'ending'] : asked
+  return fields.filter(({ name, index }) => index < count && needed.includes(name))
 }
 
-function decoded<T>(
-  codecs: FieldCodecs<T>,
-  names: readonly (keyof T & string)[],
+/** Decodes one value for each field, and compares it with that field's root. */
+function verifyFieldValues<T>(
+  fields: readonly Field<T>[],
   roots: readonly Uint8Array[],
   values: readonly Uint8Array[],
 ): ProofResult<Record<string, unknown>> {
-  const found: Record<string, unknown> = {}
-  const places = [...codecs.keys()]
-  for (const [i, name] of names.entries()) {
-    const codec = codecs.get(name)!
-    const read = codec.decode(values[i]!)
-    if (!read.ok) return refuse('bad-proof', `the field ${name} is malformed: ${read.error.detail}`)
-    if (!equalBytes(codec.root(read.value), roots[places.indexOf(name)]!))
+  const verified: Record<string, unknown> = {}
+  for (const [i, { name, index, codec }] of fields.entries()) {
+    const decoded = codec.decode(values[i]!)
+    if (!decoded.ok) return refuse('bad-proof', `the field ${name} is malformed: ${decoded.error.detail}`)
+    if (!equalBytes(codec.root(decoded.value), roots[index]!))
       return refuse('bad-proof', `the outline does not commit to this ${name}`)
-    if (read.value !== undefined) found[name] = read.value
+    if (decoded.value !== undefined) verified[name] = decoded.value
   }
-  return ok(found)
+  return ok(verified)
 }
 
 function splitRoots(roots: Uint8Array): readonly Uint8Array[] {
@@ -192,11 +207,13 @@ function splitRoots(roots: Uint8Array): readonly Uint8Array[] {
   return split
 }
 
-export function rootOfFields(roots: readonly Uint8Array[]): Uint8Array {
+/** Computes the `hash_tree_root` of a container from the roots of its fields. */
+export function hashFieldRoots(roots: readonly Uint8Array[]): Uint8Array {
   let width = 2
   while (width < roots.length) width *= 2
   let nodes = new Uint8Array(width * ROOT_BYTES)
   for (const [i, root] of roots.entries()) nodes.set(root, i * ROOT_BYTES)
+
   while (nodes.length > ROOT_BYTES) {
     const parents = new Uint8Array(nodes.length / 2)
     hashInto(nodes, parents)

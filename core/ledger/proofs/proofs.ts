@@ -134,14 +134,16 @@ export interface ProvedGovernance {
 
 export function verifyGovernance(
   { stateRoot, nextValidatorsRoot }: Pick<BlockHeader, 'stateRoot' | 'nextValidatorsRoot'>,
-  { keys, governance: bytes, amendments: amended, branch }: GovernanceProof,
+  { keys, governance: governanceBytes, amendments: amendmentsBytes, branch }: GovernanceProof,
 ): ProofResult<ProvedGovernance> {
   if (!equalBytes(validatorsRoot(keys), nextValidatorsRoot))
     return refuse('bad-proof', 'the header names other validators')
-  const governance = decodeGovernance(bytes)
+
+  const governance = decodeGovernance(governanceBytes)
   if (!governance.ok) return refuse('bad-proof', `governance is malformed: ${governance.error.detail}`)
-  const amendments = decodeAmendments(amended)
+  const amendments = decodeAmendments(amendmentsBytes)
   if (!amendments.ok) return refuse('bad-proof', `amendments are malformed: ${amendments.error.detail}`)
+
   const node = hashPair(governanceRoot(governance.value), amendmentsRoot(amendments.value))
   return isValidBranch(stateRoot, STATE_DEPTH - 1, GOVERNANCE_NODE, node, branch)
     ? ok({ keys, governance: governance.value, amendments: amendments.value })
@@ -196,14 +198,17 @@ export function verifyOnBoard(
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
   const election = findElection(state, uuid)
-  const place = election?.roll === undefined ? undefined : rollIndexOf(election.roll, credential)
-  if (election?.roll === undefined || place === undefined) return undefined
+  if (election?.roll === undefined) return undefined
+  const { roll, counting } = election
+  const voterIndex = rollIndexOf(roll, credential)
+  if (voterIndex === undefined) return undefined
+
   return {
-    entry: rollEntryAt(election.roll, place),
-    place,
-    rollBranch: buildRollBranch(election.roll, place),
-    ballotId: valueAt(election.counting, place),
-    countingBranch: buildListBranch(election.counting, place),
+    entry: rollEntryAt(roll, voterIndex),
+    place: voterIndex,
+    rollBranch: buildRollBranch(roll, voterIndex),
+    ballotId: valueAt(counting, voterIndex),
+    countingBranch: buildListBranch(counting, voterIndex),
   }
 }
 
@@ -228,10 +233,10 @@ export function verifyCounting(
 }
 
 /** Reads from a verified `CountingProof` which ballot counts, if any, and whether the voter is struck off. */
-export function countingIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
+export function countedBallotIn({ ballotId }: Pick<CountingProof, 'ballotId'>): {
   readonly ballotId?: Uint8Array
   readonly isStruckOff: boolean
 } {
   if (equalBytes(ballotId, STRUCK_OFF)) return { isStruckOff: true }
-  return { isStruckOff: false, ...(isZero(ballotId) ? {} : { ballotId }) }
+  return isZero(ballotId) ? { isStruckOff: false } : { isStruckOff: false, ballotId }
 }

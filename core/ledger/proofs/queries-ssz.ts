@@ -11,16 +11,16 @@ import { OUTLINE } from './outline.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
 import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
 
-const hashes = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
+const hashList = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
 
-const PATH = { siblings: hashes(MAX_TRIE_SIBLINGS), bucket: hashes(MAX_BUCKET_IDS) }
+const PATH = { siblings: hashList(MAX_TRIE_SIBLINGS), bucket: hashList(MAX_BUCKET_IDS) }
 const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
 const NEIGHBOUR = ssz.optional(
-  ssz.container<RollEntryProof>({ ...ENTRY, branch: hashes(limits.ROLL_DEPTH + 1) }),
+  ssz.container<RollEntryProof>({ ...ENTRY, branch: hashList(limits.ROLL_DEPTH + 1) }),
 )
 const OUTLINED: ssz.SszFields<SummaryProof> = {
   outline: ssz.optional(OUTLINE),
-  absence: ssz.optional(ssz.container({ ...PATH, branch: hashes(STATE_DEPTH) })),
+  absence: ssz.optional(ssz.container({ ...PATH, branch: hashList(STATE_DEPTH) })),
 }
 
 const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
@@ -29,7 +29,7 @@ const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
       ssz.container({
         record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
         index: ssz.UINT32,
-        branch: hashes(RECORD_BRANCH_LENGTH),
+        branch: hashList(RECORD_BRANCH_LENGTH),
       }),
     ),
     ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
@@ -45,16 +45,20 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,
     onBoard: ssz.optional(
-      ssz.container({ ballotId: ssz.BYTES32, position: ssz.UINT32, branch: hashes(limits.BOARD_DEPTH + 1) }),
+      ssz.container({
+        ballotId: ssz.BYTES32,
+        position: ssz.UINT32,
+        branch: hashList(limits.BOARD_DEPTH + 1),
+      }),
     ),
     notOnBoard: ssz.optional(ssz.container(PATH)),
     counting: ssz.optional(
       ssz.container({
         entry: ssz.container(ENTRY),
         place: ssz.UINT32,
-        rollBranch: hashes(limits.ROLL_DEPTH + 1),
+        rollBranch: hashList(limits.ROLL_DEPTH + 1),
         ballotId: ssz.BYTES32,
-        countingBranch: hashes(limits.ROLL_DEPTH + 1),
+        countingBranch: hashList(limits.ROLL_DEPTH + 1),
       }),
     ),
     notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
@@ -64,24 +68,24 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
 const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,
-    growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashes(limits.BOARD_DEPTH + 1) })),
+    growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashList(limits.BOARD_DEPTH + 1) })),
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
 const validators: ssz.SszCodec<ValidatorsProof> = ssz.codecOf(
   ssz.container({
-    keys: hashes(limits.MAX_VALIDATORS),
+    keys: hashList(limits.MAX_VALIDATORS),
     convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
-    branch: hashes(STATE_DEPTH),
+    branch: hashList(STATE_DEPTH),
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
 const governances: ssz.SszCodec<GovernanceProof> = ssz.codecOf(
   ssz.container({
-    keys: hashes(limits.MAX_VALIDATORS),
+    keys: hashList(limits.MAX_VALIDATORS),
     governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
     amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
-    branch: hashes(STATE_DEPTH - 1),
+    branch: hashList(STATE_DEPTH - 1),
   }),
   limits.MAX_GOVERNANCE_PROOF_BYTES,
 )

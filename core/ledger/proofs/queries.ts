@@ -62,11 +62,12 @@ export function verifyElection(
   uuid: string,
   proof: ElectionProof,
 ): ProofResult<{ readonly record: ElectionRecord; readonly ceremony: Ceremony } | undefined> {
-  if (proof.record === undefined) return absent(stateRoot, uuid, proof.absence)
+  if (proof.record === undefined) return verifyElectionAbsent(stateRoot, uuid, proof.absence)
   const record = verifyRecord(stateRoot, proof.record)
   if (!record.ok) return refuse('bad-proof', `record: ${record.error.detail}`)
   if (record.value.draft.uuid !== uuid)
     return refuse('bad-proof', `the record is of election ${record.value.draft.uuid}`)
+
   if (proof.ceremony === undefined) return refuse('bad-proof', 'a record without its ceremony')
   const ceremony = verifyCeremony(record.value, proof.ceremony)
   return ceremony.ok
@@ -74,7 +75,7 @@ export function verifyElection(
     : refuse('bad-proof', `ceremony: ${ceremony.error.detail}`)
 }
 
-function absent(
+function verifyElectionAbsent(
   stateRoot: Uint8Array,
   uuid: string,
   proof: NoElectionProof | undefined,
@@ -115,11 +116,11 @@ function verifyFields<F extends OutlineField>(
   { outline, absence }: SummaryProof,
   fields: readonly (F | 'uuid')[],
 ): ProofResult<Outline<F | 'uuid'> | undefined> {
-  if (outline === undefined) return absent(stateRoot, uuid, absence)
+  if (outline === undefined) return verifyElectionAbsent(stateRoot, uuid, absence)
   const verified = verifyOutline(stateRoot, outline, fields)
   if (!verified.ok) return refuse('bad-proof', `outline: ${verified.error.detail}`)
-  const { uuid: found } = verified.value as Outline<'uuid'>
-  return found === uuid ? verified : refuse('bad-proof', `the outline is of election ${found}`)
+  const provedUuid = (verified.value as Outline<'uuid'>).uuid
+  return provedUuid === uuid ? verified : refuse('bad-proof', `the outline is of election ${provedUuid}`)
 }
 
 // ---- a ballot and a credential ----------------------------------------------------------------------------
@@ -165,11 +166,12 @@ export interface BallotStanding {
 /** Maximum number of elections whose outline for ballots is kept with a state. */
 const MAX_CACHED_OUTLINES = 8
 /** All voters of an election get the same outline, so it is proved once a block. */
-const outlinesOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED_OUTLINES))
+const outlineCacheOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED_OUTLINES))
 
 export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
-  const election = outlinesOf(state).get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
-  outlinesOf(state).set(uuid, election)
+  const cache = outlineCacheOf(state)
+  const election = cache.get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
+  cache.set(uuid, election)
   if (election.outline === undefined) return election
   const counting = credential && proveCounting(state, uuid, credential)
   return present({
@@ -186,44 +188,51 @@ export function verifyBallot(
   { uuid, ballotId, credential }: BallotQuestion,
   proof: BallotProof,
 ): ProofResult<BallotStanding | undefined> {
-  const election = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
-  if (!election.ok || election.value === undefined) return election as ProofResult<undefined>
-  const { value } = election
-  const onBoard =
-    ballotId === undefined
-      ? ok(undefined)
-      : presence('a ballot', proof.onBoard, proof.notOnBoard, {
-          isThere: (place) =>
-            equalBytes(place.ballotId, ballotId)
-              ? verifyOnBoard(value, place)
-              : refuse('bad-proof', 'the answer is about another ballot'),
-          isAbsent: (path) => verifyNotOnBoard(value, ballotId, path),
-        })
+  const outline = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
+  if (!outline.ok) return outline
+  const election = outline.value
+  if (election === undefined) return ok(undefined)
+
+  const onBoard = ballotId === undefined ? ok(undefined) : verifyBoardAnswer(election, ballotId, proof)
   if (!onBoard.ok) return refuse('bad-proof', `board: ${onBoard.error.detail}`)
-  const counting =
-    credential === undefined
-      ? ok(undefined)
-      : presence('a credential', proof.counting, proof.notOnRoll, {
-          isThere: (place) =>
-            equalBytes(place.entry.credential, credential)
-              ? verifyCounting(value, place)
-              : refuse('bad-proof', 'the answer is about another credential'),
-          isAbsent: (neighbours) => verifyNotOnRoll(value, credential, neighbours),
-        })
+
+  const counting = credential === undefined ? ok(undefined) : verifyRollAnswer(election, credential, proof)
   if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
-  return ok(present({ election: value, onBoard: onBoard.value, counting: counting.value }))
+
+  return ok(present({ election, onBoard: onBoard.value, counting: counting.value }))
 }
 
-function presence<P, A>(
-  what: string,
-  place: P | undefined,
-  absence: A | undefined,
-  verify: { readonly isThere: (place: P) => ProofResult; readonly isAbsent: (absence: A) => ProofResult },
-): ProofResult<P | undefined> {
-  if (place === undefined && absence === undefined)
-    return refuse('bad-proof', `neither ${what} nor a proof that it is not there`)
-  const verified = place === undefined ? verify.isAbsent(absence!) : verify.isThere(place)
-  return verified.ok ? ok(place) : verified
+/** Returns the ballot's position, or undefined if the proof shows that the ballot is not on the board. */
+function verifyBoardAnswer(
+  election: Outline<BallotField>,
+  ballotId: Uint8Array,
+  { onBoard, notOnBoard }: BallotProof,
+): ProofResult<BoardProof | undefined> {
+  if (onBoard !== undefined && !equalBytes(onBoard.ballotId, ballotId))
+    return refuse('bad-proof', 'the answer is about another ballot')
+
+  const verified = onBoard
+    ? verifyOnBoard(election, onBoard)
+    : notOnBoard && verifyNotOnBoard(election, ballotId, notOnBoard)
+  if (verified === undefined) return refuse('bad-proof', 'neither a ballot nor a proof that it is not there')
+  return verified.ok ? ok(onBoard) : verified
+}
+
+/** Returns the credential's entry, or undefined if the proof shows that the credential is not on the roll. */
+function verifyRollAnswer(
+  election: Outline<BallotField>,
+  credential: Uint8Array,
+  { counting, notOnRoll }: BallotProof,
+): ProofResult<CountingProof | undefined> {
+  if (counting !== undefined && !equalBytes(counting.entry.credential, credential))
+    return refuse('bad-proof', 'the answer is about another credential')
+
+  const verified = counting
+    ? verifyCounting(election, counting)
+    : notOnRoll && verifyNotOnRoll(election, credential, notOnRoll)
+  if (verified === undefined)
+    return refuse('bad-proof', 'neither a credential nor a proof that it is not there')
+  return verified.ok ? ok(counting) : verified
 }
 
 // ---- a board that grew ------------------------------------------------------------------------------------
@@ -258,7 +267,8 @@ export function verifyBoardGrowth(
   { growth, ...proof }: BoardGrowthProof,
 ): ProofResult<BoardGrowth | undefined> {
   const board = verifyFields(stateRoot, uuid, proof, BOARD_FIELDS)
-  if (!board.ok || board.value === undefined) return board as ProofResult<undefined>
+  if (!board.ok) return board
+  if (board.value === undefined) return ok(undefined)
   const doesExtend = verifyExtends(earlier, board.value, growth)
   return doesExtend.ok ? ok({ board: board.value, doesExtend: doesExtend.value }) : doesExtend
 }

@@ -25,39 +25,40 @@ const RECENT_SCANNED_MAX = 12_288
 export const NEWEST_MAX = 1024
 
 /** Returns the indexes of the live elections, of the originals that they correct, and of their exchanges. */
-export function currentIndexes(state: State): readonly number[] {
-  return withRelated(state, state.inside.live, (record) => linkedUuids(state, record))
+export function selectCurrentElections(state: State): readonly number[] {
+  return addRelatedElections(state, state.inside.live, (record) => listLinkedUuids(state, record))
 }
 
 /**
  * Returns the indexes of the live elections, the last `newest` of the list, and those that have ended lately
  * or await their declaration. A series or poll is never cut.
  */
-export function recentIndexes(state: State, newest: number): readonly number[] {
+export function selectRecentElections(state: State, newest: number): readonly number[] {
   const { elections, live } = state.inside
   const { length } = elections
-  const tail = length <= SHORT_LIST_MAX ? length : Math.min(newest, NEWEST_MAX)
+  const firstNewest = length <= SHORT_LIST_MAX ? 0 : length - Math.min(newest, NEWEST_MAX)
   const indexes = [...live]
   for (let index = Math.max(0, length - RECENT_SCANNED_MAX); index < length; index++)
-    if (index >= length - tail || isRecent(elementAt(elections, index), state.head.time)) indexes.push(index)
-  const groups = new Set<string>()
-  return withRelated(state, indexes, (record) => {
+    if (index >= firstNewest || isRecent(elementAt(elections, index), state.head.time)) indexes.push(index)
+
+  const seenGroups = new Set<string>()
+  return addRelatedElections(state, indexes, (record) => {
     const { uuid } = record.draft
     const id = seriesIdIn(uuid) ?? pollIdIn(uuid)
-    if (id === undefined || groups.has(id)) return linkedUuids(state, record)
-    groups.add(id)
-    return [...linkedUuids(state, record), id, ...groupUuids(state, record, id)]
+    if (id === undefined || seenGroups.has(id)) return listLinkedUuids(state, record)
+    seenGroups.add(id)
+    return [...listLinkedUuids(state, record), id, ...listGroupUuids(state, record, id)]
   })
 }
 
 function isRecent(election: ElectionEntry, now: number): boolean {
   const { status, isExchange, endsAt } = briefOf(election)
-  if (status === 'tallied' && !isExchange && election.record.ending !== undefined) return true
-  return endsAt >= now - RECENT_MS
+  const awaitsDeclaration = status === 'tallied' && !isExchange && election.record.ending !== undefined
+  return awaitsDeclaration || endsAt >= now - RECENT_MS
 }
 
 /** Returns the uuids of an election's original, copy and exchanges, or of an exchange's election. */
-function linkedUuids(state: State, record: ElectionRecord): readonly (string | undefined)[] {
+function listLinkedUuids(state: State, record: ElectionRecord): readonly (string | undefined)[] {
   const { draft, course } = record
   return [
     companionOf(record).corrects,
@@ -68,7 +69,7 @@ function linkedUuids(state: State, record: ElectionRecord): readonly (string | u
 }
 
 /** Yields the uuids of the members of the series or poll `id`. */
-function* groupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
+function* listGroupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
   const { series } = companionOf(record)
   if (series !== undefined) return yield* memberUuids(id, series)
   for (let number = 0; number < MAX_ELECTORATES && findEntry(state, electorateUuid(id, number)); number++)
@@ -76,14 +77,14 @@ function* groupUuids(state: State, record: ElectionRecord, id: string): Generato
 }
 
 /** Adds related elections until none is missing, and sorts the indexes. */
-function withRelated(
+function addRelatedElections(
   state: State,
   indexes: readonly number[],
-  relatedTo: (record: ElectionRecord) => readonly (string | undefined)[],
+  listRelatedUuids: (record: ElectionRecord) => readonly (string | undefined)[],
 ): readonly number[] {
   const found = new Set(indexes)
   for (const index of found)
-    for (const uuid of relatedTo(elementAt(state.inside.elections, index).record)) {
+    for (const uuid of listRelatedUuids(elementAt(state.inside.elections, index).record)) {
       const entry = uuid === undefined ? undefined : findEntry(state, uuid)
       if (entry !== undefined) found.add(entry.index)
     }

@@ -35,49 +35,51 @@ export const ANNEX: ssz.SszSchema<Annex> = ssz.container({
   ),
 })
 
-const wrappedCompanion = memoizeByDraft(({ companion }) =>
+const wrapCompanion = memoizeByDraft(({ companion }) =>
   companion === undefined ? undefined : { text: companion },
 )
 
 /**
  * Returns a record as it is encoded: with its annex unless that would be empty, and without a derived reason.
  */
-export function annexed(whole: ElectionRecord): AnnexedRecord {
+export function toAnnexedRecord(whole: ElectionRecord): AnnexedRecord {
   const record = withoutReason(whole)
-  const details = allTotals(record).map((totals) => totals.details)
+  const details = listPaperTotals(record).map((totals) => totals.details)
   const { companion, pieces } = record
-  if ((companion ?? pieces) === undefined && details.every((one) => one === undefined)) return record
-  return { ...record, annex: { ...present({ companion: wrappedCompanion(record), pieces }), details } }
+  if (isAnnexEmpty(companion, pieces, details)) return record
+
+  return { ...record, annex: { ...present({ companion: wrapCompanion(record), pieces }), details } }
 }
 
-/** Reverses {@link annexed}. Refuses an annex that `annexed` would not have made. */
-export function unannexed({
+function isAnnexEmpty(companion: unknown, pieces: Pieces | undefined, details: Annex['details']): boolean {
+  return companion === undefined && pieces === undefined && details.every((entry) => entry === undefined)
+}
+
+/** Reverses {@link toAnnexedRecord}. Refuses an annex that `toAnnexedRecord` would not have made. */
+export function fromAnnexedRecord({
   annex,
   ...record
 }: AnnexedRecord): Result<ElectionRecord, CodedError<'malformed'>> {
   if (annex === undefined) return ok(record)
+
   const { companion, details, pieces } = annex
-  if (details.length !== allTotals(record).length)
+  if (details.length !== listPaperTotals(record).length)
     return refuse('malformed', 'the annex does not match the paper totals')
-  if ((companion ?? pieces) === undefined && details.every((one) => one === undefined))
-    return refuse('malformed', 'the annex is empty')
-  const detailed = <T extends { readonly totals: PaperTotals }>(stated: T, i: number): T => ({
-    ...stated,
-    totals: { ...stated.totals, ...present({ details: details[i] }) },
+  if (isAnnexEmpty(companion, pieces, details)) return refuse('malformed', 'the annex is empty')
+
+  const addDetails = <T extends { readonly totals: PaperTotals }>(statement: T, index: number): T => ({
+    ...statement,
+    totals: { ...statement.totals, ...present({ details: details[index] }) },
   })
   const { paper, safeguards } = record
-  return ok({
-    ...record,
-    ...(paper && { paper: { ...paper, totals: paper.totals.map(detailed) } }),
-    ...(safeguards?.agreement && {
-      safeguards: { ...safeguards, agreement: detailed(safeguards.agreement, details.length - 1) },
-    }),
-    ...(companion && { companion: companion.text }),
-    ...(pieces && { pieces }),
-  })
+  if (paper) record.paper = { ...paper, totals: paper.totals.map(addDetails) }
+  if (safeguards?.agreement)
+    record.safeguards = { ...safeguards, agreement: addDetails(safeguards.agreement, details.length - 1) }
+  return ok({ ...record, ...present({ companion: companion?.text, pieces }) })
 }
 
-function allTotals({ paper, safeguards }: ElectionRecord): readonly PaperTotals[] {
+/** Lists each registrar's stated totals, then the agreed ones. */
+function listPaperTotals({ paper, safeguards }: ElectionRecord): readonly PaperTotals[] {
   const stated = (paper?.totals ?? []).map(({ totals }) => totals)
   return safeguards?.agreement === undefined ? stated : [...stated, safeguards.agreement.totals]
 }

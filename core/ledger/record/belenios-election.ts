@@ -6,7 +6,7 @@ import { decodePoint } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
-export function electionWith(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
+export function createElectionWithKey(draft: ElectionDraft, publicKey: Point): belenios.AnyElection {
   return belenios.createAnyElection(
     present({
       description: draft.description,
@@ -33,12 +33,13 @@ const electionsByDraft = new WeakMap<ElectionDraft, belenios.AnyElection>()
 export function electionOf(record: ElectionRecord): belenios.AnyElection | undefined {
   const { draft, electionKey, electionHash } = record
   if (electionHash === undefined || electionKey === undefined) return undefined
-  const known = electionsByDraft.get(draft)
-  if (known !== undefined && equalBytes(known.hash, electionHash)) return known
+  const cached = electionsByDraft.get(draft)
+  if (cached !== undefined && equalBytes(cached.hash, electionHash)) return cached
   const key = decodePoint(electionKey)
   if (!key.ok || key.value.is0()) return undefined
-  const election = electionWith(draft, key.value)
+  const election = createElectionWithKey(draft, key.value)
   if (!equalBytes(election.hash, electionHash)) return undefined
+
   electionsByDraft.set(draft, election)
   return election
 }

@@ -10,26 +10,26 @@ import type { Act } from '../types/requests.ts'
 /** Maximum size of a change: its kind and two credentials. */
 const MAX_CHANGE_BYTES = 65
 
-const bodyOf = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
+const bodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
   ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
 export const WITHDRAWAL_FIELDS: ssz.SszFields<Omit<types.Withdrawal, 'kind'>> = {
   question: ssz.UINT16,
   answer: ssz.UINT16,
   candidate: ssz.optional(ssz.UINT16),
 }
-const REPLACEMENT = bodyOf<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
+const REPLACEMENT = bodyCodec<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
 
 /** The body of each kind of change, if it has one. The order gives the first byte, so never change it. */
 const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.SszCodec<object> | undefined>> = {
   cancel: undefined,
   open: undefined,
   close: undefined,
-  move: bodyOf<{ from: number; to: number }>({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
+  move: bodyCodec<{ from: number; to: number }>({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
   replace: REPLACEMENT,
   proxy: REPLACEMENT,
-  add: bodyOf<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
-  remove: bodyOf<types.Removal>({ credential: ssz.BYTES32 }),
-  withdraw: bodyOf<types.Withdrawal>(WITHDRAWAL_FIELDS),
+  add: bodyCodec<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
+  remove: bodyCodec<types.Removal>({ credential: ssz.BYTES32 }),
+  withdraw: bodyCodec<types.Withdrawal>(WITHDRAWAL_FIELDS),
 }
 const KINDS = Object.keys(BODIES) as readonly types.PlanChange['kind'][]
 
@@ -38,34 +38,33 @@ export function isPlanChange(act: Act): act is types.PlanChange {
   return act.kind in BODIES
 }
 
-export function changeBytes(change: types.PlanChange): Uint8Array {
+export function encodePlanChange(change: types.PlanChange): Uint8Array {
   const body = BODIES[change.kind]?.encode(change) ?? new Uint8Array(0)
   return concat(Uint8Array.of(KINDS.indexOf(change.kind) + 1), body)
 }
 
-export function changeIn(bytes: Uint8Array): types.PlanChange {
+export function decodePlanChange(bytes: Uint8Array): types.PlanChange {
   const kind = KINDS[(bytes[0] ?? 0) - 1]
   if (kind === undefined) throw new ssz.SszDecodeError('an unknown kind of change')
+
   const body = BODIES[kind]?.decode(bytes.slice(1))
   if (body?.ok === false) throw new ssz.SszDecodeError(body.error.detail)
   if (body === undefined && bytes.length > 1) throw new ssz.SszDecodeError(`bytes after the change "${kind}"`)
   return { kind, ...body?.value } as types.PlanChange
 }
 
-export function isSameChange(one: types.PlanChange, other: types.PlanChange): boolean {
-  return one.kind === other.kind && equalBytes(changeBytes(one), changeBytes(other))
+export function isSameChange(a: types.PlanChange, b: types.PlanChange): boolean {
+  return a.kind === b.kind && equalBytes(encodePlanChange(a), encodePlanChange(b))
 }
 
-export function isSameRequest(one: types.ChangeRequest, other: types.ChangeRequest): boolean {
-  return (
-    one.expiresAt === other.expiresAt && one.reason === other.reason && isSameChange(one.change, other.change)
-  )
+export function isSameRequest(a: types.ChangeRequest, b: types.ChangeRequest): boolean {
+  return a.expiresAt === b.expiresAt && a.reason === b.reason && isSameChange(a.change, b.change)
 }
 
 export const CHANGE_REASON: ssz.SszSchema<string> = ssz.textUpTo(limits.MAX_CHANGE_REASON_BYTES)
 export const SPARES: ssz.SszSchema<readonly number[]> = ssz.listOf(ssz.UINT32, MAX_SPARES)
 export const REQUEST: ssz.SszSchema<types.ChangeRequest> = ssz.container({
-  change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), changeBytes, changeIn),
+  change: ssz.converted(ssz.bytesUpTo(MAX_CHANGE_BYTES), encodePlanChange, decodePlanChange),
   reason: CHANGE_REASON,
   expiresAt: ssz.SAFE_UINT64,
 })

@@ -43,12 +43,12 @@ export function draftBody(
  * Caches a function of a draft and its companion. The draft is the key, because all versions of an election's
  * record share the same draft object.
  */
-export function memoizeByDraft<V>(compute: (of: WithCompanion) => V): (of: WithCompanion) => V {
-  const valuesOf = memoize((_: ElectionDraft) => new Map<string | undefined, V>())
-  return (of) => {
-    const values = valuesOf(of.draft)
-    if (!values.has(of.companion)) values.set(of.companion, compute(of))
-    return values.get(of.companion) as V
+export function memoizeByDraft<V>(compute: (election: WithCompanion) => V): (election: WithCompanion) => V {
+  const cacheOf = memoize((_: ElectionDraft) => new Map<string | undefined, V>())
+  return (election) => {
+    const cache = cacheOf(election.draft)
+    if (!cache.has(election.companion)) cache.set(election.companion, compute(election))
+    return cache.get(election.companion) as V
   }
 }
 
@@ -59,12 +59,13 @@ export const companionOf: (election: WithCompanion) => Companion = memoizeByDraf
 })
 
 /** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */
-export const companionError: (election: WithCompanion) => string | undefined = memoizeByDraft(
+export const findCompanionError: (election: WithCompanion) => string | undefined = memoizeByDraft(
   ({ draft, companion }) => {
     if (companion === undefined) {
       const isNamed = splitDescription(draft.description).hash !== undefined
       return isNamed ? "the description's last line names a companion, but the draft has none" : undefined
     }
+
     const decoded = decodeCompanion(companion, draft)
     return decoded.ok ? undefined : decoded.error.detail.slice(0, MAX_ERROR_LENGTH)
   },
@@ -75,5 +76,5 @@ export const companionError: (election: WithCompanion) => string | undefined = m
  * Blocks before protocol version 4 can hold such a draft.
  */
 export function lacksCompanion(election: WithCompanion): boolean {
-  return companionError(election) !== undefined
+  return findCompanionError(election) !== undefined
 }

@@ -25,15 +25,15 @@ export function provisionsOf(election: WithCompanion): Provisions {
 
 /** Returns the time of the opening. It means nothing while `course.awaitsOpening` is set. */
 export function openingOf(election: Timed): number {
-  return election.course?.openedAt ?? planned(election).opensAt
+  return election.course?.openedAt ?? plannedTimesOf(election).opensAt
 }
 
 /** Returns the time from which ballots are refused. */
 export function closingOf(election: Timed): number {
-  return election.course?.closesAt ?? planned(election).closesAt
+  return election.course?.closesAt ?? plannedTimesOf(election).closesAt
 }
 
-function planned(election: Timed): Times {
+function plannedTimesOf(election: Timed): Times {
   return 'draft' in election ? election.draft : election
 }
 
@@ -50,9 +50,11 @@ export function hasFinalTally(
   election: Pick<ElectionRecord, 'phase' | 'board' | 'course' | 'ending'>,
 ): boolean {
   if (isVoided(election)) return true
+
   const { phase, board, course, ending } = election
-  const last = ending?.failedIn ?? phase
-  return board !== undefined && last !== 'open' && last !== 'sorting' && course?.cancelledAt === undefined
+  if (board === undefined || course?.cancelledAt !== undefined) return false
+  const lastPhase = ending?.failedIn ?? phase
+  return lastPhase !== 'open' && lastPhase !== 'sorting'
 }
 
 export function madeChanges({ changes }: WithChanges): readonly MadeChange[] {
@@ -68,8 +70,9 @@ export function cancellationOf(election: Pick<ElectionRecord, 'changes' | 'endin
 }
 
 export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending'>): readonly Withdrawal[] {
-  const own = madeChanges(election).map(({ request }) => request.change)
-  return [...(election.ending?.withdrawals ?? []), ...own.filter((change) => change.kind === 'withdraw')]
+  const inherited = election.ending?.withdrawals ?? []
+  const changes = madeChanges(election).map(({ request }) => request.change)
+  return [...inherited, ...changes.filter((change) => change.kind === 'withdraw')]
 }
 
 /** Returns how long the count may wait after the closing. The default never cuts short the time to reopen. */
@@ -94,12 +97,14 @@ export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' |
 }
 
 /** Counts the strikes that enough registrars have signed, including tickets that are not opened yet. */
-export function madeStrikes(record: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+export function countMadeStrikes(record: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
 }
 
 /** Counts the ballots that are on the chain, but not in the archive: struck off, revoked or sealed. */
-export function leftOutCount(election: Pick<ElectionRecord, 'ballots' | 'paper' | 'reconciliation'>): number {
+export function countLeftOutBallots(
+  election: Pick<ElectionRecord, 'ballots' | 'paper' | 'reconciliation'>,
+): number {
   return election.reconciliation?.sealed ? election.ballots : (election.paper?.leftOut ?? 0)
 }
 
@@ -113,7 +118,7 @@ export function supportersOf({ signers, retracted }: Omit<PendingChange, 'reques
   return signers.filter((signer) => !retracted.includes(signer))
 }
 
-const byCredential = memoize((changes: readonly MadeChange[]) => {
+const indexChangesByCredential = memoize((changes: readonly MadeChange[]) => {
   const revoked = new Map<string, MadeChange>()
   const issued = new Map<string, MadeChange>()
   for (const made of changes) {
@@ -126,40 +131,41 @@ const byCredential = memoize((changes: readonly MadeChange[]) => {
 
 /** Returns the change that replaced this credential or removed its voter. */
 export function revocationOf(election: WithChanges, credential: Uint8Array): MadeChange | undefined {
-  return byCredential(madeChanges(election)).revoked.get(toHex(credential))
+  return indexChangesByCredential(madeChanges(election)).revoked.get(toHex(credential))
 }
 
 /** Returns the change that gave out this spare. */
 export function issueOf(election: WithChanges, spare: Uint8Array): MadeChange | undefined {
-  return byCredential(madeChanges(election)).issued.get(toHex(spare))
+  return indexChangesByCredential(madeChanges(election)).issued.get(toHex(spare))
 }
 
-const setOf = memoize((rollIndexes: readonly number[]) => new Set(rollIndexes))
+const toCachedSet = memoize((rollIndexes: readonly number[]) => new Set(rollIndexes))
 
 export function isUnusedSpare({ changes }: WithChanges, rollIndex: number): boolean {
-  return changes !== undefined && setOf(changes.unusedSpares).has(rollIndex)
+  return changes !== undefined && toCachedSet(changes.unusedSpares).has(rollIndex)
 }
 
 /** For each credential of a changed voter, that voter's first credential and the one that is valid now. */
-const holders = memoize((changes: readonly MadeChange[]) => {
-  const all = new Map<string, { readonly first: Uint8Array; current: Uint8Array | undefined }>()
+const indexVotersByCredential = memoize((changes: readonly MadeChange[]) => {
+  const voters = new Map<string, { readonly first: Uint8Array; current: Uint8Array | undefined }>()
   for (const { change } of changes.map(({ request }) => request)) {
     if (!('credential' in change)) continue
-    const holder = all.get(toHex(change.credential)) ?? { first: change.credential, current: undefined }
-    holder.current = 'spare' in change ? change.spare : undefined
-    all.set(toHex(change.credential), holder)
-    if (holder.current !== undefined) all.set(toHex(holder.current), holder)
+
+    const voter = voters.get(toHex(change.credential)) ?? { first: change.credential, current: undefined }
+    voter.current = 'spare' in change ? change.spare : undefined
+    voters.set(toHex(change.credential), voter)
+    if (voter.current !== undefined) voters.set(toHex(voter.current), voter)
   }
-  return all
+  return voters
 })
 
 /** Returns the first credential of the voter who has or had this one. It identifies the voter in strikes. */
 export function firstCredential(election: WithChanges, credential: Uint8Array): Uint8Array {
-  return holders(madeChanges(election)).get(toHex(credential))?.first ?? credential
+  return indexVotersByCredential(madeChanges(election)).get(toHex(credential))?.first ?? credential
 }
 
 /** Returns the valid credential of the voter who has or had this one; undefined if the voter was removed. */
 export function currentCredential(election: WithChanges, credential: Uint8Array): Uint8Array | undefined {
-  const holder = holders(madeChanges(election)).get(toHex(credential))
-  return holder === undefined ? credential : holder.current
+  const voter = indexVotersByCredential(madeChanges(election)).get(toHex(credential))
+  return voter === undefined ? credential : voter.current
 }

@@ -1,7 +1,7 @@
 /** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
-import { blanksOf, type Cause, type CauseCode, causeSentence, cutReason } from '../reasons.ts'
+import { type Cause, type CauseCode, formatCauseInEnglish, truncateReason, valueNamesOf } from '../reasons.ts'
 import type {
   CountAwaits,
   Declaration,
@@ -31,21 +31,21 @@ const AWAITED: readonly CountAwaits[] = [
 const MAX_CAUSE_DEPTH = 4
 
 /** A cause is the JSON array of its code and its values, without blanks. */
-const CAUSE: ssz.SszSchema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), causeText, (text) => {
-  const cause = causeIn(parsed(text), MAX_CAUSE_DEPTH)
-  if (causeText(cause) !== text) throw new ssz.SszDecodeError('a cause is not in its canonical form')
+const CAUSE: ssz.SszSchema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), encodeCause, (text) => {
+  const cause = causeFromJson(parseJson(text), MAX_CAUSE_DEPTH)
+  if (encodeCause(cause) !== text) throw new ssz.SszDecodeError('a cause is not in its canonical form')
   return cause
 })
 
-function causeText(cause: Cause): string {
-  const listed = ({ code, values }: Cause): unknown => [
-    code,
-    ...values.map((value) => (typeof value === 'string' ? value : value.map(listed))),
-  ]
-  return JSON.stringify(listed(cause))
+function encodeCause(cause: Cause): string {
+  return JSON.stringify(causeToJson(cause))
 }
 
-function parsed(text: string): unknown {
+function causeToJson({ code, values }: Cause): unknown {
+  return [code, ...values.map((value) => (typeof value === 'string' ? value : value.map(causeToJson)))]
+}
+
+function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -53,13 +53,14 @@ function parsed(text: string): unknown {
   }
 }
 
-function causeIn(json: unknown, depth: number): Cause {
+function causeFromJson(json: unknown, depth: number): Cause {
   const [code, ...values]: unknown[] = Array.isArray(json) && depth > 0 ? json : []
-  if (typeof code !== 'string' || blanksOf(code)?.length !== values.length)
+  if (typeof code !== 'string' || valueNamesOf(code)?.length !== values.length)
     throw new ssz.SszDecodeError('an unknown cause')
-  const read = (value: unknown): Cause['values'][number] =>
-    typeof value === 'string' ? value : [value].flat().map((part) => causeIn(part, depth - 1))
-  return { code: code as CauseCode, values: values.map(read) }
+
+  const parseValue = (value: unknown): Cause['values'][number] =>
+    typeof value === 'string' ? value : [value].flat().map((part) => causeFromJson(part, depth - 1))
+  return { code: code as CauseCode, values: values.map(parseValue) }
 }
 
 const AGREED: ssz.SszFields<MadeAct> = { time: ssz.UINT64, signers: REGISTRARS }
@@ -98,10 +99,10 @@ export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = ssz.listOf(
 
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 
-/** Words the cause of a record or an outline, if it has one. */
+/** Adds the `reason` that follows from the cause of a record or an outline, if it has one. */
 export function withReason<T extends Ended>(record: T): T {
   const cause = record.ending?.cause
-  return cause === undefined ? record : { ...record, reason: cutReason(causeSentence(cause)) }
+  return cause === undefined ? record : { ...record, reason: truncateReason(formatCauseInEnglish(cause)) }
 }
 
 /** Reverses {@link withReason}. */

@@ -10,8 +10,8 @@ import { type ExchangeTerms, exchangeIn, isReserveOf } from '../../election/inte
 import { MAX_EXCHANGES } from '../limits.ts'
 import { applies, draftedAt } from '../protocol-version.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'
-import { electionOf, electionWith } from './belenios-election.ts'
-import { structureError, trusteesOf } from './trustees.ts'
+import { createElectionWithKey, electionOf } from './belenios-election.ts'
+import { findTrusteeKeyConflict, trusteesOf } from './trustees.ts'
 
 /**
  * Builds the Belenios election for a record once the key ceremony has ended. Returns undefined before then,
@@ -20,8 +20,8 @@ import { structureError, trusteesOf } from './trustees.ts'
 export function preparedElection(record: ElectionRecord, ceremony: Ceremony): AnyElection | undefined {
   const { draft, phase } = record
   if (phase !== 'draft') return electionOf(record)
-  if (ceremony.step !== 'done' || structureError(draft, ceremony) !== undefined) return undefined
-  return electionWith(draft, electionKey(trusteesOf(draft, ceremony)))
+  if (ceremony.step !== 'done' || findTrusteeKeyConflict(draft, ceremony) !== undefined) return undefined
+  return createElectionWithKey(draft, electionKey(trusteesOf(draft, ceremony)))
 }
 
 /**
@@ -32,10 +32,11 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
 export function isStalledExchange(record: ElectionRecord): boolean {
   const { draft, changes, voted, roll } = record
   if (!applies('stalledExchanges', record) || changes === undefined || voted === roll?.voters) return false
+
   const { opensAt, closesAt } = draft
-  const within = changes.standstills.filter(({ from }) => from < closesAt)
-  const lostMs = within.reduce((sum, { from, to }) => sum + to - Math.max(from, opensAt), 0)
-  const isStalled = within.some(({ to }) => to >= closesAt) || 2 * lostMs >= closesAt - opensAt
+  const standstills = changes.standstills.filter(({ from }) => from < closesAt)
+  const lostMs = standstills.reduce((sum, { from, to }) => sum + to - Math.max(from, opensAt), 0)
+  const isStalled = standstills.some(({ to }) => to >= closesAt) || 2 * lostMs >= closesAt - opensAt
   return isStalled && exchangeIn(draft.questions) !== undefined
 }
 
@@ -59,11 +60,13 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
     // Stop at the first exchange that was drafted after the election. Otherwise the administrator could hide
     // exchanges behind a gap in the numbers, and fill the gap later.
     if (isDraftedAfter(found.record, election)) break
-    const stated = exchangeIn(found.record.draft.questions)
-    if (stated === undefined || exchangeFault(found.record, election) !== undefined) continue
-    if (!hasCommonTimes({ ...stated, found }, counting)) continue
-    if (!isUsableReserve({ ...stated, found }, counting)) continue
-    if (isVacant(stated, counting)) counting.push({ ...stated, found })
+
+    const terms = exchangeIn(found.record.draft.questions)
+    if (terms === undefined || exchangeFault(found.record, election) !== undefined) continue
+
+    const exchange = { ...terms, found }
+    if (!hasCommonTimes(exchange, counting) || !isUsableReserve(exchange, counting)) continue
+    if (hasRoomInGroup(exchange, counting)) counting.push(exchange)
   }
   return counting
 }
@@ -120,7 +123,7 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
  * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
  * number of groups.
  */
-function isVacant(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
+function hasRoomInGroup(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
   const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
@@ -134,12 +137,14 @@ function isVacant(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): b
  * could add voters. {@link countingExchanges} also compares exchanges with each other.
  */
 export function exchangeFault(exchange: Drafted, election: Drafted): string | undefined {
-  const error = exchangeErrorInVersion3(exchange, election)
+  const error = findExchangeErrorInVersion3(exchange, election)
   if (error !== undefined) return error
+
   // If an exchange could be drafted after the election, the administrator could first see who has enrolled,
   // and then delay the roll.
   if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
-  if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined
+
+  if (formatRegistrars(exchange.draft) === formatRegistrars(election.draft)) return undefined
   return 'it has other registrars, or another number of them must sign'
 }
 
@@ -147,25 +152,26 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
  * Runs the subset of the checks in {@link exchangeFault} that protocol version 3 requires. These checks must
  * never change.
  */
-export function exchangeErrorInVersion3(exchange: Drafted, election: Drafted): string | undefined {
-  const [own, other] = [exchange.draft, election.draft]
-  if (exchangeIn(own.questions)?.election !== other.uuid) return 'it is no exchange for this election'
+export function findExchangeErrorInVersion3(exchange: Drafted, election: Drafted): string | undefined {
+  const { questions, closesAt } = exchange.draft
+  const { uuid, opensAt } = election.draft
+  if (exchangeIn(questions)?.election !== uuid) return 'it is no exchange for this election'
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
-  if (trusteesText(own) !== trusteesText(other)) return 'it has other trustees'
-  return own.closesAt < other.opensAt ? undefined : 'it closes after the election has opened'
+  if (formatTrustees(exchange.draft) !== formatTrustees(election.draft)) return 'it has other trustees'
+  return closesAt < opensAt ? undefined : 'it closes after the election has opened'
 }
 
-/** Whether `one` was drafted in a later block than `other`. If so, `one` has no effect on `other`. */
-export function isDraftedAfter(one: Drafted, other: Drafted): boolean {
-  return draftedAt(one) > draftedAt(other)
+/** Whether `record` was drafted in a later block than `other`. If so, `record` has no effect on `other`. */
+export function isDraftedAfter(record: Drafted, other: Drafted): boolean {
+  return draftedAt(record) > draftedAt(other)
 }
 
-function registrarsText({ registrars, registrarThreshold }: ElectionDraft): string {
+function formatRegistrars({ registrars, registrarThreshold }: ElectionDraft): string {
   return JSON.stringify([registrars.map(toHex).sort(), registrarThreshold])
 }
 
-function trusteesText({ mandatoryTrustees, trustees, trusteeThreshold }: ElectionDraft): string {
-  const keys = (parties: readonly Party[]): readonly string[] =>
+function formatTrustees({ mandatoryTrustees, trustees, trusteeThreshold }: ElectionDraft): string {
+  const keysOf = (parties: readonly Party[]): readonly string[] =>
     parties.map(({ publicKey }) => toHex(publicKey))
-  return JSON.stringify([keys(mandatoryTrustees), keys(trustees), trusteeThreshold])
+  return JSON.stringify([keysOf(mandatoryTrustees), keysOf(trustees), trusteeThreshold])
 }

@@ -7,8 +7,8 @@ import { assert, isSameValue } from '../../base/index.ts'
 import type { SszSchema } from '../../base/ssz/index.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
-import { type AnnexedRecord, annexed } from './annex.ts'
-import { fieldCount, RECORD_FIELDS } from './record.ts'
+import { type AnnexedRecord, toAnnexedRecord } from './annex.ts'
+import { countEncodedFields, RECORD_FIELDS } from './record.ts'
 import { hasEnded } from './status.ts'
 
 /** Number of leaves of every record's tree. */
@@ -30,7 +30,7 @@ export function hashFields(record: AnnexedRecord): Uint8Array {
   lastHashed.set(record.draft, hashed)
 
   const { values, roots } = hashed
-  const count = fieldCount(record)
+  const count = countEncodedFields(record)
   for (const [index, [name, { type, toSsz }]] of FIELDS.entries()) {
     if (index === count) break
     const value = record[name]
@@ -43,7 +43,7 @@ export function hashFields(record: AnnexedRecord): Uint8Array {
 
 /** Computes the same root as `recordRoot`, which hashes all fields. */
 export function hashRecord(record: ElectionRecord): Uint8Array {
-  const roots = hashFields(annexed(record))
+  const roots = hashFields(toAnnexedRecord(record))
   assert(2 * roots.length > NODES.length, 'every form of a record fills more than half of the leaves')
   // A node keeps its ended elections for ever, and seldom hashes them again.
   if (hasEnded(record)) lastHashed.delete(record.draft)

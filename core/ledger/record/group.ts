@@ -28,17 +28,17 @@ export function originalsOf(record: ElectionRecord, find: FindRecord): readonly 
 }
 
 /** Returns the first election in a chain of corrected copies. */
-export function originOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
+export function firstOriginalOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
   return originalsOf(record, find).at(-1) ?? record
 }
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */
-export function holderOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  for (let holder = record; ; ) {
-    const uuid = holder.course?.successor
-    const later = uuid === undefined ? undefined : find(uuid)
-    if (later === undefined) return holder
-    holder = later
+export function latestCopyOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
+  for (let latest = record; ; ) {
+    const uuid = latest.course?.successor
+    const copy = uuid === undefined ? undefined : find(uuid)
+    if (copy === undefined) return latest
+    latest = copy
   }
 }
 
@@ -46,34 +46,37 @@ export function holderOf(record: ElectionRecord, find: FindRecord): ElectionReco
  * Returns the members of the complete poll in which an election or its original is; none if there is none.
  */
 export function electoratesOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
-  const { draft, ending } = originOf(record, find)
+  const { draft, ending } = firstOriginalOf(record, find)
+  const pollId = pollIdIn(draft.uuid)
+  if (pollId === undefined) return []
+
   const length = ending?.electorates ?? 0
-  const uuids = Array.from({ length }, (_, number) => electorateUuid(pollIdIn(draft.uuid)!, number))
-  return holdersOf(uuids, find)
+  const uuids = Array.from({ length }, (_, number) => electorateUuid(pollId, number))
+  return findLatestCopies(uuids, find)
 }
 
 export const INCOMPLETE_POLL = 'the administrator has not drafted all electorates of this poll'
 
 /** Returns the elections whose counts begin together with this one. A motion stands alone. */
-export function countedWith(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
-  const member = membershipOf(originOf(record, find))
+export function electionsCountedWith(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+  const member = membershipOf(firstOriginalOf(record, find))
   const members =
     member?.series.kind === 'papers'
-      ? holdersOf(memberUuids(member.id, member.series), find)
+      ? findLatestCopies(memberUuids(member.id, member.series), find)
       : electoratesOf(record, find)
   return members.length > 0 ? members : [record]
 }
 
-function holdersOf(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
-  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => holderOf(record, find))
+function findLatestCopies(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
+  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => latestCopyOf(record, find))
 }
 
 /**
  * Returns a text that is the same for all elections that one request may name: those of one series or poll,
  * and their copies. The poll need not be complete.
  */
-export function familyOf(record: ElectionRecord, find: FindRecord): string {
-  const origin = originOf(record, find)
+export function groupKeyOf(record: ElectionRecord, find: FindRecord): string {
+  const origin = firstOriginalOf(record, find)
   const { uuid } = origin.draft
   return membershipOf(origin)?.id ?? `${pollIdIn(uuid) ?? `/${uuid}`}/${toHex(origin.administrator)}`
 }

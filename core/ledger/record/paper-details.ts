@@ -21,7 +21,7 @@ import {
 } from '../limits.ts'
 import type { PaperDetails, PaperTotals } from '../types/paper.ts'
 import type { ElectionRecord } from '../types.ts'
-import { PILES, pileBytes, pilesError } from './piles.ts'
+import { countPileBytes, findPilesError, PILES } from './piles.ts'
 
 export const COUNTS: ssz.SszSchema<Counts> = ssz.listOf(
   ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES),
@@ -35,36 +35,44 @@ export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
 const { encode } = ssz.codecOf(PAPER_DETAILS, MAX_TRANSACTION_BYTES)
 
 /** Whether two statements have the same details, or both have none. */
-export function areSameDetails(one: PaperDetails | undefined, other: PaperDetails | undefined): boolean {
-  return one === undefined || other === undefined ? one === other : equalBytes(encode(one), encode(other))
+export function areSameDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : equalBytes(encode(a), encode(b))
 }
 
 /**
  * Describes the first fault in the details of these totals; undefined if there is none. The counts must have
  * the shape of the election's result.
  */
-export function detailsError({ draft, roll }: ElectionRecord, totals: PaperTotals): string | undefined {
+export function findPaperDetailsError(
+  { draft, roll }: ElectionRecord,
+  totals: PaperTotals,
+): string | undefined {
   if (totals.details === undefined) return undefined
   const { questions } = draft
   const { weight, invalid, numbers } = totals.details
   if (invalid.length !== questions.length || numbers.length !== questions.length)
     return `the details need one row for each of the ${questions.length} questions`
+
+  const isWeighted = roll?.isWeighted === true
   const ballots = BigInt(totals.ballots)
-  const max = roll?.isWeighted === true && ballots > 0n ? MAX_TOTAL_WEIGHT : ballots
-  if (weight < ballots || weight > max) return `${ballots} paper ballots cannot have a weight of ${weight}`
-  const bytes = pileBytes(numbers.flat())
+  const maxWeight = isWeighted && ballots > 0n ? MAX_TOTAL_WEIGHT : ballots
+  if (weight < ballots || weight > maxWeight)
+    return `${ballots} paper ballots cannot have a weight of ${weight}`
+
+  const bytes = countPileBytes(numbers.flat())
   if (bytes > MAX_PAPER_PILE_BYTES)
     return `the different rankings and grades take ${bytes} bytes, at most ${MAX_PAPER_PILE_BYTES}`
   for (const [i, question] of questions.entries()) {
-    const piles = numbers[i]!
+    const piles = numbers[i] ?? []
     if (piles.length > 0 && !isNumbers(question)) return `question ${i + 1} has no rankings or grades`
-    const error = pilesError(question, piles)
+    const error = findPilesError(question, piles)
     if (error !== undefined) return `question ${i + 1}: ${error}`
   }
-  const at = unbalancedQuestion(questions, totals)
-  if (at === undefined) return undefined
-  const whole = roll?.isWeighted === true ? `a weight of ${weight}` : `${weight} ballots`
-  return `question ${at + 1}: the votes do not fit ${whole} with ${invalid[at]} invalid; count again`
+
+  const index = unbalancedQuestion(questions, totals)
+  if (index === undefined) return undefined
+  const whole = isWeighted ? `a weight of ${weight}` : `${weight} ballots`
+  return `question ${index + 1}: the votes do not fit ${whole} with ${invalid[index]} invalid; count again`
 }
 
 /**
@@ -76,7 +84,8 @@ export function unbalancedQuestion(
   { counts, details }: PaperTotals,
 ): number | undefined {
   if (details === undefined) return undefined
-  const at = questions.findIndex((question, i) => {
+
+  const index = questions.findIndex((question, i) => {
     const valid = details.weight - (details.invalid[i] ?? 0n)
     if (valid < 0n || valid > details.weight) return true
     if (isNumbers(question))
@@ -84,7 +93,7 @@ export function unbalancedQuestion(
     const row = counts[i] ?? []
     return isLists(question) ? !fitsLists(question, row, valid) : !fitsAnswers(question, row, valid)
   })
-  return at < 0 ? undefined : at
+  return index < 0 ? undefined : index
 }
 
 /** Whether each valid ballot can be blank, or have from `min` to `max` different answers. */

@@ -24,17 +24,19 @@ export function maxPaperPiles({ answers }: AnyQuestion): number {
 }
 
 /** Returns the size that counts towards `MAX_PAPER_PILE_BYTES`. */
-export function pileBytes(piles: readonly PaperPile[]): number {
+export function countPileBytes(piles: readonly PaperPile[]): number {
   return piles.reduce((sum, { numbers }) => sum + numbers.length + PILE_COUNT_BYTES, 0)
 }
 
 /** Describes what is wrong with the form of a ranked or graded question's piles; undefined if nothing is. */
-export function pilesError({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
+export function findPilesError({ answers }: AnyQuestion, piles: readonly PaperPile[]): string | undefined {
   for (const [i, pile] of piles.entries()) {
     if (pile.numbers.length !== answers.length || !pile.numbers.every(isByte))
       return `each ballot needs ${answers.length} whole numbers from 0 to 255`
     if (!Number.isSafeInteger(pile.count) || pile.count < 1) return 'each pile needs at least one ballot'
-    if (i > 0 && comparePiles(piles[i - 1]!, pile) >= 0) return 'the piles must be distinct and ascending'
+
+    const previous = piles[i - 1]
+    if (previous && comparePiles(previous, pile) >= 0) return 'the piles must be distinct and ascending'
   }
   return undefined
 }
@@ -43,9 +45,9 @@ function isByte(number: number): boolean {
   return Number.isInteger(number) && number >= 0 && number <= 255
 }
 
-function comparePiles(one: PaperPile, other: PaperPile): number {
-  const at = one.numbers.findIndex((number, i) => number !== other.numbers[i])
-  return at < 0 ? 0 : one.numbers[at]! - other.numbers[at]!
+function comparePiles(a: PaperPile, b: PaperPile): number {
+  const index = a.numbers.findIndex((number, i) => number !== b.numbers[i])
+  return index < 0 ? 0 : a.numbers[index]! - b.numbers[index]!
 }
 
 /**
@@ -61,14 +63,16 @@ export const PILES: ssz.SszSchema<readonly PaperPile[]> = ssz.converted(
 function encodePiles(piles: readonly PaperPile[]): Uint8Array {
   const answers = piles[0]?.numbers.length
   if (answers === undefined) return new Uint8Array()
-  const bytes = new Uint8Array(1 + pileBytes(piles))
+
+  const bytes = new Uint8Array(1 + countPileBytes(piles))
   const view = new DataView(bytes.buffer)
   bytes[0] = answers
-  let at = 1
+
+  let offset = 1
   for (const { numbers, count } of piles) {
-    bytes.set(numbers, at)
-    view.setUint32(at + numbers.length, count, true)
-    at += numbers.length + PILE_COUNT_BYTES
+    bytes.set(numbers, offset)
+    view.setUint32(offset + numbers.length, count, true)
+    offset += numbers.length + PILE_COUNT_BYTES
   }
   return bytes
 }
@@ -76,13 +80,16 @@ function encodePiles(piles: readonly PaperPile[]): Uint8Array {
 function decodePiles(bytes: Uint8Array): readonly PaperPile[] {
   const answers = bytes[0]
   if (answers === undefined) return []
-  const size = answers + PILE_COUNT_BYTES
-  const length = (bytes.length - 1) / size
+
+  const pileBytes = answers + PILE_COUNT_BYTES
+  const length = (bytes.length - 1) / pileBytes
   if (length === 0 || !Number.isInteger(length))
     throw new ssz.SszDecodeError('a pile of ballots is incomplete')
+
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   return Array.from({ length }, (_, i) => {
-    const at = 1 + i * size
-    return { numbers: [...bytes.subarray(at, at + answers)], count: view.getUint32(at + answers, true) }
+    const start = 1 + i * pileBytes
+    const end = start + answers
+    return { numbers: [...bytes.subarray(start, end)], count: view.getUint32(end, true) }
   })
 }

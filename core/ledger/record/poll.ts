@@ -55,29 +55,33 @@ export function pollDrafts(
   const [first] = drafts
   assert(first !== undefined && drafts.length === names.electorates.length, 'each electorate has a draft')
   assert(
-    drafts.every((draft) => isCommon(draft, first)),
+    drafts.every((draft) => haveSameCommonFields(draft, first)),
     'the elections of a poll have the same questions, times and companion',
   )
-  const full = names.electorates.map((name) => names.poll + SEPARATOR + name)
-  const id = pollId(networkId, administrator, first, full)
+
+  const fullNames = names.electorates.map((name) => names.poll + SEPARATOR + name)
+  const id = computePollId(networkId, administrator, first, fullNames)
   return {
     id,
     drafts: drafts.map((draft, number) => ({
       ...draft,
       uuid: electorateUuid(id, number),
-      name: full[number]!,
+      name: fullNames[number]!,
     })),
   }
 }
 
+/** Describes what is wrong with the number or the names of a poll's electorates; undefined if nothing is. */
 export function pollFault({ electorates }: PollNames): string | undefined {
   if (electorates.length < 2 || electorates.length > MAX_ELECTORATES)
     return `${electorates.length} electorates, a poll has from 2 to ${MAX_ELECTORATES}`
-  const odd = electorates.find((name) => name === '' || name.includes(SEPARATOR))
-  if (odd !== undefined)
-    return `"${odd}" is no name for an electorate: it is empty, or has a colon and a blank`
-  const twice = electorates.find((name, number) => electorates.indexOf(name) !== number)
-  return twice === undefined ? undefined : `two electorates are called "${twice}"`
+
+  const invalid = electorates.find((name) => name === '' || name.includes(SEPARATOR))
+  if (invalid !== undefined)
+    return `"${invalid}" is no name for an electorate: it is empty, or has a colon and a blank`
+
+  const repeated = electorates.find((name, number) => electorates.indexOf(name) !== number)
+  return repeated === undefined ? undefined : `two electorates are called "${repeated}"`
 }
 
 export function electorateUuid(id: string, number: number): string {
@@ -96,7 +100,7 @@ export function isPollId(text: string): boolean {
  * no election has the id as its uuid.
  */
 export function isIdTaken(election: number | undefined, electorates: readonly number[]): boolean {
-  return election !== undefined && electorates.some((place) => election < place)
+  return election !== undefined && electorates.some((electorate) => election < electorate)
 }
 
 /**
@@ -106,7 +110,7 @@ export function isIdTaken(election: number | undefined, electorates: readonly nu
 export function givesPollId(networkId: Uint8Array, id: string, records: readonly ElectionRecord[]): boolean {
   const [first] = records
   const names = records.map(({ draft }) => draft.name)
-  return first !== undefined && pollId(networkId, first.administrator, first.draft, names) === id
+  return first !== undefined && computePollId(networkId, first.administrator, first.draft, names) === id
 }
 
 /**
@@ -120,23 +124,27 @@ export function verifyPoll(
 ): Result<PollNames, CodedError<'no-poll'>> {
   const [first] = records
   if (first === undefined) return refuse('no-poll', `no poll has the id ${id}`)
+
   const names: string[] = []
-  let found: readonly string[] | undefined
+  let fullNames: readonly string[] | undefined
   for (const record of records.slice(0, MAX_ELECTORATES)) {
     if (!canSharePoll(record, first)) break
     const { draft, administrator } = record
     names.push(draft.name)
-    if (names.length > 1 && pollId(networkId, administrator, draft, names) === id) found = [...names]
+    if (names.length > 1 && computePollId(networkId, administrator, draft, names) === id)
+      fullNames = [...names]
   }
-  const poll = found?.[0]?.split(SEPARATOR).slice(0, -1).join(SEPARATOR)
-  if (found === undefined || poll === undefined)
+
+  const poll = fullNames?.[0]?.split(SEPARATOR).slice(0, -1).join(SEPARATOR)
+  if (fullNames === undefined || poll === undefined)
     return refuse(
       'no-poll',
       `the elections whose uuids begin with ${id} are not all of a poll: one was never drafted, or ` +
         'not by its administrator',
     )
-  const electorates = found.map((name) => name.slice(poll.length + SEPARATOR.length))
-  const error = found.every((name) => name.startsWith(poll + SEPARATOR))
+
+  const electorates = fullNames.map((name) => name.slice(poll.length + SEPARATOR.length))
+  const error = fullNames.every((name) => name.startsWith(poll + SEPARATOR))
     ? pollFault({ poll, electorates })
     : 'the names of its elections begin differently'
   return error === undefined ? ok({ poll, electorates }) : refuse('no-poll', `${id} is no poll: ${error}`)
@@ -149,11 +157,11 @@ export function canSharePoll(record: ElectionRecord, other: ElectionRecord): boo
   return (
     equalBytes(record.administrator, other.administrator) &&
     record.companion === other.companion &&
-    isCommon(record.draft, other.draft)
+    haveSameCommonFields(record.draft, other.draft)
   )
 }
 
-function isCommon(draft: Common, other: Common): boolean {
+function haveSameCommonFields(draft: Common, other: Common): boolean {
   return (
     draft.opensAt === other.opensAt &&
     draft.closesAt === other.closesAt &&
@@ -162,11 +170,8 @@ function isCommon(draft: Common, other: Common): boolean {
   )
 }
 
-/**
- * Computes a poll's id. The list of names is encoded as JSON before hashing, so that two different lists
- * never give the same input.
- */
-function pollId(
+/** The names are encoded as JSON before hashing, so that two different lists never give the same input. */
+function computePollId(
   networkId: Uint8Array,
   administrator: Uint8Array,
   { description, questions, opensAt, closesAt }: Common,

@@ -24,7 +24,7 @@ export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boo
 }
 
 /** Says why a count would not keep the ballots secret; undefined if there are enough of them, or none. */
-export function tooFewBallots(record: ElectionRecord): Cause | undefined {
+export function findBallotShortage(record: ElectionRecord): Cause | undefined {
   const { leastBallots: least = 0 } = provisionsOf(record)
   const ballots = record.voted
   return ballots > 0 && ballots < least ? causeOf('tooFewBallots', { ballots, least }) : undefined
@@ -36,17 +36,19 @@ export function tooFewBallots(record: ElectionRecord): Cause | undefined {
  */
 export function sealsFewBallots(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record)) return false
+
   const { paper, tickets, ending } = record
   const struck = (paper?.struck ?? 0) + (tickets ? tickets.waiting + tickets.absent + tickets.opened : 0)
-  return struck > 0 || (provisionsOf(record).paper || ending?.totals || ending?.electorates) !== undefined
+  if (struck > 0 || provisionsOf(record).paper) return true
+  return ending?.totals !== undefined || ending?.electorates !== undefined
 }
 
 /** Says why a count would fail for lack of ballots; undefined if it can go on. */
-export function fatalShortage(record: ElectionRecord): Cause | undefined {
-  return sealsFewBallots(record) ? undefined : tooFewBallots(record)
+export function findFatalBallotShortage(record: ElectionRecord): Cause | undefined {
+  return sealsFewBallots(record) ? undefined : findBallotShortage(record)
 }
 
 /** Counts the ranking and grading questions. */
-export function mixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
+export function countMixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
   return questions.filter(isNumbers).length
 }

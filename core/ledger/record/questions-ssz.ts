@@ -23,7 +23,7 @@ const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
  */
 const CHUNK_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)
 
-const WRITTEN: ssz.SszSchema<Question> = ssz.container({
+const STORED_QUESTION: ssz.SszSchema<Question> = ssz.container({
   question: TEXT,
   answers: ssz.listOf(TEXT, limits.MAX_ANSWERS),
   blank: ssz.BOOLEAN,
@@ -31,41 +31,53 @@ const WRITTEN: ssz.SszSchema<Question> = ssz.container({
   max: ssz.UINT16,
 })
 
-const QUESTION: ssz.SszSchema<AnyQuestion> = ssz.converted(WRITTEN, written, (found) => {
-  const { question, answers, blank, min, max } = found
-  if (min !== 1 || max !== 0) return found
-  const read = questionIn(answers.join(''))
-  if (read === undefined || question !== '' || blank || !isSame(written(read).answers, answers))
-    throw new ssz.SszDecodeError('a question is not in its only form')
-  return read
-})
+const QUESTION: ssz.SszSchema<AnyQuestion> = ssz.converted(
+  STORED_QUESTION,
+  toStoredQuestion,
+  fromStoredQuestion,
+)
 
 export const QUESTIONS: ssz.SszSchema<readonly AnyQuestion[]> = ssz.listOf(QUESTION, limits.MAX_QUESTIONS)
 
-function written(question: AnyQuestion): Question {
+function toStoredQuestion(question: AnyQuestion): Question {
   if (!isLists(question) && !isNumbers(question)) return question
   return {
     question: '',
-    answers: chunksOf(anyQuestionsJson([question]).slice(1, -1)),
+    answers: splitIntoChunks(anyQuestionsJson([question]).slice(1, -1)),
     blank: false,
     min: 1,
     max: 0,
   }
 }
 
-function chunksOf(text: string): readonly string[] {
+function fromStoredQuestion(stored: Question): AnyQuestion {
+  const { question, answers, blank, min, max } = stored
+  const isHomomorphic = min !== 1 || max !== 0
+  if (isHomomorphic) return stored
+
+  const parsed = questionIn(answers.join(''))
+  if (
+    parsed === undefined ||
+    question !== '' ||
+    blank ||
+    !areSameTexts(toStoredQuestion(parsed).answers, answers)
+  )
+    throw new ssz.SszDecodeError('a question is not in its only form')
+  return parsed
+}
+
+function splitIntoChunks(text: string): readonly string[] {
   const chunks: string[] = []
   for (let from = 0; from < text.length; ) {
     const end = from + CHUNK_LENGTH
-    // Do not split a surrogate pair.
-    const isCut = /[\ud800-\udbff]/.test(text.charAt(end - 1))
-    const to = isCut ? end - 1 : end
+    const splitsSurrogatePair = /[\ud800-\udbff]/.test(text.charAt(end - 1))
+    const to = splitsSurrogatePair ? end - 1 : end
     chunks.push(text.slice(from, to))
     from = to
   }
   return chunks
 }
 
-function isSame(some: readonly string[], others: readonly string[]): boolean {
-  return some.length === others.length && some.every((text, i) => equalBytes(utf8(text), utf8(others[i]!)))
+function areSameTexts(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((text, i) => equalBytes(utf8(text), utf8(b[i] ?? '')))
 }

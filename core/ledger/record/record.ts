@@ -23,7 +23,7 @@ import type {
   TicketBatch,
   Tickets,
 } from '../types.ts'
-import { ANNEX, type AnnexedRecord, annexed, unannexed } from './annex.ts'
+import { ANNEX, type AnnexedRecord, fromAnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
 import { ENDING, RECONCILIATION, UNSTRIKES, withReason } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
@@ -240,7 +240,7 @@ type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 
 /** Counts the fields in a record's encoding. */
-export function fieldCount(record: Pick<AnnexedRecord, LaterField>): number {
+export function countEncodedFields(record: Pick<AnnexedRecord, LaterField>): number {
   return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
 }
 
@@ -254,8 +254,8 @@ interface Form {
 }
 
 /** The possible encodings ("forms") of a record. Form n includes the first n of `LATER_FIELDS`. */
-const FORMS: readonly Form[] = [0, ...LATER_FIELDS.keys()].map((_, later) => {
-  const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + later)
+const FORMS: readonly Form[] = Array.from({ length: 1 + LATER_FIELDS.length }, (_, laterCount) => {
+  const fields = Object.entries(RECORD_FIELDS).slice(0, FIRST_FIELDS + laterCount)
   const schema: ssz.SszSchema<AnnexedRecord> = ssz.container(
     Object.fromEntries(fields) as ssz.SszFields<AnnexedRecord>,
   )
@@ -269,11 +269,11 @@ assert(
 )
 
 const codecFor = (record: AnnexedRecord): ssz.SszCodec<AnnexedRecord> =>
-  FORMS[fieldCount(record) - FIRST_FIELDS]!.codec
+  FORMS[countEncodedFields(record) - FIRST_FIELDS]!.codec
 
 export const encodeRecord: ssz.SszEncode<ElectionRecord> = (record) => {
-  const whole = annexed(record)
-  return codecFor(whole).encode(whole)
+  const annexed = toAnnexedRecord(record)
+  return codecFor(annexed).encode(annexed)
 }
 
 export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
@@ -282,12 +282,12 @@ export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
   if (!record.ok) return record
   if (record.value.ending !== undefined && record.value.reason !== undefined)
     return refuse('malformed', 'a record with an ending has a sentence')
-  return codecFor(record.value) === codec
-    ? unannexed(withReason(record.value))
-    : refuse('malformed', 'a last field that is there and empty')
+  if (codecFor(record.value) !== codec) return refuse('malformed', 'a last field that is there and empty')
+
+  return fromAnnexedRecord(withReason(record.value))
 }
 
 export function recordRoot(record: ElectionRecord): Uint8Array {
-  const whole = annexed(record)
-  return codecFor(whole).root(whole)
+  const annexed = toAnnexedRecord(record)
+  return codecFor(annexed).root(annexed)
 }

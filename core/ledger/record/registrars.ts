@@ -13,10 +13,15 @@ export function successionsOf({ requests }: Pick<ElectionRecord, 'requests'>): r
 }
 
 /** Returns the last succession in the seat that this key had in the draft; undefined if there was none. */
-function lastSuccession(election: Seated, office: ElectionOffice, first: Uint8Array): Succession | undefined {
+function findLastSuccession(
+  election: Seated,
+  office: ElectionOffice,
+  first: Uint8Array,
+): Succession | undefined {
   let last: Succession | undefined
-  for (const one of successionsOf(election))
-    if (one.office === office && equalBytes(one.leaving, last?.joining ?? first)) last = one
+  for (const succession of successionsOf(election))
+    if (succession.office === office && equalBytes(succession.leaving, last?.joining ?? first))
+      last = succession
   return last
 }
 
@@ -24,7 +29,7 @@ function lastSuccession(election: Seated, office: ElectionOffice, first: Uint8Ar
 export function registrarsOf(election: Seated): readonly Uint8Array[] {
   const { registrars } = election.draft
   if (successionsOf(election).length === 0) return registrars
-  return registrars.map((key) => lastSuccession(election, 'registrar', key)?.joining ?? key)
+  return registrars.map((key) => findLastSuccession(election, 'registrar', key)?.joining ?? key)
 }
 
 /** Returns the seat that a registrar holds now, which is an index in the draft's list; -1 if it has none. */
@@ -33,32 +38,34 @@ export function seatOf(election: Seated, registrar: Uint8Array): number {
 }
 
 /** Returns the seat that a registrar holds or once held; -1 if it never had one. */
-export function everSeatOf(election: Seated, registrar: Uint8Array): number {
+export function currentOrFormerSeatOf(election: Seated, registrar: Uint8Array): number {
   let key = registrar
-  for (const one of successionsOf(election))
-    if (one.office === 'registrar' && equalBytes(one.leaving, key)) key = one.joining
+  for (const { office, leaving, joining } of successionsOf(election))
+    if (office === 'registrar' && equalBytes(leaving, key)) key = joining
   return seatOf(election, key)
 }
 
 export function administratorOf(election: Seated & Pick<ElectionRecord, 'administrator'>): Uint8Array {
-  return lastSuccession(election, 'administrator', election.administrator)?.joining ?? election.administrator
+  const { administrator } = election
+  return findLastSuccession(election, 'administrator', administrator)?.joining ?? administrator
 }
 
 /**
  * Returns the draft with the present holders of its seats. A later motion or a copy must name these. The
  * election's own shares stay with the trustees of its draft.
  */
-export function presentDraft(election: Seated): ElectionDraft {
-  const present = (party: Party): Party => {
-    const last = lastSuccession(election, 'trustee', party.publicKey)
-    return last === undefined ? party : { name: last.name, publicKey: last.joining }
+export function draftWithSuccessors(election: Seated): ElectionDraft {
+  const successorOrSelf = (trustee: Party): Party => {
+    const last = findLastSuccession(election, 'trustee', trustee.publicKey)
+    return last === undefined ? trustee : { name: last.name, publicKey: last.joining }
   }
+
   const { draft } = election
   return {
     ...draft,
     registrars: registrarsOf(election),
-    mandatoryTrustees: draft.mandatoryTrustees.map(present),
-    trustees: draft.trustees.map(present),
+    mandatoryTrustees: draft.mandatoryTrustees.map(successorOrSelf),
+    trustees: draft.trustees.map(successorOrSelf),
   }
 }
 

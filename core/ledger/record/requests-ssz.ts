@@ -5,7 +5,7 @@ import { sha256 } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 import type { PlanChange } from '../types/changes.ts'
 import type * as types from '../types/requests.ts'
-import { CHANGE_REASON, changeBytes, changeIn, isPlanChange, REGISTRARS } from './changes-ssz.ts'
+import { CHANGE_REASON, decodePlanChange, encodePlanChange, isPlanChange, REGISTRARS } from './changes-ssz.ts'
 import { COUNTS, PAPER_DETAILS } from './paper-details.ts'
 
 const ID_DOMAIN = utf8('psephos/request/1')
@@ -24,55 +24,56 @@ const SEAT_CHANGE: ssz.SszFields<Omit<types.SuccessionAct, 'kind'>> = {
   joining: ssz.BYTES32,
 }
 
-const bodyOf = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
+const bodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
   ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
 const VOTERS = ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES)
-const STRIKE = bodyOf<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
+const STRIKE = bodyCodec<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
 
 /** The body of each other act. The order gives the first byte, so never change it. */
 const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
-  roll: bodyOf<types.RollAct>({ step: ssz.UINT32 }),
+  roll: bodyCodec<types.RollAct>({ step: ssz.UINT32 }),
   strike: STRIKE,
   ticketStrike: STRIKE,
-  totals: bodyOf<types.TotalsAct>({
+  totals: bodyCodec<types.TotalsAct>({
     totals: ssz.container({ ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }),
   }),
-  release: bodyOf<types.CountRelease>({ figures: ssz.BYTES32 }),
-  declare: bodyOf<Omit<types.DeclarationAct, 'acceptsDifference'>>({ figures: ssz.BYTES32, lots: LOTS }),
-  succeed: bodyOf<types.SuccessionAct>(SEAT_CHANGE),
-  unstrike: bodyOf<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
+  release: bodyCodec<types.CountRelease>({ figures: ssz.BYTES32 }),
+  declare: bodyCodec<Omit<types.DeclarationAct, 'acceptsDifference'>>({ figures: ssz.BYTES32, lots: LOTS }),
+  succeed: bodyCodec<types.SuccessionAct>(SEAT_CHANGE),
+  unstrike: bodyCodec<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
 }
 const KINDS = Object.keys(BODIES) as readonly OtherKind[]
 
-export function actBytes(act: types.Act): Uint8Array {
-  if (isPlanChange(act)) return changeBytes(act)
-  const number = isAccepting(act) ? ACCEPTING_NUMBER : FIRST_NUMBER + KINDS.indexOf(act.kind)
+export function encodeAct(act: types.Act): Uint8Array {
+  if (isPlanChange(act)) return encodePlanChange(act)
+  const number = acceptsUncertainBallots(act) ? ACCEPTING_NUMBER : FIRST_NUMBER + KINDS.indexOf(act.kind)
   return concat(Uint8Array.of(number), BODIES[act.kind].encode(act))
 }
 
-function actIn(bytes: Uint8Array): types.Act {
+function decodeAct(bytes: Uint8Array): types.Act {
   const acceptsDifference = bytes[0] === ACCEPTING_NUMBER
   const kind = acceptsDifference ? 'declare' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
-  if (kind === undefined) return changeIn(bytes)
+  if (kind === undefined) return decodePlanChange(bytes)
+
   const body = BODIES[kind].decode(bytes.slice(1))
   if (!body.ok) throw new ssz.SszDecodeError(body.error.detail)
-  return { kind, ...body.value, ...(acceptsDifference && { acceptsDifference }) } as types.Act
+  const act = { kind, ...body.value }
+  return (acceptsDifference ? { ...act, acceptsDifference } : act) as types.Act
 }
 
-export function isSameAct(one: types.Act, other: types.Act): boolean {
-  return one.kind === other.kind && equalBytes(actBytes(one), actBytes(other))
+export function isSameAct(a: types.Act, b: types.Act): boolean {
+  return a.kind === b.kind && equalBytes(encodeAct(a), encodeAct(b))
 }
 
-/** Whether an act is a declaration that accepts uncertain ballots. */
-export function isAccepting(act: types.Act): boolean {
+export function acceptsUncertainBallots(act: types.Act): boolean {
   return act.kind === 'declare' && act.acceptsDifference === true
 }
 
 /** Whether a request for this act must state a public reason. */
 export function needsReason(act: types.Act): boolean {
-  return isPlanChange(act) || act.kind === 'unstrike' || isAccepting(act)
+  return isPlanChange(act) || act.kind === 'unstrike' || acceptsUncertainBallots(act)
 }
 
 export function isStrike(act: types.Act): act is types.Strike {
@@ -83,7 +84,7 @@ export function isWholeAct(act: types.Act): act is types.WholeAct {
   return !isStrike(act) && act.kind !== 'roll'
 }
 
-const ACT = ssz.converted(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), actBytes, actIn)
+const ACT = ssz.converted(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), encodeAct, decodeAct)
 const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
   ACT,
   (act) => act,

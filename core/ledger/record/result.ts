@@ -28,14 +28,15 @@ export function resultOf({
 }: Pick<ElectionRecord, 'draft' | 'result' | 'mixing' | 'review' | 'voted'>): AnyResult | undefined {
   if (result === undefined) return undefined
   assert(review === undefined || review.votes !== undefined, 'the votes of a large count are fetched first')
+
   const votes = review?.votes ?? mixing?.votes ?? new Uint8Array()
-  let at = 0
+  let offset = 0
   return draft.questions.map((question, i) => {
     if (!isNumbers(question)) return result[i] ?? []
     const { length } = question.answers
     return Array.from({ length: voted }, () => {
-      at += length
-      return [...votes.subarray(at - length, at)]
+      offset += length
+      return [...votes.subarray(offset - length, offset)]
     })
   })
 }

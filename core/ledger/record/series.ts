@@ -48,13 +48,13 @@ export function seriesId(
   officers: Officers,
   series: ElectionSeries,
 ): string {
-  const members = series.kind === 'papers' ? papersOf(series) : series.motions
+  const members = series.kind === 'papers' ? listPaperFacts(series) : series.motions
   const facts = JSON.stringify([officersText(administrator, officers), series.name, series.nonce, members])
   const hash = sha256(concat(utf8('psephos/series/1'), networkId, utf8(facts)))
   return PREFIX + base58Digits(bigEndian(hash), HASH_LENGTH)
 }
 
-function papersOf({ papers, audiences }: PaperSeries): readonly unknown[] {
+function listPaperFacts({ papers, audiences }: PaperSeries): readonly unknown[] {
   return papers.map((name, number) => [name, audiences?.[number]?.column, audiences?.[number]?.values])
 }
 
@@ -84,6 +84,7 @@ export function membershipOf(election: WithCompanion): Membership | undefined {
   const { series } = companionOf(election)
   const id = seriesIdIn(election.draft.uuid)
   if (series === undefined || id === undefined) return undefined
+
   const number = memberUuids(id, series).indexOf(election.draft.uuid)
   return number < 0 ? undefined : { id, number, series }
 }
@@ -113,9 +114,11 @@ export function faultOfSeries(
     const isReserved = isSeriesId(draft.uuid) || seriesIdIn(draft.uuid) !== undefined
     return isReserved ? 'uuids of this form are reserved for series; choose another uuid' : undefined
   }
+
   const member = membershipOf(election)
   if (member?.id !== seriesId(networkId, administrator, officers, series))
     return 'the uuid does not belong to this series with this administrator, registrars and trustees'
+
   if (series.kind === 'meeting') return provisions?.opensByHand ? undefined : 'a motion must open by hand'
   return series.papers[member.number] === draft.name
     ? undefined

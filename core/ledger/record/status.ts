@@ -80,69 +80,69 @@ export function statusOf(election: WithStatus): ElectionStatus {
   return ending === undefined ? 'on-hold' : 'closed'
 }
 
-/** Looks up a fact. None is true of a missing election. */
-function has(election: WithStatus | undefined, fact: Fact): boolean {
+/** No fact is true of a missing election. */
+function hasFact(election: WithStatus | undefined, fact: Fact): boolean {
   return election !== undefined && FACTS[statusOf(election)].includes(fact)
 }
 
 /** Whether the election still waits for its key or its roll. */
 export function isDraft(election: WithStatus | undefined): boolean {
-  return has(election, 'draft')
+  return hasFact(election, 'draft')
 }
 
 /** Whether the voting is still to begin. */
 export function isUpcoming(election: WithStatus | undefined): boolean {
-  return has(election, 'upcoming')
+  return hasFact(election, 'upcoming')
 }
 
 /** Whether the voting is running or still to begin. */
 export function isBeforeClosing(election: WithStatus | undefined): boolean {
-  return has(election, 'beforeClosing')
+  return hasFact(election, 'beforeClosing')
 }
 
 /** Whether the count is still to begin. Until then the election may get ballots, if only by a reopening. */
 export function isBeforeCount(election: WithStatus | undefined): boolean {
-  return has(election, 'beforeCount')
+  return hasFact(election, 'beforeCount')
 }
 
 /** Whether the voting has begun, and the count has not. */
 export function isUnderWay(election: WithStatus | undefined): boolean {
-  return has(election, 'underWay')
+  return hasFact(election, 'underWay')
 }
 
 /** Whether voters can vote now. */
 export function takesBallots(election: WithStatus | undefined): boolean {
-  return has(election, 'ballots')
+  return hasFact(election, 'ballots')
 }
 
 /** Whether registrars can strike voters off the roll now. */
 export function takesStrikes(election: WithStatus | undefined): boolean {
-  return has(election, 'strikes')
+  return hasFact(election, 'strikes')
 }
 
 /** Whether the voting has ended, and the count waits. */
 export function awaitsCount(election: WithStatus | undefined): boolean {
-  return has(election, 'held')
+  return hasFact(election, 'held')
 }
 
 /** Whether the count is running or has given a result. */
 export function hasCountBegun(election: WithStatus | undefined): boolean {
-  return has(election, 'countBegun')
+  return hasFact(election, 'countBegun')
 }
 
 /** Whether the count has begun, and has left out the ballots of the voters who were struck off. */
 export function isSorted(election: WithStatus | undefined): boolean {
-  return has(election, 'sorted')
+  return hasFact(election, 'sorted')
 }
 
 /** Whether the electronic ballots are counted. */
 export function hasResult(election: WithStatus | undefined): boolean {
-  return has(election, 'result')
+  return hasFact(election, 'result')
 }
 
 /** Whether the election has ended without a result, so that none of its ballots counts. */
 export function isVoid(election: WithStatus | undefined): boolean {
-  return has(election, 'void')
+  return hasFact(election, 'void')
 }
 
 /** Whether the registrars cancelled the election after its count. Its record still has the figures. */
@@ -152,14 +152,16 @@ export function isVoided({ course, ending }: Pick<ElectionRecord, 'course' | 'en
 
 /** Whether the election has a result or will never have one. */
 export function hasEnded(election: WithStatus | undefined): boolean {
-  return has(election, 'ended')
+  return hasFact(election, 'ended')
 }
 
 /**
  * Returns a text that changes with an election's status, times and successor, and when its roll is accepted.
  * It leaves out the number of voters, because a whole hall would read again for each late arrival.
  */
-export function courseText(election: Pick<ElectionRecord, 'phase' | 'course' | 'ending' | 'roll'>): string {
+export function formatCourseKey(
+  election: Pick<ElectionRecord, 'phase' | 'course' | 'ending' | 'roll'>,
+): string {
   const { awaitsOpening, openedAt, closesAt, heldUntil, successor } = election.course ?? {}
   const times = [awaitsOpening, openedAt, closesAt, heldUntil]
   return [

@@ -25,7 +25,7 @@ export function trusteePlace(draft: ElectionDraft, publicKey: Uint8Array): numbe
 }
 
 /** Formats a trustee's number, name and key for use in an error message (T19). */
-export function trusteeName(draft: ElectionDraft, place: number): string {
+export function describeTrustee(draft: ElectionDraft, place: number): string {
   const trustee = allTrustees(draft)[place]
   assert(trustee !== undefined, 'a place is that of a trustee')
   return `trustee ${place + 1} (${trustee.name}, ${toHex(trustee.publicKey)})`
@@ -33,8 +33,8 @@ export function trusteeName(draft: ElectionDraft, place: number): string {
 
 export function ownerOf(draft: ElectionDraft, ceremony: Ceremony, place: number): number | undefined {
   if (place < draft.mandatoryTrustees.length) return place + 1
-  const member = ceremony.members.findIndex((one) => one.place === place)
-  return member < 0 ? undefined : draft.mandatoryTrustees.length + member + 1
+  const memberIndex = ceremony.members.findIndex((member) => member.place === place)
+  return memberIndex < 0 ? undefined : draft.mandatoryTrustees.length + memberIndex + 1
 }
 
 export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: number): number {
@@ -45,19 +45,19 @@ export function placeOfOwner(draft: ElectionDraft, ceremony: Ceremony, owner: nu
   return member.place
 }
 
-const readCertificate = memoize((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
-const readPolynomial = memoize((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
+const decodeCertificate = memoize((bytes: Uint8Array) => unwrap(belenios.decodeTrusteeCertificate(bytes)))
+const decodePolynomial = memoize((bytes: Uint8Array) => unwrap(belenios.decodePublicPolynomial(bytes)))
 
 /** Decodes a member's certificate without verifying it; the ledger verified it on arrival. */
 export function certificateOf({ certificate }: CeremonyMember): belenios.TrusteeCertificate {
   assert(certificate !== undefined, 'every member has a certificate from the second step on')
-  return readCertificate(certificate)
+  return decodeCertificate(certificate)
 }
 
 /** Decodes a member's polynomial without verifying it; the ledger verified it on arrival. */
 export function polynomialOf({ dealing }: CeremonyMember): belenios.PublicPolynomial {
   assert(dealing !== undefined, 'every member has dealt')
-  return readPolynomial(dealing.polynomial)
+  return decodePolynomial(dealing.polynomial)
 }
 
 const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
@@ -67,18 +67,18 @@ const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
  * if anything that a trustee published is missing or cannot be decoded.
  */
 export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
-  const known = structures.get(ceremony)
-  if (known !== undefined) return known
+  const cached = structures.get(ceremony)
+  if (cached !== undefined) return cached
   const singles = ceremony.mandatory.map(({ key }): belenios.TrusteeKind => {
     assert(key !== undefined, 'every mandatory trustee has published a key')
     return { kind: 'single', key: unwrap(belenios.decodeTrusteeKey(key)) }
   })
-  const structure = ceremony.members.length === 0 ? singles : [...singles, thresholdItem(draft, ceremony)]
+  const structure = ceremony.members.length === 0 ? singles : [...singles, buildPedersenItem(draft, ceremony)]
   structures.set(ceremony, structure)
   return structure
 }
 
-function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): belenios.TrusteeKind {
+function buildPedersenItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): belenios.TrusteeKind {
   const parts = members.map((member) => {
     const { key } = member
     assert(key !== undefined, 'every member went through the ceremony')
@@ -88,6 +88,7 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
       key: unwrap(belenios.decodeMemberKey(key)),
     }
   })
+
   const context = { size: members.length, threshold: trusteeThreshold }
   return { kind: 'pedersen', parameters: belenios.thresholdParameters(context, parts) }
 }
@@ -96,20 +97,22 @@ function thresholdItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremon
  * Returns the reason why the trustees' keys cannot be combined, or undefined if they can. Keys that are each
  * valid can fail this check only if trustees collude. The key ceremony must have ended.
  */
-export function structureError(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
+export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
   const trustees = trusteesOf(draft, ceremony)
-  const owners = new Map<string, number>()
   // With threshold 1, all members have the same key, because each of them can decrypt alone.
-  const isAlone = draft.trusteeThreshold === 1
+  const doMembersShareKey = draft.trusteeThreshold === 1
+
+  const placeByKey = new Map<string, number>()
   for (const [i, key] of belenios.verificationKeys(trustees).entries()) {
     const place = placeOfOwner(draft, ceremony, i + 1)
-    const twin = owners.get(pointToHex(key))
-    if (twin === undefined) owners.set(pointToHex(key), place)
-    else if (!isAlone || twin < draft.mandatoryTrustees.length) {
-      const all = allTrustees(draft)
-      return causeOf('sameKey', { first: all[twin]?.name ?? '', second: all[place]?.name ?? '' })
+    const earlierPlace = placeByKey.get(pointToHex(key))
+    if (earlierPlace === undefined) placeByKey.set(pointToHex(key), place)
+    else if (!doMembersShareKey || earlierPlace < draft.mandatoryTrustees.length) {
+      const nameAt = (index: number): string => allTrustees(draft)[index]?.name ?? ''
+      return causeOf('sameKey', { first: nameAt(earlierPlace), second: nameAt(place) })
     }
   }
+
   return belenios.electionKey(trustees).is0() ? causeOf('neutralKey', {}) : undefined
 }
 

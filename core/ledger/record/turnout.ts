@@ -9,7 +9,7 @@ import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 import { RECORD_FIELDS } from './record.ts'
 
-type OwnField =
+type TopLevelField =
   | 'board'
   | 'ballotsRoot'
   | 'ballots'
@@ -19,7 +19,7 @@ type OwnField =
   | 'votedWeight'
   | 'tally'
 
-export interface Turnout extends Pick<ElectionRecord, OwnField> {
+export interface Turnout extends Pick<ElectionRecord, TopLevelField> {
   /** These are from the record's `safeguards` and `mixing`. They are zero if the record lacks that field. */
   readonly minute: number
   readonly minuteFrom: number
@@ -30,9 +30,9 @@ export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createCodec()
 
 function createCodec(): ssz.SszCodec<Turnout> {
   const { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally } = RECORD_FIELDS
-  const own = { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally }
-  const inner = { minute: ssz.UINT64, minuteFrom: ssz.UINT32, numbersRoot: ssz.BYTES32 }
-  return ssz.codecOf(ssz.container<Turnout>({ ...own, ...inner }), MAX_RECORD_BYTES)
+  const topLevel = { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally }
+  const nested = { minute: ssz.UINT64, minuteFrom: ssz.UINT32, numbersRoot: ssz.BYTES32 }
+  return ssz.codecOf(ssz.container<Turnout>({ ...topLevel, ...nested }), MAX_RECORD_BYTES)
 }
 
 /** Returns the turnout of an election that has opened. */
@@ -67,10 +67,10 @@ export function turnoutOf(record: ElectionRecord): Turnout {
 
 export function withTurnout(
   record: ElectionRecord,
-  { minute, minuteFrom, numbersRoot, ...own }: Turnout,
+  { minute, minuteFrom, numbersRoot, ...topLevel }: Turnout,
 ): ElectionRecord {
   const { safeguards, mixing } = record
-  const next: { -readonly [K in keyof ElectionRecord]: ElectionRecord[K] } = copyWith(record, own)
+  const next: { -readonly [K in keyof ElectionRecord]: ElectionRecord[K] } = copyWith(record, topLevel)
   if (safeguards) next.safeguards = copyWith(safeguards, { minute, minuteFrom })
   if (mixing) next.mixing = copyWith(mixing, { numbersRoot })
   return next

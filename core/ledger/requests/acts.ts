@@ -11,10 +11,10 @@ import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
-import { countedWith, electoratesOf, type FindRecord, familyOf } from '../record/group.ts'
-import { fatalShortage } from '../record/preconditions.ts'
-import { administratorOf, presentDraft, successionsOf } from '../record/registrars.ts'
-import { isAccepting, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
+import { electionsCountedWith, electoratesOf, type FindRecord, groupKeyOf } from '../record/group.ts'
+import { findFatalBallotShortage } from '../record/preconditions.ts'
+import { administratorOf, draftWithSuccessors, successionsOf } from '../record/registrars.ts'
+import { acceptsUncertainBallots, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
 import { awaitsCount, hasResult, isVoid } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type {
@@ -79,7 +79,7 @@ function newTotalsError(record: ElectionRecord, totals: PaperTotals, time: numbe
 
 function releaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
-  if (fatalShortage(record) !== undefined)
+  if (findFatalBallotShortage(record) !== undefined)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
   if (provisionsOf(record).reconcile && lacksTotals(record)) return NO_TOTALS
   return equalBytes(figures, releaseFigures(record))
@@ -112,7 +112,7 @@ function declarationError(record: ElectionRecord, act: DeclarationAct): string |
 /** Returns the keys that hold the seats of an office in this election now. */
 export function seatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
   if (office === 'administrator') return [administratorOf(record)]
-  const draft = presentDraft(record)
+  const draft = draftWithSuccessors(record)
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
 }
 
@@ -151,13 +151,15 @@ export function scopeError(parts: readonly RequestPart[], find: FindRecord): str
 
   const records = parts.map(({ uuid }) => find(uuid)!)
   const firstRecord = records[0]!
-  if (new Set(records.map((record) => familyOf(record, find))).size > 1)
+  if (new Set(records.map((record) => groupKeyOf(record, find))).size > 1)
     return 'the elections of a request must belong to one poll or series'
 
   const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
   if (
     reopened &&
-    countedWith(reopened, find).some((record) => !isVoid(record) && record.ending?.totals !== undefined)
+    electionsCountedWith(reopened, find).some(
+      (record) => !isVoid(record) && record.ending?.totals !== undefined,
+    )
   )
     return 'paper ballots of this poll or series are counted, so the voting cannot reopen'
 
@@ -195,7 +197,7 @@ function wholePollError(
   )
   // A poll of protocol version 5 can have a later copy, and only that one can accept a difference.
   const reconciling = parts.filter(({ uuid }) => applies('reconciliation', find(uuid)!))
-  return new Set(reconciling.map(({ act }) => isAccepting(act))).size <= 1 &&
+  return new Set(reconciling.map(({ act }) => acceptsUncertainBallots(act))).size <= 1 &&
     sharedActs.every((act) => isSameAct(act, sharedActs[0]!))
     ? undefined
     : 'the act must be the same in all electorates'

@@ -28,8 +28,8 @@ import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
-import { countedWith, INCOMPLETE_POLL } from '../record/group.ts'
-import { administratorOf, everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
+import { electionsCountedWith, INCOMPLETE_POLL } from '../record/group.ts'
+import { administratorOf, currentOrFormerSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
@@ -48,7 +48,7 @@ import type { Decoded } from '../transactions/decoded.ts'
 import {
   type ApplyContext,
   type CheckContext,
-  cappedCost,
+  capCost,
   checkNotRemoved,
   type KindRules,
   strikePoints,
@@ -80,7 +80,7 @@ export const SIGNED_REQUEST: KindRules<'request'> = {
   proofs: 'none',
   apply: applyRequest,
   withdraws: findAffectedBallots,
-  cost: ({ request }) => cappedCost(request.parts.reduce((sum, { act }) => sum + actPoints(act), 0)),
+  cost: ({ request }) => capCost(request.parts.reduce((sum, { act }) => sum + actPoints(act), 0)),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */
@@ -269,7 +269,8 @@ const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 're
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
 function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
   const formerHolders = successionsOf(record).filter(
-    (succession) => succession.office === 'registrar' && everSeatOf(record, succession.leaving) === seat,
+    (succession) =>
+      succession.office === 'registrar' && currentOrFormerSeatOf(record, succession.leaving) === seat,
   )
   const maxPerHolder = maxActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
   const max = maxPerHolder + formerHolders.length * (maxActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
@@ -314,7 +315,7 @@ function dropGroupReleases({ draft }: ElectionRecord, block: ApplyContext): void
   const { record } = findNamedElection(block, draft.uuid)
   if (statusOf(record) !== 'cancelled') return
 
-  for (const member of countedWith(record, createRecordFinder(block.find)))
+  for (const member of electionsCountedWith(record, createRecordFinder(block.find)))
     if (statusOf(member) === 'closed')
       block.touch(withEnding(findNamedElection(block, member.draft.uuid), { release: undefined }))
 }

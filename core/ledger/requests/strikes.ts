@@ -5,7 +5,7 @@ import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
 import { applyStrike, checkStrike } from '../paper/paper.ts'
 import type { StrikeSigner } from '../paper/waiting-strikes.ts'
 import { applies } from '../protocol-version.ts'
-import { madeStrikes } from '../record/course.ts'
+import { countMadeStrikes } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { findVacantSeats } from '../state/offices.ts'
@@ -77,7 +77,7 @@ export function applyStrikes(
     }))
 
   // In protocol version 5, even a list that lacks signatures voids a release.
-  const isMade = madeStrikes(next.record) > madeStrikes(election.record)
+  const isMade = countMadeStrikes(next.record) > countMadeStrikes(election.record)
   return isMade || !applies('reconciliation', next.record) ? withNewRevision(next) : next
 }
 

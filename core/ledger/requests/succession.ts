@@ -14,7 +14,7 @@
  * - An election that has lost all its registrars and its administrator gets no successors.
  */
 import { assert, equalBytes } from '../../base/index.ts'
-import { administratorOf, presentDraft, seatOf } from '../record/registrars.ts'
+import { administratorOf, draftWithSuccessors, seatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
@@ -47,7 +47,7 @@ export function successorError(
   const successor = findSuccessor(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
 
-  const trustees = office === 'trustee' ? allTrustees(presentDraft(record)) : []
+  const trustees = office === 'trustee' ? allTrustees(draftWithSuccessors(record)) : []
   const isNamesake = trustees.some(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )

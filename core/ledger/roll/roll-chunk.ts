@@ -7,7 +7,7 @@ import { applies } from '../protocol-version.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL } from '../record/group.ts'
 import { isNamedMaker } from '../record/maker.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { chunkKey } from '../state/image.ts'
 import {
@@ -21,7 +21,7 @@ import { packEntries } from '../state/roll.ts'
 import type { State, StateInternals } from '../state/state.ts'
 import { removeChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, KindRules } from '../transactions/kind.ts'
-import { afterRollBegun, checkStep, stepOf } from '../transactions/steps.ts'
+import { advanceRollStep, checkStep, expectedStepOf } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -64,7 +64,7 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   if (findCompleteRoll(election.rolls, chunk.rollHash) !== undefined)
     return refuse('roll-exists', 'this roll is complete')
 
-  const step = stepOf({ ...election.record, rolls: election.rolls }, chunk)
+  const step = expectedStepOf({ ...election.record, rolls: election.rolls }, chunk)
   const stepped = checkStep(chunk, step)
   if (!stepped.ok) return stepped
   if (step > MAX_ROLL_REPLACEMENTS)
@@ -106,7 +106,7 @@ function checkMixedRoll(
   record: ElectionRecord,
   { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,
 ): Checked {
-  if (mixedQuestions(record.draft) === 0) return ok(undefined)
+  if (countMixedQuestions(record.draft) === 0) return ok(undefined)
   if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
 
   const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
@@ -191,5 +191,5 @@ function applyRollChunk(
     ? election.rolls.map((roll) => (roll === earlierRoll ? next.value : roll))
     : [...election.rolls.filter((roll) => roll !== earlierRoll), next.value]
   const published = { ...election, rolls }
-  return ok(isSameRoll ? published : afterRollBegun(published, chunk.registrar, earlierRoll !== undefined))
+  return ok(isSameRoll ? published : advanceRollStep(published, chunk.registrar, earlierRoll !== undefined))
 }

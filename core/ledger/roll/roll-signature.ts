@@ -13,8 +13,8 @@ import { isRemoved } from '../state/offices.ts'
 import { findCompleteRoll } from '../state/pending-roll.ts'
 import { removeChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
-import { cappedCost, polynomialsPoints } from '../transactions/kind.ts'
-import { afterSignatureStep, checkStep, stepOf } from '../transactions/steps.ts'
+import { capCost, polynomialsPoints } from '../transactions/kind.ts'
+import { advanceSignatureStep, checkStep, expectedStepOf } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { zeroList } from '../trees/list-tree.ts'
 import { checkFingerprint } from './maker.ts'
@@ -29,7 +29,7 @@ export const ROLL_SIGNATURE: KindRules<'rollSignature'> = {
   cost: ({ uuid }, { ceremonyOf }) => {
     // After the ceremony's last key, a signature can freeze the election.
     const size = ceremonyOf(uuid)
-    return size !== undefined && size.keys >= size.members ? cappedCost(polynomialsPoints(size)) : 0
+    return size !== undefined && size.keys >= size.members ? capCost(polynomialsPoints(size)) : 0
   },
 }
 
@@ -62,7 +62,7 @@ function checkRollSignature(
   const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
   return isSigner && hasSignedSpares(election.record, registrar, spares, fingerprint)
     ? refuse('already-signed', 'this registrar has signed this roll already')
-    : checkStep(signature, stepOf(election.record, signature))
+    : checkStep(signature, expectedStepOf(election.record, signature))
 }
 
 /**
@@ -127,5 +127,5 @@ export function withoutSignature<E extends ElectionEntry>(election: E, registrar
     ...roll,
     signers: isMaker ? [] : roll.signers.filter((signer) => !equalBytes(signer, registrar)),
   }))
-  return afterSignatureStep({ ...election, rolls }, registrar)
+  return advanceSignatureStep({ ...election, rolls }, registrar)
 }

@@ -1,14 +1,14 @@
 /**
  * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
  */
-import { courseText } from '../record/status.ts'
+import { formatCourseKey } from '../record/status.ts'
 import { elementAt, findChangedIndexes } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
 export interface ChangedElection {
   readonly uuid: string
-  /** Whether the election is new, or has another `courseText`. */
+  /** Whether the election is new, or has another `formatCourseKey`. */
   readonly isCourseChanged: boolean
 }
 
@@ -30,5 +30,7 @@ export function findChangedElections(before: State, after: State): readonly Chan
 function isCourseChanged(before: ElectionRecord, after: ElectionRecord): boolean {
   // Ballots keep all the fields from which the text is made.
   const fields = ['phase', 'course', 'ending', 'roll'] as const
-  return fields.some((name) => before[name] !== after[name]) && courseText(before) !== courseText(after)
+  return (
+    fields.some((name) => before[name] !== after[name]) && formatCourseKey(before) !== formatCourseKey(after)
+  )
 }

@@ -11,7 +11,7 @@
  */
 import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { mixedQuestions } from '../record/preconditions.ts'
+import { countMixedQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
 import { elementAt, findChangedIndexes, iterateElements, withElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -92,6 +92,6 @@ export function estimateListBytes(record: ElectionRecord): number {
     BYTES.voter * (roll?.voters ?? 0) +
     BYTES.strike * (paper?.named ?? 0) +
     BYTES.ticket * (tickets?.named ?? 0) +
-    ballots * (BYTES.ballot + mixedQuestions(draft) * (BYTES.number + BYTES.mixed * mixnetSteps))
+    ballots * (BYTES.ballot + countMixedQuestions(draft) * (BYTES.number + BYTES.mixed * mixnetSteps))
   )
 }

@@ -8,12 +8,17 @@ import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
 import { applies } from '../protocol-version.ts'
-import { type Cause, causeOf, causeSentence, cutCause, cutReason } from '../reasons.ts'
-import { electionWith } from '../record/belenios-election.ts'
+import { type Cause, causeOf, formatCauseInEnglish, truncateCause, truncateReason } from '../reasons.ts'
+import { createElectionWithKey } from '../record/belenios-election.ts'
 import { closingOf, countMsOf } from '../record/course.ts'
-import { awaitsTickets, fatalShortage, lacksReturnKey, mixedQuestions } from '../record/preconditions.ts'
+import {
+  awaitsTickets,
+  countMixedQuestions,
+  findFatalBallotShortage,
+  lacksReturnKey,
+} from '../record/preconditions.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
-import { structureError, trusteesOf } from '../record/trustees.ts'
+import { findTrusteeKeyConflict, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import { computeSetupHead, type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
@@ -121,7 +126,7 @@ function findNextTransition(record: ElectionRecord, hasKey: boolean): Transition
 /** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
 export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
   const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
-  return needsSorting && fatalShortage(record) === undefined ? 'sort' : 'count'
+  return needsSorting && findFatalBallotShortage(record) === undefined ? 'sort' : 'count'
 }
 
 type ClockedElection = Pick<ElectionState, 'record' | 'ceremony'>
@@ -157,13 +162,13 @@ export function freezeIfReady(election: ElectionState): ElectionState {
   const { roll, ceremony, record } = election
   if (roll === undefined || ceremony.step !== 'done' || lacksReturnKey(record)) return election
 
-  const error = structureError(record.draft, ceremony)
+  const error = findTrusteeKeyConflict(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
   if (error !== undefined) return failElection(election, error)
 
   const publicKey = electionKey(trusteesOf(record.draft, ceremony))
-  const beleniosElection = electionWith(record.draft, publicKey)
+  const beleniosElection = createElectionWithKey(record.draft, publicKey)
   const fields = { electionKey: encodePoint(publicKey), electionHash: beleniosElection.hash }
   return makeMove(withRecord({ ...election, election: beleniosElection }, fields), 'freeze')
 }
@@ -179,7 +184,7 @@ export function openElection(election: ElectionState): ElectionState {
 
 /** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
 function newMixing(election: ElectionState): Mixing | undefined {
-  if (mixedQuestions(election.record.draft) === 0) return undefined
+  if (countMixedQuestions(election.record.draft) === 0) return undefined
   return {
     numbersRoot: listRoot(election.numbersHashes),
     turn: 0,
@@ -261,6 +266,6 @@ export function failElection<E extends ElectionEntry>(election: E, cause: Cause)
 
 function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {
   return election.record.ending === undefined
-    ? withRecord(election, { reason: cutReason(causeSentence(cause)) })
-    : withEnding(election, { cause: cutCause(cause) })
+    ? withRecord(election, { reason: truncateReason(formatCauseInEnglish(cause)) })
+    : withEnding(election, { cause: truncateCause(cause) })
 }

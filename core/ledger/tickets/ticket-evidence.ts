@@ -9,7 +9,7 @@ import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
-import { everSeatOf } from '../record/registrars.ts'
+import { currentOrFormerSeatOf } from '../record/registrars.ts'
 import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -70,7 +70,7 @@ function listError(
   if (signers.size !== tickets.length || tickets.length === 0)
     return 'it has no tickets, or one of them twice'
   for (const list of lists) {
-    const seat = everSeatOf(election, list.registrar)
+    const seat = currentOrFormerSeatOf(election, list.registrar)
     const named = ticketsNamedBy(list, draft.uuid)
     if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'

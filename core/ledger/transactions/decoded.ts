@@ -9,13 +9,13 @@ import { type CodedError, ok, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../election/index.ts'
 import type { Transaction } from './transaction.ts'
 import {
-  ballotAt,
-  ballotTransaction,
+  ballotOffsetOf,
+  computeReplacingBallotId,
   decodeTransaction,
   encodedBallot,
   encodeTransaction,
   isEncodedBallot,
-  replacingId,
+  toBallotTransaction,
   transactionId,
 } from './transaction-ssz.ts'
 
@@ -42,49 +42,57 @@ const FINDS_NONE: FindBelenios = () => undefined
  */
 export function decodeWithId(
   bytes: Uint8Array,
-  electionBy?: FindBelenios,
+  findElection?: FindBelenios,
 ): Result<Decoded, CodedError<'malformed'>> {
   const transaction = decodeTransaction(bytes)
-  return transaction.ok ? ok(carried(transaction.value, bytes, electionBy)) : transaction
+  return transaction.ok ? ok(attachId(transaction.value, bytes, findElection)) : transaction
 }
 
 /**
  * Like `decodeTransaction`, but if the transaction is a ballot for a known election, the ballot stays
  * encoded: it is returned as an `EncodedBallot`, which is a view of `bytes`.
  */
-export function decodeSparing(
+export function decodeLazily(
   bytes: Uint8Array,
-  electionBy: FindBelenios,
+  findElection: FindBelenios,
 ): Result<Transaction, CodedError<'malformed'>> {
-  const ballot = isEncodedBallot(bytes) ? EncodedBallot.read(bytes, ballotAt(bytes), electionBy) : undefined
-  return ballot === undefined ? decodeTransaction(bytes) : ok(ballotTransaction(bytes, ballot))
+  if (isEncodedBallot(bytes)) {
+    const ballot = EncodedBallot.read(bytes, ballotOffsetOf(bytes), findElection)
+    if (ballot !== undefined) return ok(toBallotTransaction(bytes, ballot))
+  }
+  return decodeTransaction(bytes)
 }
 
-/** Like {@link decodeWithId}, but decodes with {@link decodeSparing}. */
-export function decodeSparingWithId(
+/** Like {@link decodeWithId}, but decodes with {@link decodeLazily}. */
+export function decodeLazilyWithId(
   bytes: Uint8Array,
-  electionBy: FindBelenios = FINDS_NONE,
+  findElection: FindBelenios = FINDS_NONE,
 ): Result<Decoded, CodedError<'malformed'>> {
-  const transaction = decodeSparing(bytes, electionBy)
-  return transaction.ok ? ok(carried(transaction.value, bytes)) : transaction
+  const transaction = decodeLazily(bytes, findElection)
+  return transaction.ok ? ok(attachId(transaction.value, bytes)) : transaction
 }
 
-export function identified(transaction: Transaction): Decoded {
-  return carried(transaction, encodeTransaction(transaction))
+export function encodeWithId(transaction: Transaction): Decoded {
+  return attachId(transaction, encodeTransaction(transaction))
 }
 
-export function carried(
+/** Computes the id of a transaction whose encoding `bytes` is at hand, and returns all three together. */
+export function attachId(
   transaction: Transaction,
   bytes: Uint8Array,
-  electionBy: FindBelenios = FINDS_NONE,
+  findElection: FindBelenios = FINDS_NONE,
 ): Decoded {
-  const election = transaction.kind === 'ballot' ? electionBy(transaction.ballot.uuid) : undefined
-  const hash =
-    replacingId(bytes) ??
-    (transaction.kind === 'ballot' && election !== undefined
-      ? ballotIdOf(election, transaction.ballot, encodedBallot(bytes))
-      : transactionId(transaction))
+  const hash = computeReplacingBallotId(bytes) ?? computePlainId(transaction, bytes, findElection)
   return { transaction, bytes, hash, id: toHex(hash) }
+}
+
+/** Computes the id of a transaction without a replacement. A known election makes a ballot's id cheaper. */
+function computePlainId(transaction: Transaction, bytes: Uint8Array, findElection: FindBelenios): Uint8Array {
+  if (transaction.kind === 'ballot') {
+    const election = findElection(transaction.ballot.uuid)
+    if (election !== undefined) return ballotIdOf(election, transaction.ballot, encodedBallot(bytes))
+  }
+  return transactionId(transaction)
 }
 
 /**

@@ -23,7 +23,7 @@
  * A list of all executed transactions could not replace the steps, because an attacker could withhold a
  * transaction and send it much later.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
@@ -42,21 +42,25 @@ interface StepState extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
 }
 
 /** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
-export function stepOf(record: StepState, body: SteppedTransaction): number {
+export function expectedStepOf(record: StepState, body: SteppedTransaction): number {
   if (!applies('steps', record)) return 0
-  const { draft, rolls } = record
-  const safeguards = record.safeguards!
+  const { draft, rolls, safeguards } = record
+  assert(safeguards !== undefined, 'the safeguards hold the steps')
+
+  // The first piece of a roll, shuffle or decryption has advanced the step that its later pieces carry [S1].
   if (body.kind === 'mixingPart') {
-    const next = safeguards.mixingSteps[trusteePlace(draft, body.trustee) ?? -1] ?? 0
-    return body.index > 0 ? Math.max(0, next - 1) : next
+    const nextStep = safeguards.mixingSteps[trusteePlace(draft, body.trustee) ?? -1] ?? 0
+    return body.index > 0 ? Math.max(0, nextStep - 1) : nextStep
   }
-  const number = seatOf(record, body.registrar)
-  if (body.kind === 'rollSignature') return safeguards.signatureSteps[number] ?? 0
-  const next = safeguards.rollSteps[number] ?? 0
-  const isContinued = rolls.some(
+
+  const seat = seatOf(record, body.registrar)
+  if (body.kind === 'rollSignature') return safeguards.signatureSteps[seat] ?? 0
+
+  const nextStep = safeguards.rollSteps[seat] ?? 0
+  const hasRollBegun = rolls.some(
     ({ registrar, hash }) => equalBytes(registrar, body.registrar) && equalBytes(hash, body.rollHash),
   )
-  return isContinued ? next - 1 : next
+  return hasRollBegun ? nextStep - 1 : nextStep
 }
 
 /**
@@ -64,7 +68,7 @@ export function stepOf(record: StepState, body: SteppedTransaction): number {
  * newest record.
  */
 export function withStep<T extends SteppedTransaction>(record: ElectionRecord, body: T): T {
-  return atStep(body, stepOf(record, body))
+  return atStep(body, expectedStepOf(record, body))
 }
 
 /** Sets a transaction's step (sequence number). For step 0, removes the property instead. */
@@ -87,31 +91,31 @@ export function checkStep({ step = 0 }: { readonly step?: number }, expected: nu
  * Advances a registrar's roll step when it begins a roll [S1]. If the roll replaces the registrar's earlier
  * roll, also advances its signature step [S3].
  */
-export function afterRollBegun(
+export function advanceRollStep(
   election: ElectionState,
   registrar: Uint8Array,
   isReplacing: boolean,
 ): ElectionState {
-  const number = seatOf(election.record, registrar)
-  const begun = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: movedOn(rollSteps, number) }))
-  return isReplacing ? afterSignatureStep(begun, registrar) : begun
+  const seat = seatOf(election.record, registrar)
+  const advanced = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: incrementAt(rollSteps, seat) }))
+  return isReplacing ? advanceSignatureStep(advanced, registrar) : advanced
 }
 
 /** Advances a registrar's signature step, so that its earlier signatures are refused from now on [S3]. */
-export function afterSignatureStep<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
-  const number = seatOf(election.record, registrar)
+export function advanceSignatureStep<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
+  const seat = seatOf(election.record, registrar)
   return withSafeguards(election, ({ signatureSteps }) => ({
-    signatureSteps: movedOn(signatureSteps, number),
+    signatureSteps: incrementAt(signatureSteps, seat),
   }))
 }
 
 /**
  * Advances a trustee's step when the trustee begins a shuffle or decryption [S1], or misses its turn [S2].
  */
-export function afterMixingStep(election: ElectionState, place: number): ElectionState {
-  return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: movedOn(mixingSteps, place) }))
+export function advanceMixingStep(election: ElectionState, place: number): ElectionState {
+  return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: incrementAt(mixingSteps, place) }))
 }
 
-function movedOn(steps: readonly number[], moved: number): readonly number[] {
-  return steps.map((step, place) => (place === moved ? step + 1 : step))
+function incrementAt(steps: readonly number[], index: number): readonly number[] {
+  return steps.map((step, i) => (i === index ? step + 1 : step))
 }

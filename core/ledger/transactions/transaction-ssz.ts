@@ -109,7 +109,7 @@ const KIND_BY_NUMBER = new Map(FORMS.map(([kind, number]) => [number, kind as Tr
 assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same byte')
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
-const bodyOf = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
+const bodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
@@ -150,7 +150,7 @@ const MIXING_PART = {
   index: ssz.UINT16,
   content: ssz.bytesUpTo(limits.MAX_MIXING_PART_BYTES),
 }
-const MIXING_PIECE: ssz.SszCodec<Body<'mixingPiece'>> = bodyOf({
+const MIXING_PIECE: ssz.SszCodec<Body<'mixingPiece'>> = bodyCodec({
   uuid: UUID,
   owner: ssz.UINT16,
   step: ssz.UINT32,
@@ -183,13 +183,13 @@ function required<V>(schema: ssz.SszSchema<V>): ssz.SszSchema<V | undefined> {
 }
 
 const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'fingerprint'>> } = {
-  rollChunk: bodyOf({ ...ROLL_CHUNK, step: STEP }),
-  rollSignature: bodyOf({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
-  motion: bodyOf({ ...MOTION, step: STEP }),
-  mixingPart: bodyOf({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
-  partialDecryption: bodyOf({ ...PARTIAL_DECRYPTION, factorProof: required(FACTOR_PROOF) }),
-  draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32, companion: required(COMPANION) }),
-  paperTotals: bodyOf({
+  rollChunk: bodyCodec({ ...ROLL_CHUNK, step: STEP }),
+  rollSignature: bodyCodec({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
+  motion: bodyCodec({ ...MOTION, step: STEP }),
+  mixingPart: bodyCodec({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
+  partialDecryption: bodyCodec({ ...PARTIAL_DECRYPTION, factorProof: required(FACTOR_PROOF) }),
+  draft: bodyCodec({ draft: DRAFT, administrator: ssz.BYTES32, companion: required(COMPANION) }),
+  paperTotals: bodyCodec({
     ...OFFICE,
     number: ssz.UINT32,
     totals: ssz.container<PaperTotals>({
@@ -200,7 +200,7 @@ const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'f
   }),
 }
 
-const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = bodyOf({
+const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = bodyCodec({
   ...ROLL_SIGNATURE,
   step: STEP,
   spares: ANY_SPARES,
@@ -212,59 +212,59 @@ type ShortBody<K extends TransactionKind> = K extends LongerKind
   : Body<K>
 
 const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortBody<K>> } = {
-  draft: bodyOf({ draft: DRAFT, administrator: ssz.BYTES32 }),
-  rollChunk: bodyOf(ROLL_CHUNK),
-  rollSignature: bodyOf(ROLL_SIGNATURE),
-  returnKey: bodyOf({ ...OFFICE, key: RETURN_KEY }),
-  change: bodyOf({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
-  request: bodyOf({ registrar: ssz.BYTES32, request: WHOLE_REQUEST, isRetraction: ssz.BOOLEAN }),
-  draftWithdrawal: bodyOf({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
-  filePiece: bodyOf({
+  draft: bodyCodec({ draft: DRAFT, administrator: ssz.BYTES32 }),
+  rollChunk: bodyCodec(ROLL_CHUNK),
+  rollSignature: bodyCodec(ROLL_SIGNATURE),
+  returnKey: bodyCodec({ ...OFFICE, key: RETURN_KEY }),
+  change: bodyCodec({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
+  request: bodyCodec({ registrar: ssz.BYTES32, request: WHOLE_REQUEST, isRetraction: ssz.BOOLEAN }),
+  draftWithdrawal: bodyCodec({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
+  filePiece: bodyCodec({
     uuid: UUID,
     administrator: ssz.BYTES32,
     index: ssz.UINT16,
     content: ssz.bytesUpTo(PIECE_BYTES),
   }),
-  rollStrike: bodyOf({ ...OFFICE, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES) }),
-  ticketStrike: bodyOf({ ...OFFICE, tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS) }),
-  ticketShuffle: bodyOf({
+  rollStrike: bodyCodec({ ...OFFICE, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES) }),
+  ticketStrike: bodyCodec({ ...OFFICE, tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS) }),
+  ticketShuffle: bodyCodec({
     ...BATCH,
     tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
     shuffle: ssz.bytesUpTo(limits.MAX_TICKET_SHUFFLE_BYTES),
   }),
-  ticketDecryption: bodyOf({
+  ticketDecryption: bodyCodec({
     ...BATCH,
     decryption: ssz.bytesUpTo(limits.MAX_TICKET_DECRYPTION_BYTES),
     credentials: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
   }),
-  paperTotals: bodyOf({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
-  partialDecryption: bodyOf(PARTIAL_DECRYPTION),
-  mixingPart: bodyOf(MIXING_PART),
-  finding: bodyOf({
+  paperTotals: bodyCodec({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
+  partialDecryption: bodyCodec(PARTIAL_DECRYPTION),
+  mixingPart: bodyCodec(MIXING_PART),
+  finding: bodyCodec({
     uuid: UUID,
     validator: ssz.BYTES32,
     subject: ssz.BYTES32,
     outcome: ssz.optional(OUTCOME),
   }),
-  trusteeKey: bodyOf({ ...ACT, key: ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES) }),
-  ceremonyCertificate: bodyOf({ ...ACT, certificate: ssz.fixedBytes(limits.CERTIFICATE_BYTES) }),
-  ceremonyCommitment: bodyOf({ ...ACT, commitment: ssz.BYTES32 }),
-  ceremonyDealing: bodyOf({
+  trusteeKey: bodyCodec({ ...ACT, key: ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES) }),
+  ceremonyCertificate: bodyCodec({ ...ACT, certificate: ssz.fixedBytes(limits.CERTIFICATE_BYTES) }),
+  ceremonyCommitment: bodyCodec({ ...ACT, commitment: ssz.BYTES32 }),
+  ceremonyDealing: bodyCodec({
     ...ACT,
     polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
     shares: ssz.listOf(ssz.bytesUpTo(limits.MAX_SHARE_BYTES), limits.MAX_TRUSTEES),
   }),
-  ceremonyKey: bodyOf({ ...ACT, key: ssz.fixedBytes(limits.MEMBER_KEY_BYTES) }),
-  ceremonyComplaint: bodyOf({
+  ceremonyKey: bodyCodec({ ...ACT, key: ssz.fixedBytes(limits.MEMBER_KEY_BYTES) }),
+  ceremonyComplaint: bodyCodec({
     ...ACT,
     dealer: ssz.UINT16,
     share: ssz.bytesUpTo(limits.MAX_SHARE_BYTES),
     branch: ssz.vectorOf(ssz.BYTES32, limits.TRUSTEES_DEPTH + 1),
     complaint: ssz.fixedBytes(limits.COMPLAINT_BYTES),
   }),
-  motion: bodyOf(MOTION),
-  approval: bodyOf({ validator: ssz.BYTES32, motion: ssz.BYTES32 }),
-  acceptance: bodyOf({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
+  motion: bodyCodec(MOTION),
+  approval: bodyCodec({ validator: ssz.BYTES32, motion: ssz.BYTES32 }),
+  acceptance: bodyCodec({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
 }
 
 /** Whether transactions of this kind carry their author's signature. */
@@ -292,11 +292,11 @@ function encodeBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array
   if (body.kind === 'rollSignature' && body.fingerprint !== undefined)
     return [Uint8Array.of(SEALED_SIGNATURE_NUMBER), SEALED_SIGNATURE.encode(body)]
   if (!hasLongerForm(kind) || !isInLongerForm(body))
-    return [kindByte(kind), BODIES[kind].encode(body as never)]
+    return [encodeKind(kind), BODIES[kind].encode(body as never)]
   return [Uint8Array.of(LONGER_NUMBERS[kind]), LONGER_BODIES[kind].encode(body as never)]
 }
 
-function kindByte(kind: TransactionKind): Uint8Array {
+function encodeKind(kind: TransactionKind): Uint8Array {
   return Uint8Array.of(NUMBERS[kind])
 }
 
@@ -306,19 +306,22 @@ export function signingBytes(networkId: Uint8Array, body: UnsignedTransaction): 
 }
 
 export function encodeTransaction(transaction: Transaction): Uint8Array {
-  if (transaction.kind === 'ballot') {
-    const { ballot, replacement } = transaction
-    if (replacement === undefined) return concat(kindByte('ballot'), encodeAnyBallot(ballot))
-    const { replaced, signature } = replacement
-    assert(replaced.length === ID_BYTES && signature.length === SIGNATURE_BYTES, 'a replacement has its size')
-    return concat(Uint8Array.of(REPLACING), replaced, signature, encodeAnyBallot(ballot))
-  }
-  if (transaction.kind === 'evidence') return concat(kindByte('evidence'), encodeEquivocation(transaction))
+  if (transaction.kind === 'ballot') return encodeBallotTransaction(transaction)
+  if (transaction.kind === 'evidence') return concat(encodeKind('evidence'), encodeEquivocation(transaction))
   if (transaction.kind === 'mixingPiece')
-    return concat(kindByte('mixingPiece'), MIXING_PIECE.encode(transaction))
+    return concat(encodeKind('mixingPiece'), MIXING_PIECE.encode(transaction))
+
   assert(transaction.signature.length === SIGNATURE_BYTES, 'a signature has 64 bytes')
-  const [kind, body] = encodeBody(transaction)
-  return concat(kind, transaction.signature, body)
+  const [firstByte, body] = encodeBody(transaction)
+  return concat(firstByte, transaction.signature, body)
+}
+
+function encodeBallotTransaction({ ballot, replacement }: TransactionOf<'ballot'>): Uint8Array {
+  if (replacement === undefined) return concat(encodeKind('ballot'), encodeAnyBallot(ballot))
+
+  const { replaced, signature } = replacement
+  assert(replaced.length === ID_BYTES && signature.length === SIGNATURE_BYTES, 'a replacement has its size')
+  return concat(Uint8Array.of(REPLACING), replaced, signature, encodeAnyBallot(ballot))
 }
 
 export function isEncodedBallot(transaction: Uint8Array): boolean {
@@ -326,20 +329,20 @@ export function isEncodedBallot(transaction: Uint8Array): boolean {
 }
 
 /** Returns the offset of a ballot's compact form in its transaction: after the kind and any replacement. */
-export function ballotAt(transaction: Uint8Array): number {
+export function ballotOffsetOf(transaction: Uint8Array): number {
   return transaction[0] === REPLACING ? 1 + ID_BYTES + SIGNATURE_BYTES : 1
 }
 
 /** Returns a view of the ballot's compact form within its transaction. */
 export function encodedBallot(transaction: Uint8Array): Uint8Array {
-  return transaction.subarray(ballotAt(transaction))
+  return transaction.subarray(ballotOffsetOf(transaction))
 }
 
 /** Completes the decoding of a transaction whose ballot is decoded. */
-export function ballotTransaction(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
+export function toBallotTransaction(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
   if (bytes[0] !== REPLACING) return { kind: 'ballot', ballot }
   const replaced = Uint8Array.from(bytes.subarray(1, 1 + ID_BYTES))
-  const signature = Uint8Array.from(bytes.subarray(1 + ID_BYTES, ballotAt(bytes)))
+  const signature = Uint8Array.from(bytes.subarray(1 + ID_BYTES, ballotOffsetOf(bytes)))
   return { kind: 'ballot', ballot, replacement: { replaced, signature } }
 }
 
@@ -348,12 +351,8 @@ export const decodeTransaction: ssz.SszDecode<Transaction> = (bytes) => {
     return refuse('malformed', `${bytes.length} bytes, at most ${limits.MAX_TRANSACTION_BYTES}`)
   const kind = KIND_BY_NUMBER.get(bytes[0] ?? 0)
   if (kind === undefined) return refuse('malformed', `no kind of transaction is numbered ${bytes[0] ?? 'so'}`)
-  if (kind === 'ballot') {
-    if (bytes.length > ballotAt(bytes) + limits.MAX_BALLOT_BYTES)
-      return refuse('malformed', `a ballot of more than ${limits.MAX_BALLOT_BYTES} bytes`)
-    const ballot = decodeAnyBallot(encodedBallot(bytes))
-    return ballot.ok ? ok(ballotTransaction(bytes, ballot.value)) : refuse('malformed', ballot.error.detail)
-  }
+
+  if (kind === 'ballot') return decodeBallotTransaction(bytes)
   if (kind === 'evidence') {
     const equivocation = decodeEquivocation(bytes.slice(1))
     return equivocation.ok ? ok({ kind, ...equivocation.value }) : equivocation
@@ -362,17 +361,32 @@ export const decodeTransaction: ssz.SszDecode<Transaction> = (bytes) => {
     const piece = MIXING_PIECE.decode(bytes.slice(1))
     return piece.ok ? ok({ kind, ...piece.value }) : piece
   }
+  return decodeAuthoredTransaction(kind, bytes)
+}
+
+type DecodeResult = ReturnType<ssz.SszDecode<Transaction>>
+
+function decodeBallotTransaction(bytes: Uint8Array): DecodeResult {
+  if (bytes.length > ballotOffsetOf(bytes) + limits.MAX_BALLOT_BYTES)
+    return refuse('malformed', `a ballot of more than ${limits.MAX_BALLOT_BYTES} bytes`)
+
+  const ballot = decodeAnyBallot(encodedBallot(bytes))
+  return ballot.ok ? ok(toBallotTransaction(bytes, ballot.value)) : refuse('malformed', ballot.error.detail)
+}
+
+function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uint8Array): DecodeResult {
   if (bytes.length < 1 + SIGNATURE_BYTES) return refuse('malformed', 'too short for a signature')
+
   const isLonger = hasLongerForm(kind) && bytes[0] === LONGER_NUMBERS[kind]
-  const usual = isLonger ? LONGER_BODIES[kind] : BODIES[kind]
-  const body = (bytes[0] === SEALED_SIGNATURE_NUMBER ? SEALED_SIGNATURE : usual).decode(
-    bytes.slice(1 + SIGNATURE_BYTES),
-  )
+  const unsealedCodec = isLonger ? LONGER_BODIES[kind] : BODIES[kind]
+  const codec = bytes[0] === SEALED_SIGNATURE_NUMBER ? SEALED_SIGNATURE : unsealedCodec
+  const body = codec.decode(bytes.slice(1 + SIGNATURE_BYTES))
   if (!body.ok) return body
+
   const transaction = { kind, ...body.value, signature: bytes.slice(1, 1 + SIGNATURE_BYTES) } as Transaction
-  return !isLonger || isInLongerForm(transaction)
-    ? ok(transaction)
-    : refuse('malformed', 'the longer form of a transaction that does not need it')
+  if (isLonger && !isInLongerForm(transaction))
+    return refuse('malformed', 'the longer form of a transaction that does not need it')
+  return ok(transaction)
 }
 
 /**
@@ -382,14 +396,14 @@ export const decodeTransaction: ssz.SszDecode<Transaction> = (bytes) => {
 export function transactionId(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot' && transaction.replacement === undefined)
     return ballotId(transaction.ballot)
-  return idOfEncoded(encodeTransaction(transaction))
+  return hashEncodedTransaction(encodeTransaction(transaction))
 }
 
 /** Returns the id of an encoded ballot with a replacement; undefined for any other transaction. */
-export function replacingId(transaction: Uint8Array): Uint8Array | undefined {
-  return transaction[0] === REPLACING ? idOfEncoded(transaction) : undefined
+export function computeReplacingBallotId(transaction: Uint8Array): Uint8Array | undefined {
+  return transaction[0] === REPLACING ? hashEncodedTransaction(transaction) : undefined
 }
 
-function idOfEncoded(transaction: Uint8Array): Uint8Array {
+function hashEncodedTransaction(transaction: Uint8Array): Uint8Array {
   return sha256(concat(ID_DOMAIN, transaction))
 }

@@ -5,10 +5,10 @@ import { verifyDeclaration } from '../../../apps/office/output/report/declaratio
 import { toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
+  draftWithSuccessors,
   elections,
   pollDrafts,
   pollIdIn,
-  presentDraft,
   provisionsOf,
   registrarsOf,
   statusOf,
@@ -551,7 +551,7 @@ describe('a seat whose key the validators have replaced', () => {
       const preview = await browser.open(`successor?election=${roster}`)
       assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
       await browser.sign(preview)
-      assert.deepEqual(presentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
+      assert.deepEqual(draftWithSuccessors(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
     }))
 
   it('is a task of the administrator if no registrar remains', () =>

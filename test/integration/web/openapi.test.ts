@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { unwrap } from '../../../core/base/index.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
-import { decodeTransaction, genesisFile, identified } from '../../../core/ledger/index.ts'
+import { decodeTransaction, encodeWithId, genesisFile } from '../../../core/ledger/index.ts'
 import { encodeUuid, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createMetrics } from '../../../node/metrics/metrics.ts'
@@ -59,7 +59,7 @@ async function withNode<T>(
   const fill = async (): Promise<void> => {
     for (const { header, transactions } of blocks)
       await site.extend(
-        transactions.map((one) => identified(unwrap(decodeTransaction(one)))),
+        transactions.map((one) => encodeWithId(unwrap(decodeTransaction(one)))),
         header.time,
       )
   }

@@ -16,7 +16,7 @@ import {
   stateRoot,
   verifyOutline,
 } from '../../../core/ledger/index.ts'
-import { rootOfFields } from '../../../core/ledger/proofs/outline.ts'
+import { hashFieldRoots } from '../../../core/ledger/proofs/outline.ts'
 import {
   DRAFT_FIELDS,
   decodeRecord,
@@ -149,8 +149,8 @@ describe('an outline', () => {
     for (const state of STATES) {
       const { roots, draftRoots } = proveOutline(state, uuid, ['uuid'])!
       const record = unwrap(decodeRecord(proveRecord(state, uuid)!.record))
-      assert.equal(toHex(rootOfFields(roots)), toHex(recordRoot(record)))
-      assert.equal(toHex(rootOfFields(draftRoots)), toHex(draftCodec.root(record.draft)))
+      assert.equal(toHex(hashFieldRoots(roots)), toHex(recordRoot(record)))
+      assert.equal(toHex(hashFieldRoots(draftRoots)), toHex(draftCodec.root(record.draft)))
     }
   })
 

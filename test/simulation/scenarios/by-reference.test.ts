@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, proposerOf, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { blockId, decodeReferring, encodeBlock, identified } from '../../../core/ledger/index.ts'
+import { blockId, decodeReferring, encodeBlock, encodeWithId } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
 import { aForgedBlock } from '../../support/ledger/forged-blocks.ts'
 import { aBallot, cast, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -93,7 +93,7 @@ describe('a block by reference in a network', () => {
     await network.runUntil(isTurn, 60_000, "the withholder's turn")
     const height = minHeight(network) + 1
     const state = network.running.get(0)!.node.chain.state()
-    const hidden = identified(cast(aBallot(electionAt(network, 0, uuid), 1, [[1, 0]], 'hidden')))
+    const hidden = encodeWithId(cast(aBallot(electionAt(network, 0, uuid), 1, [[1, 0]], 'hidden')))
     const block = aForgedBlock(
       state,
       [hidden.transaction],

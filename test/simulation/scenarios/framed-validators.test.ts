@@ -11,7 +11,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { arithmetic } from '../../../core/crypto/index.ts'
 import { accelerateBallot, type SentBallot, verifySentBallots } from '../../../core/election/index.ts'
 import { awaitedSeat, encodeTransaction, governance, type State } from '../../../core/ledger/index.ts'
-import { identified } from '../../../core/ledger/transactions/decoded.ts'
+import { encodeWithId } from '../../../core/ledger/transactions/decoded.ts'
 import { encodeEnvelope } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
@@ -83,7 +83,7 @@ describe('T30 a validator that frames an honest one', () => {
     const ballot = cast(aBallot(election, 0, [[0, 1]]))
     const accelerator = unwrap(accelerateBallot(election, aBallot(election, 0, [[1, 0]], 'other')))
     const { chain, mempool } = net.running.get(0)!.node
-    chain.rememberVerified(identified(ballot).id)
+    chain.rememberVerified(encodeWithId(ballot).id)
     const [outcome] = await mempool.addMany(
       [{ bytes: encodeTransaction(ballot), accelerator }],
       'cheat',

@@ -5,7 +5,7 @@ import {
   type Decoded,
   decodeReferring,
   encodeReferring,
-  identified,
+  encodeWithId,
   type ReferringBlock,
   type WholeBlock,
 } from '../../../core/ledger/index.ts'
@@ -21,7 +21,7 @@ export function aBlockOfBallots(voters: number): {
   const chain = aChain()
   const uuid = anOpenElection(chain, { voters })
   const election = beleniosOf(chain, uuid)
-  const ballots = Array.from({ length: voters }, (_, voter) => identified(cast(aBallot(election, voter))))
+  const ballots = Array.from({ length: voters }, (_, voter) => encodeWithId(cast(aBallot(election, voter))))
   const time = chain.state.head.time + 50
   const inputs = { isVerified: () => true, ballots: new Map<string, never>() }
   const { block: whole } = buildWholeBlock(chain.state, ballots, time, inputs)

@@ -1,12 +1,12 @@
 /** Measures the points that a transaction costs (docs/specification/blocks.md, "Order and size"). */
-import { checkArrangement, identified, type State, type Transaction } from '../../../core/ledger/index.ts'
+import { checkArrangement, encodeWithId, type State, type Transaction } from '../../../core/ledger/index.ts'
 
 const BLOCK_POINTS = 1024
 const KEY = new Uint8Array(32)
 
 /** Returns the cost in the next block: the points that are not left for named tickets, which cost 1 each. */
 export function pointsOf(state: State, transaction: Transaction): number {
-  const measured = identified(transaction)
+  const measured = encodeWithId(transaction)
   const fitsBeside = (count: number): boolean => {
     const tickets = new Array<Uint8Array>(count).fill(KEY)
     const filler = { kind: 'ticketStrike', uuid: '', registrar: KEY, tickets, signature: KEY } as const

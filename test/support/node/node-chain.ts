@@ -5,9 +5,9 @@ import {
   choiceElectionOf,
   type ElectionDraft,
   electionRecord,
+  encodeWithId,
   type Genesis,
   genesisFile,
-  identified,
   networkIdOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
@@ -92,7 +92,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
       const at = time ?? Math.max(clock.now(), chain.state().head.time + 1)
       if (at > clock.now()) await clock.advance(at - clock.now())
       const { block } = await chain.build(
-        transactions.map((one) => identified(named(chain.state(), one))),
+        transactions.map((one) => encodeWithId(named(chain.state(), one))),
         at,
       )
       await chain.commit(block, aCertificate(networkId, block, signers))
@@ -138,6 +138,6 @@ export function ballotOn(
 ): { readonly transaction: Transaction; readonly bytes: Uint8Array; readonly id: string } {
   const election = choiceElectionOf(electionRecord(on.chain.state(), uuid)!)!
   const ballot = aBallot(election, voter, [[1, 0]], seed)
-  const { transaction, bytes, id } = identified(named(on.chain.state(), cast(ballot)))
+  const { transaction, bytes, id } = encodeWithId(named(on.chain.state(), cast(ballot)))
   return { transaction, bytes, id }
 }

@@ -1,5 +1,5 @@
 /** Plays a proposer of an older release, whose mempool takes transactions that today's mempool refuses. */
-import { identified, type Transaction } from '../../../core/ledger/index.ts'
+import { encodeWithId, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodeNetwork } from './node-network.ts'
 
 /**
@@ -12,7 +12,7 @@ export async function throughOlderNode(
   transaction: Transaction,
 ): Promise<void> {
   const { mempool, chain } = network.running.get(index)!.node
-  const decoded = identified(transaction)
+  const decoded = encodeWithId(transaction)
   const { selectCandidates } = mempool
   let height = Number.POSITIVE_INFINITY
   mempool.selectCandidates = () => [decoded]

@@ -116,7 +116,7 @@ type Extend = (transactions: readonly ledger.Transaction[], time?: number) => Pr
 function extender(chain: Chain, certify: Certify): Extend {
   chain.setVerifiedLookup(() => true)
   return async (transactions, time) => {
-    let left = transactions.map(ledger.identified)
+    let left = transactions.map(ledger.encodeWithId)
     do {
       const { block, rejected } = await chain.build(left, time ?? chain.state().head.time + 1)
       const taken = new Set(block.transactions)

@@ -12,7 +12,7 @@ import { PageSession, type ReadyBallot } from '../../../apps/cli/load/page-sessi
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { assert } from '../../../core/base/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
-import { choiceElectionOf, type Decoded, electionRecord, identified } from '../../../core/ledger/index.ts'
+import { choiceElectionOf, type Decoded, electionRecord, encodeWithId } from '../../../core/ledger/index.ts'
 import type { Chain } from '../../../node/chain/chain.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { keyOf } from '../../support/basics/parties.ts'
@@ -168,7 +168,7 @@ async function prepareElections(
       ...chunks,
       ...signatures,
     ])
-    await commitAll(chain, certify, steps.map(identified))
+    await commitAll(chain, certify, steps.map(encodeWithId))
   }
   return uuids
 }

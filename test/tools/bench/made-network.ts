@@ -21,8 +21,8 @@ import {
   DEFAULT_PARAMETERS,
   electionRecord,
   encodeTransaction,
+  encodeWithId,
   genesisFile,
-  identified,
   NEWEST_VERSION,
   networkIdOf,
   type Parameters,
@@ -211,7 +211,7 @@ async function makeChain(
     const chain = await Chain.open(trust, dependencies)
     const certify = certifier(networkId, nodes)
     const extend = async (transactions: readonly Transaction[], time?: number): Promise<void> => {
-      const all = transactions.map(identified)
+      const all = transactions.map(encodeWithId)
       for (const { id } of all) chain.rememberVerified(id)
       const { block, rejected } = await chain.build(all, time ?? chain.state().head.time + BLOCK_MS)
       assert(rejected.size === 0, `the ledger takes what was made: ${[...rejected.values()][0]?.code}`)

@@ -3,7 +3,13 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ListedElection } from '../../../client/api.ts'
-import { genesisFile, LIVE_FROM, memberUuid, NEWEST_MAX, selectionFrom } from '../../../core/ledger/index.ts'
+import {
+  genesisFile,
+  LIVE_FROM,
+  memberUuid,
+  NEWEST_MAX,
+  selectionOffsetOf,
+} from '../../../core/ledger/index.ts'
 import { RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
 import { NetworkError } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -25,7 +31,7 @@ const refusingFrom = (limit: number): PeerLies => ({
     return answer
   },
 })
-const RELEASED = refusingFrom(selectionFrom(0))
+const RELEASED = refusingFrom(selectionOffsetOf(0))
 
 async function listed(
   chain: TestChain,

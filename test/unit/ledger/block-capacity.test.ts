@@ -7,8 +7,8 @@ import {
   buildBlock,
   type Decoded,
   encodeTransaction,
+  encodeWithId,
   executeBlock,
-  identified,
   neededBallots,
   splitRoll,
   type Transaction,
@@ -114,7 +114,7 @@ describe('the points of a block', () => {
     const [chunk] = splitRoll(draft.uuid, keyOf('registrar 3'), aRoll(2), false)
     const spoiled = signed(chain.networkId, { ...chunk!, rollHash: sha256('false') }, 'registrar 3')
     const candidates = [spoiled, ...honest]
-    const inputs = inputsOf(chain, candidates, (id) => id !== identified(spoiled).id)
+    const inputs = inputsOf(chain, candidates, (id) => id !== encodeWithId(spoiled).id)
     const built = buildBlock(chain.state, candidates, chain.state.head.time + 1, inputs)
     assert.equal(built.rejected.length, 1)
     assert.deepEqual(built.block.transactions, honest.map(encodeTransaction))
@@ -123,7 +123,7 @@ describe('the points of a block', () => {
 
 describe('a block that is too large', () => {
   const strikeOf = (number: number): Decoded =>
-    identified({
+    encodeWithId({
       kind: 'rollStrike',
       uuid: aDraft().uuid,
       registrar: sha256(`stranger ${number}`),
@@ -144,7 +144,7 @@ describe('a block that is too large', () => {
     const { block } = await on.chain.build([], GENESIS_TIME + 1)
     const elsewhere = aChain()
     const ballot = cast(aBallot(beleniosOf(elsewhere, anOpenElection(elsewhere)), 0))
-    const transactions = [strikeOf(0), strikeOf(1), identified(ballot)]
+    const transactions = [strikeOf(0), strikeOf(1), encodeWithId(ballot)]
     const header = {
       ...block.header,
       transactionsRoot: transactionsRoot(transactions.map(({ bytes }) => bytes)),

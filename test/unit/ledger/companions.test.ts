@@ -5,7 +5,7 @@ import { exchangeQuestion, exchangeUuid } from '../../../core/election/internal.
 import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import { MAX_DRAFT_BYTES } from '../../../core/ledger/limits.ts'
-import { annexed } from '../../../core/ledger/record/annex.ts'
+import { toAnnexedRecord } from '../../../core/ledger/record/annex.ts'
 import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
@@ -135,9 +135,13 @@ describe('the companion of a draft', () => {
     ].map((draft) => {
       const chain = aChain()
       anOpenElection(chain, { draft })
-      const hashed = annexed(recordOf(chain, uuid)).annex?.companion
+      const hashed = toAnnexedRecord(recordOf(chain, uuid)).annex?.companion
       const { changes } = extend(chain, [cast(aBallot(beleniosOf(chain, uuid), 0))])
-      assert.equal(annexed(recordOf(chain, uuid)).annex?.companion, hashed, 'the cached root is used again')
+      assert.equal(
+        toAnnexedRecord(recordOf(chain, uuid)).annex?.companion,
+        hashed,
+        'the cached root is used again',
+      )
       const proof = ledger.proveBallot(chain.state, { uuid })
       unwrap(ledger.verifyBallot(ledger.stateRoot(chain.state), { uuid }, proof))
       return {

@@ -2,11 +2,12 @@ import { strict as assert } from 'node:assert'
 import {
   computeHeartbeatMs,
   electionCeremony,
-  identified,
+  encodeWithId,
   memberUuid,
   restsUntil,
   seriesId,
 } from '../../../core/ledger/index.ts'
+
 import { BlockTimes } from '../../../node/consensus/block-times.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'
@@ -104,7 +105,7 @@ describe('a rest', () => {
     const { chain, uuid } = aRestingElection()
     const clock = createManualClock(atSecond(500))
     const times = new BlockTimes({ clock, chain: { state: () => chain.state } })
-    const transactions = [identified(aVote(chain, uuid, 0))]
+    const transactions = [encodeWithId(aVote(chain, uuid, 0))]
     const isLate = (second: number): boolean => {
       const header = { ...chain.blocks.at(-1)!.header, time: atSecond(second) }
       return times.isLate({ id: `${second}`, header, transactions }, 0)

@@ -2,8 +2,14 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TransactionKind } from '../../../core/ledger/index.ts'
-import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
-import { causeOf, causeSentence, cutReason, joinedNames, SENTENCES } from '../../../core/ledger/reasons.ts'
+import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
+import {
+  abbreviateNames,
+  causeOf,
+  formatCauseInEnglish,
+  SENTENCES,
+  truncateReason,
+} from '../../../core/ledger/reasons.ts'
 import { LIFECYCLE } from '../../../core/ledger/state/lifecycle.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
@@ -26,7 +32,7 @@ describe("an election's life", () => {
     const table = /^\| in the phases .*\n.*\n((?:\|.*\n)+)/m.exec(PROTOCOL)![1]!
     for (const row of table.trim().split('\n')) {
       const [, phases, kinds] = row.split('|').map((cell) => cell.match(/\w+/g))
-      for (const kind of kinds!) assert.deepEqual(kindOf(kind as TransactionKind).phases, phases, kind)
+      for (const kind of kinds!) assert.deepEqual(rulesOfKind(kind as TransactionKind).phases, phases, kind)
     }
   })
 })
@@ -41,20 +47,20 @@ describe('the sentences in the state', () => {
 
   it('keep names that look like blanks or patterns', () => {
     assert.equal(
-      causeSentence(causeOf('sameKey', { first: '{second}', second: '$&' })),
+      formatCauseInEnglish(causeOf('sameKey', { first: '{second}', second: '$&' })),
       '{second} and $& have the same key',
     )
   })
 
   it('name four trustees, and count the others', () => {
-    assert.equal(joinedNames([...'ABCD']), 'A, B, C, D')
-    const waits = causeOf('ceremonyWaits', { step: 'a step', names: joinedNames([...'ABCDE']) })
-    assert.match(causeSentence(waits), / for A, B, C, D and 1 more$/)
+    assert.equal(abbreviateNames([...'ABCD']), 'A, B, C, D')
+    const waits = causeOf('ceremonyWaits', { step: 'a step', names: abbreviateNames([...'ABCDE']) })
+    assert.match(formatCauseInEnglish(waits), / for A, B, C, D and 1 more$/)
   })
 
   it('are cut between characters if they have more than 2,048 bytes', () => {
-    assert.equal(cutReason('a'.repeat(2048)), 'a'.repeat(2048))
-    assert.equal(cutReason('a'.repeat(2049)), `${'a'.repeat(2045)}\u2026`)
-    assert.equal(cutReason('\u{1f5f3}'.repeat(513)), `${'\u{1f5f3}'.repeat(511)}\u2026`)
+    assert.equal(truncateReason('a'.repeat(2048)), 'a'.repeat(2048))
+    assert.equal(truncateReason('a'.repeat(2049)), `${'a'.repeat(2045)}\u2026`)
+    assert.equal(truncateReason('\u{1f5f3}'.repeat(513)), `${'\u{1f5f3}'.repeat(511)}\u2026`)
   })
 })

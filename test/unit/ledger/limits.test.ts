@@ -9,7 +9,7 @@ import {
   decodeTransaction,
   type State,
 } from '../../../core/ledger/index.ts'
-import { checkIn } from '../../../core/ledger/kinds/check.ts'
+import { checkInContext } from '../../../core/ledger/kinds/check.ts'
 import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import {
   BOARD_DEPTH,
@@ -66,7 +66,7 @@ describe('the ledger takes no more than its limit', () => {
     })
     const block = { versionRules: RELEASE.versions[0], find: () => undefined, time: state.head.time }
     const check = (length: number, live: number): string =>
-      codeOf(checkIn(draft, { ...block, state: sized(length, live) }))
+      codeOf(checkInContext(draft, { ...block, state: sized(length, live) }))
     assert.equal(check(MAX_ELECTIONS - 1, 0), 'ok')
     assert.equal(check(MAX_ELECTIONS, 0), 'draft-invalid')
     assert.equal(check(MAX_LIVE_ELECTIONS, MAX_LIVE_ELECTIONS - 1), 'ok')

@@ -4,7 +4,7 @@ import type { AnyQuestion } from '../../../core/election/index.ts'
 import { type ElectionRecord, faultOfTotals, type PaperTotals } from '../../../core/ledger/index.ts'
 import { paperOf } from '../../../core/ledger/paper/paper.ts'
 import { areSameTotals, findOlderAgreement } from '../../../core/ledger/paper/paper-totals.ts'
-import { pilesError } from '../../../core/ledger/record/piles.ts'
+import { findPilesError } from '../../../core/ledger/record/piles.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aFrozenElection, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
@@ -154,6 +154,6 @@ describe('paper totals for three voters', () => {
       [/distinct and ascending/, pile(1, 1, 2, 3), pile(2, 1, 2, 3)],
       [/distinct and ascending/, pile(1, 1, 2, 3), pile(1, 1, 2, 2)],
     ] as const)
-      assert.match(pilesError(ALL_TYPES[2]!, piles) ?? 'ok', expected)
+      assert.match(findPilesError(ALL_TYPES[2]!, piles) ?? 'ok', expected)
   })
 })

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { quotaError } from '../../../core/ledger/drafts/draft-quota.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
-import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
+import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
@@ -27,7 +27,7 @@ const list = (length: number): readonly Uint8Array[] => Array.from({ length }, (
 
 /** `fields` needs only the kind, and the fields that cost points. */
 function pointsOf(fields: Partial<Transaction>, size?: CeremonySize): number {
-  const { cost } = kindOf(fields.kind!)
+  const { cost } = rulesOfKind(fields.kind!)
   return cost === 'none' ? 0 : cost(fields as Transaction, { rollEntriesPerPoint: 4, ceremonyOf: () => size })
 }
 

@@ -97,8 +97,8 @@ describe('the stories of the recorded chains', () => {
       const { sentence, cause } = storedCause(record)
       if (sentence === undefined) continue
       assert.ok(cause, sentence)
-      assert.equal(causeText(cause, words), ledger.causeSentence(cause))
-      if (!sentence.endsWith('…')) assert.equal(ledger.causeSentence(cause), sentence)
+      assert.equal(causeText(cause, words), ledger.formatCauseInEnglish(cause))
+      if (!sentence.endsWith('…')) assert.equal(ledger.formatCauseInEnglish(cause), sentence)
     }
   })
 
@@ -108,7 +108,7 @@ describe('the stories of the recorded chains', () => {
     const draft = { ...stories[0]!.record.draft, trustees }
     const faults = [causeOf('false-complaint', { trustee, other }), causeOf('bad-share', { trustee, other })]
     const cause = causeOf('tooFewTrustees', { threshold: 2, trustees: 2, members: 0, faults })
-    assert.deepEqual(storedCause({ draft, reason: ledger.causeSentence(cause) }).cause, cause)
+    assert.deepEqual(storedCause({ draft, reason: ledger.formatCauseInEnglish(cause) }).cause, cause)
     const unknown = storedCause({ draft, reason: 'something else' })
     assert.match(storedCauseText(unknown, (await loadReportLocale('ja')).changes), /something else/)
   })

@@ -8,8 +8,8 @@ import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
   closingOf,
+  countLeftOutBallots,
   type ElectionRecord,
-  leftOutCount,
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
@@ -145,7 +145,7 @@ export function recordHtml(
 ): Html {
   const t = texts.afterwards.result
   const kept = after.record
-  const number = formatOf(texts).number(record.ballots - leftOutCount(record))
+  const number = formatOf(texts).number(record.ballots - countLeftOutBallots(record))
   const recounting = (text: string, kind?: 'secondary'): Html =>
     electionForm('result', uuid, actions(button(text, 'recount', kind)))
   if (kept === undefined || !isCurrent(after, record))

@@ -1,7 +1,7 @@
 /** The page with the results of all ballot papers. One button recounts them all. */
 
 import { currentRecords, type ElectionFigures, lacksPaperTotals } from '../../../../client/index.ts'
-import { closingOf, type ElectionRecord, isVoid, leftOutCount } from '../../../../core/ledger/index.ts'
+import { closingOf, countLeftOutBallots, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/format/html.ts'
 import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
@@ -90,7 +90,7 @@ async function recountHtml(
   const t = texts.afterwards.result
   const { uuid } = election
   const ballots = formatOf(texts).number(
-    records.reduce((sum, one) => sum + one.ballots - leftOutCount(one), 0),
+    records.reduce((sum, one) => sum + one.ballots - countLeftOutBallots(one), 0),
   )
   const form = electionForm('papers-result', uuid, actions(button(t.recountNow({ ballots }), 'recount')))
   const kept = await Promise.all(

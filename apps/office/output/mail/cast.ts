@@ -5,8 +5,8 @@
  */
 import { type Client, currentRecords } from '../../../../client/index.ts'
 import {
+  currentOrFormerSeatOf,
   type ElectionRecord,
-  everSeatOf,
   hasCountBegun,
   isVoid,
   seatOf,
@@ -32,7 +32,7 @@ export function isOtherThanMaker(
   registrar: Uint8Array,
   publisher: Uint8Array,
 ): boolean {
-  return records.every((one) => ![-1, everSeatOf(one, publisher)].includes(seatOf(one, registrar)))
+  return records.every((one) => ![-1, currentOrFormerSeatOf(one, publisher)].includes(seatOf(one, registrar)))
 }
 
 /** Whether no reopening, strike or new code can change any more which ballots of these elections count. */

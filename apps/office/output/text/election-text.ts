@@ -39,7 +39,7 @@ import {
   type ElectionRecord,
   type ElectionStatus,
   eligibleOf,
-  fatalShortage,
+  findFatalBallotShortage,
   isDraft,
   isVoided,
   lacksTotals,
@@ -362,7 +362,8 @@ function waitText(record: ElectionRecord): string {
   const lines = awaitedLines(reconciliationOf(record), ENGLISH_CHANGES)
   const command = shell`psephos election release ${record.draft.uuid} --key REGISTRAR.key --home DIR`
   if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
-  const canRelease = release === undefined && fatalShortage(record) === undefined && awaits !== 'others'
+  const canRelease =
+    release === undefined && findFatalBallotShortage(record) === undefined && awaits !== 'others'
   const needsTotals = provisionsOf(record).reconcile && lacksTotals(record)
   const first = needsTotals ? 'state the paper totals (psephos election paper), and then ' : ''
   return [...lines, ...(canRelease ? [`Registrars ${first}release it with: ${command}`] : [])].join(' ')

@@ -8,9 +8,9 @@ import {
   companionOf,
   type ElectionRecord,
   eligibleOf,
+  findBallotShortage,
   isVoid,
   provisionsOf,
-  tooFewBallots,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
@@ -48,7 +48,7 @@ export async function fetchLoweredHurdles(
 /** Warns if a removal can leave fewer ballots than the draft asks for, or if a release meets so few. */
 export function shortageWarnings({ record, request: { change } }: AnyRequested): readonly Problem[] {
   // The ledger seals or refuses so few ballots, so the trustees never see them.
-  if (tooFewBallots(record)) return []
+  if (findBallotShortage(record)) return []
 
   const { draft, voted } = record
   const values = { name: oneLine(draft.name), least: leastToDecrypt(record) }

@@ -2,8 +2,8 @@
 import {
   awaitsCount,
   type ElectionRecord,
+  findBallotShortage,
   provisionsOf,
-  tooFewBallots,
 } from '../../../../core/ledger/index.ts'
 import { quotedList } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
@@ -13,7 +13,7 @@ import { oneLine } from '../../format/text.ts'
 export function reopenableAmong(all: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
   const closed = all.filter(awaitsCount)
   if (closed.some(({ ending }) => ending?.totals ?? ending?.release)) return []
-  return closed.filter((one) => tooFewBallots(one) && now < (provisionsOf(one).closing?.latest ?? 0))
+  return closed.filter((one) => findBallotShortage(one) && now < (provisionsOf(one).closing?.latest ?? 0))
 }
 
 /** Says which reopenings the first agreed paper totals of a group would rule out. */

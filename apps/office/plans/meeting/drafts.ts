@@ -17,10 +17,10 @@ import {
   type AccompaniedDraft,
   companionOf,
   draftedAt,
+  draftWithSuccessors,
   type ElectionRecord,
   memberUuid,
   NEWEST_VERSION,
-  presentDraft,
   provisionsOf,
   seriesId,
 } from '../../../../core/ledger/index.ts'
@@ -120,7 +120,7 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
     }),
   )
   const draft = {
-    ...presentDraft(record),
+    ...draftWithSuccessors(record),
     uuid,
     name: motionName(number, wording.question),
     description: wording.description ?? '',

@@ -1,7 +1,7 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { canBeVoided, isAccepting, type WholeAct } from '../../../../core/ledger/index.ts'
+import { acceptsUncertainBallots, canBeVoided, type WholeAct } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
 import { takesAcceptance } from '../changes/older-acts.ts'
@@ -61,7 +61,7 @@ export function planSignature(
   ])
   // Before protocol version 6, the declaration itself accepts.
   const accepted = parts.flatMap(({ record, request }) =>
-    isAccepting(request.change) || !takesAcceptance(record) ? [record] : [],
+    acceptsUncertainBallots(request.change) || !takesAcceptance(record) ? [record] : [],
   )
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)

@@ -6,11 +6,11 @@
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { equalBytes, shell } from '../../../../core/base/index.ts'
 import {
+  draftWithSuccessors,
   type ElectionRecord,
   isDraft,
   isVoid,
   lacksReturnKey,
-  presentDraft,
   printerOf,
   provisionsOf,
   returnKeyBody,
@@ -50,7 +50,7 @@ export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'
 }
 
 export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(presentDraft(record)), registrar)
+  return equalBytes(printerOf(draftWithSuccessors(record)), registrar)
 }
 
 /** Whether an election cannot open until its printer sends the return key. */

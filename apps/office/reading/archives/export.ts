@@ -15,10 +15,10 @@ import {
 import { shell } from '../../../../core/base/index.ts'
 import { compareArchives, isNumbers } from '../../../../core/election/index.ts'
 import {
+  countLeftOutBallots,
   type ElectionRecord,
   isCopy,
   isRoster,
-  leftOutCount,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
@@ -218,7 +218,7 @@ function whoseLeftOut({ paper, changes, reconciliation }: ElectionRecord): strin
 }
 
 function checkExtends(path: string, draft: string, record: ElectionRecord): void {
-  const leftOut = leftOutCount(record)
+  const leftOut = countLeftOutBallots(record)
   const compared = withFile(path, (earlier) => withFile(draft, (later) => compareArchives(earlier, later)))
   if (!compared.ok)
     throw new OfficeError(

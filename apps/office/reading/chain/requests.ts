@@ -9,8 +9,9 @@ import {
   type ChangeRequest,
   closingOf,
   companionOf,
+  currentOrFormerSeatOf,
+  draftWithSuccessors,
   type ElectionRecord,
-  everSeatOf,
   faultOfChange,
   hasCountBegun,
   hasEnded,
@@ -25,7 +26,6 @@ import {
   openingOf,
   type PlanChange,
   pollIdIn,
-  presentDraft,
   printerOf,
   provisionsOf,
   releaseFigures,
@@ -148,7 +148,7 @@ function roll(record: ElectionRecord): SignatureRequest | undefined {
   if (record.roll === undefined && !isDraft(record)) return undefined
   const { signers = [] } =
     record.roll ?? rolls.toSorted((a, b) => b.signers.length - a.signers.length)[0] ?? {}
-  const indexes = signers.map((signer) => everSeatOf(record, signer))
+  const indexes = signers.map((signer) => currentOrFormerSeatOf(record, signer))
   return {
     kind: isMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
@@ -166,7 +166,7 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
     id: `return-key-${record.draft.uuid}`,
     record,
     signed: [],
-    awaited: [printerOf(presentDraft(record))],
+    awaited: [printerOf(draftWithSuccessors(record))],
     missing: 1,
     deadline: requestDeadline('return-key', [record]),
   }

@@ -20,6 +20,7 @@ import {
   canBeCopied,
   closingOf,
   companionOf,
+  draftWithSuccessors,
   type ElectionRecord,
   type Genesis,
   hasFinalTally,
@@ -28,7 +29,6 @@ import {
   keepsOfficers,
   namedMakerOf,
   type Party,
-  presentDraft,
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
@@ -169,7 +169,7 @@ function closingFields(record: ElectionRecord): Fields {
 }
 
 function officerFields(record: ElectionRecord, { registrars, trustees }: Parties): Fields {
-  const draft = presentDraft(record)
+  const draft = draftWithSuccessors(record)
   const maker = namedMakerOf(record)
   const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
     parties.find(({ publicKey }) => toHex(publicKey) === toHex(key))?.name

@@ -84,13 +84,13 @@ export function chainDecoders(): readonly FuzzTarget[] {
       {
         name: 'transaction whose ballot stays in its bytes',
         covers: [
-          'core/ledger/transactions/decoded.ts decodeSparing',
-          'core/ledger/transactions/decoded.ts decodeSparingWithId',
+          'core/ledger/transactions/decoded.ts decodeLazily',
+          'core/ledger/transactions/decoded.ts decodeLazilyWithId',
         ],
         samples: transactions,
       },
       (bytes) =>
-        ledger.decodeSparingWithId(bytes, (uuid) => ledger.beleniosElection(tallied.chain.state, uuid)),
+        ledger.decodeLazilyWithId(bytes, (uuid) => ledger.beleniosElection(tallied.chain.state, uuid)),
       ({ transaction }) => ledger.encodeTransaction(transaction),
     ),
     ofBytes(

@@ -8,8 +8,8 @@ import {
   electionCeremony,
   electionRecord,
   encodeTransaction,
+  encodeWithId,
   type Genesis,
-  identified,
   RELEASE,
   type Release,
   type Transaction,
@@ -63,7 +63,7 @@ export async function openGround(
     chain,
     ballots,
     extend: async (transactions, time = Math.max(GENESIS_TIME, chain.state().head.time) + 1000) => {
-      const { block, rejected } = await chain.build(transactions.map(identified), time)
+      const { block, rejected } = await chain.build(transactions.map(encodeWithId), time)
       assert.equal(rejected.size, 0)
       const forBlock = { header: block.header, transactions: transactions.map(encodeTransaction) }
       await chain.commit(block, aCertificate(networkId, forBlock, [...genesis.validators.keys()]))

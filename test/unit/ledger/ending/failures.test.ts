@@ -10,7 +10,7 @@ import {
   restsUntil,
 } from '../../../../core/ledger/index.ts'
 import { MAX_CAUSE_PARTS, MAX_NAME_BYTES } from '../../../../core/ledger/limits.ts'
-import { causeOf, cutCause } from '../../../../core/ledger/reasons.ts'
+import { causeOf, truncateCause } from '../../../../core/ledger/reasons.ts'
 import { atSecond, frozenWith, published } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
@@ -183,7 +183,9 @@ describe('the cause of an end without a result', () => {
   it('lists eight faults, and fits a record even with the longest names', () => {
     const name = '"'.repeat(MAX_NAME_BYTES)
     const faults = new Array<Cause>(9).fill(causeOf('false-complaint', { trustee: name, other: name }))
-    const cause = cutCause(causeOf('tooFewTrustees', { threshold: 256, trustees: 256, members: 255, faults }))
+    const cause = truncateCause(
+      causeOf('tooFewTrustees', { threshold: 256, trustees: 256, members: 255, faults }),
+    )
     assert.equal(unwrap(decodeRecord(withCause(cause))).ending?.cause?.values[3]?.length, MAX_CAUSE_PARTS)
   })
 })

@@ -130,7 +130,7 @@ describe('a node with ended elections', () => {
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
       anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
     )
-    const { block } = await chain.build(acts.map(ledger.identified), chain.state().head.time + 1)
+    const { block } = await chain.build(acts.map(ledger.encodeWithId), chain.state().head.time + 1)
     await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))
     resume()
     const snapshot = await loading

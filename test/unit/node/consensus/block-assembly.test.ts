@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes } from '../../../../core/election/index.ts'
-import { type Decoded, identified, type ReferringBlock } from '../../../../core/ledger/index.ts'
+import { type Decoded, encodeWithId, type ReferringBlock } from '../../../../core/ledger/index.ts'
 import { decodeIds, NetworkError } from '../../../../network/index.ts'
 import { BlockAssembly } from '../../../../node/consensus/block-assembly.ts'
 import {
@@ -139,7 +139,7 @@ describe('the assembly of blocks', () => {
       yield* honest(ids.slice(0, 1))
     })
     assert.equal(await assembly.complete(referring, 'bearer'), undefined)
-    const junk = identified(aPreparation(new Uint8Array(32), aDraft(), aRoll(1)).draft)
+    const junk = encodeWithId(aPreparation(new Uint8Array(32), aDraft(), aRoll(1)).draft)
     await peer('cheat', async function* () {
       yield junk.bytes
     })
@@ -236,7 +236,7 @@ describe('the assembly of blocks', () => {
     const answers = Array<string>(120).fill('x'.repeat(1000))
     const questions = [{ question: 'Which?', answers, min: 0, max: 1, blank: false }]
     const large = Array.from({ length: 10 }, (_, i) =>
-      identified(aPreparation(new Uint8Array(32), aDraft({ name: `${i}`, questions }), aRoll(1)).draft),
+      encodeWithId(aPreparation(new Uint8Array(32), aDraft({ name: `${i}`, questions }), aRoll(1)).draft),
     )
     const { assembly, peer } = await aStage(() => undefined)
     const asked = await peer('bearer', async function* (ids) {

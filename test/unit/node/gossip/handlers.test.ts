@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts'
-import { encodeTransaction, identified, type Transaction } from '../../../../core/ledger/index.ts'
+import { encodeTransaction, encodeWithId, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
 import { awaitOutcomes, type HeldTransaction } from '../../../../node/mempool/held-transaction.ts'
@@ -71,7 +71,7 @@ describe('a valid transaction with padding in the place of an accelerator', () =
     const on = await aNodeChain()
     const now = on.clock.now()
     const draft = aDraft({ opensAt: now + 60_000, closesAt: now + 120_000 })
-    const { bytes, id } = identified(aPreparation(on.networkId, draft, aRoll(1)).draft)
+    const { bytes, id } = encodeWithId(aPreparation(on.networkId, draft, aRoll(1)).draft)
     const batch = encodeTransactionBatch([{ bytes, accelerator: new Uint8Array(100_000) }])
     const kept = (): unknown[] => [
       on.mempool.find(id)?.bytes.buffer.byteLength,

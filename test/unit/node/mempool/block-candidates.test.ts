@@ -8,7 +8,7 @@ import {
   type ElectionDraft,
   electionRecord,
   encodeTransaction,
-  identified,
+  encodeWithId,
   MAX_BLOCK_BYTES,
   MAX_BLOCK_TRANSACTIONS,
   splitRoll,
@@ -134,7 +134,7 @@ describe("a block's bytes", () => {
     await on.extend([aPreparation(on.networkId, draft, aRoll(1)).draft])
     const chunks = unverifiableChunks(on.networkId, draft.uuid, 10 * CHUNK_ENTRIES)
     for (const chunk of chunks) {
-      on.chain.rememberVerified(identified(chunk).id)
+      on.chain.rememberVerified(encodeWithId(chunk).id)
       await accept(on, chunk)
     }
     for (let voter = 0; voter < 8; voter++) await accept(on, ballotOn(on, uuid, voter).transaction)
@@ -169,7 +169,7 @@ describe("a registrar's turn in blocks", () => {
       for (const one of [older, honest, ...(isHeld ? [final] : [])]) await accept(on, one)
       await on.extend([final])
       const ids = on.mempool.selectCandidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
-      assert.deepEqual(ids, [identified(honest).id, identified(older).id])
+      assert.deepEqual(ids, [encodeWithId(honest).id, encodeWithId(older).id])
     })
 
   it('is not given to a whole roll with a false hash', async () => {

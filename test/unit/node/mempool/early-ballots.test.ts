@@ -3,7 +3,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { publicCredential } from '../../../../core/election/index.ts'
-import { choiceElectionOf, type Decoded, electionRecord, identified } from '../../../../core/ledger/index.ts'
+import {
+  choiceElectionOf,
+  type Decoded,
+  electionRecord,
+  encodeWithId,
+} from '../../../../core/ledger/index.ts'
 import type { MempoolOptions } from '../../../../node/mempool/mempool.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import {
@@ -60,7 +65,7 @@ async function aVoting(
     const count = made.get(voter) ?? 0
     made.set(voter, count + 1)
     makers[count] ??= quickBallots(election, seededRandom(`ballot ${count}`))
-    return identified(cast(makers[count](secretOf(voter), publicCredential(secretOf(voter)), true)))
+    return encodeWithId(cast(makers[count](secretOf(voter), publicCredential(secretOf(voter)), true)))
   }
   for (let i = 0; i < final; i++) await on.extend(CROWD.map((voter) => ballot(voter).transaction))
   const offer: Voting['offer'] = async (ballots) =>

@@ -9,7 +9,7 @@ import {
   type ElectionDraft,
   electionRecord,
   encodeTransaction,
-  identified,
+  encodeWithId,
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -99,7 +99,7 @@ async function aWorld() {
   }
   // Each test has a new mempool, and need not check these signatures again.
   for (const one of [...hostile.drafts, ...hostile.certificates])
-    on.chain.rememberVerified(identified(one).id)
+    on.chain.rememberVerified(encodeWithId(one).id)
   return { on, honest, hostile, early: { honest: often[6]!, hostile: oftenToo[6]! } }
 }
 
@@ -234,7 +234,7 @@ describe('an election or office holder with little waiting', () => {
       release()
       assert.equal(await answer, 'accepted')
       await Promise.all(pending)
-      const { id } = identified(honest[next])
+      const { id } = encodeWithId(honest[next])
       assert.ok(mempool.selectCandidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
     await fc.assert(holds, { seed: 1, numRuns: runsByDepth(25), endOnFailure: true })

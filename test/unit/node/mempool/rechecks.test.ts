@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { type Act, identified } from '../../../../core/ledger/index.ts'
+import { type Act, encodeWithId } from '../../../../core/ledger/index.ts'
 import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { MAX_RECHECKS } from '../../../../node/mempool/limits.ts'
 import { MempoolRechecks } from '../../../../node/mempool/rechecks.ts'
@@ -9,7 +9,7 @@ function requests(count: number, act: Act): readonly MempoolEntry[] {
   const { uuid } = aDraft()
   const by = { registrar: keyOf('registrar 1'), isRetraction: false, signature: new Uint8Array(64) }
   return Array.from({ length: count }, (_, expiresAt) => ({
-    ...identified({ kind: 'request', ...by, request: { parts: [{ uuid, act }], reason: '', expiresAt } }),
+    ...encodeWithId({ kind: 'request', ...by, request: { parts: [{ uuid, act }], reason: '', expiresAt } }),
     isOurs: false,
     slot: undefined,
   }))

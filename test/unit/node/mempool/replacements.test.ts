@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { ballotId } from '../../../../core/election/index.ts'
-import { encodeTransaction, identified, type TransactionOf } from '../../../../core/ledger/index.ts'
+import { encodeTransaction, encodeWithId, type TransactionOf } from '../../../../core/ledger/index.ts'
 import { flipped } from '../../../support/client/certified-peers.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
@@ -22,7 +22,7 @@ describe('a node with a ballot that replaces another one', () => {
     const forged = { ...second, replacement }
     const codes = [await offer(bare), await offer(forged), await offer(second), await offer(forged)]
     assert.deepEqual(codes, ['other-ballot', 'ballot-invalid', 'accepted', 'ballot-invalid'])
-    const { block } = await on.chain.build([identified(forged)], on.chain.state().head.time + 1)
+    const { block } = await on.chain.build([encodeWithId(forged)], on.chain.state().head.time + 1)
     assert.equal(block.transactions.length, 0)
   })
 
@@ -36,7 +36,7 @@ describe('a node with a ballot that replaces another one', () => {
   it("finds it by the transaction's id and by the ballot's id, and calls it known", async () => {
     const { on, second, offer, bare } = await aScene()
     await on.extend([second])
-    const { hash, bytes } = identified(second)
+    const { hash, bytes } = encodeWithId(second)
     assert.deepEqual(await on.ballots.loadTransaction(hash), bytes)
     assert.deepEqual(await on.ballots.loadTransaction(ballotId(second.ballot)), encodeTransaction(bare))
     assert.deepEqual([await offer(second), await offer(bare)], ['known', 'known'])

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { concatAll } from '../../../../core/base/index.ts'
-import { identified } from '../../../../core/ledger/index.ts'
+import { encodeWithId } from '../../../../core/ledger/index.ts'
 import { mayShareMessage } from '../../../../node/mempool/entry.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
@@ -32,7 +32,7 @@ describe('the mempool keeps the message of its ballots', () => {
     const ballot = ballotOn(on, uuid, 0)
     const message = concatAll([ballot.bytes, new Uint8Array(100_000)])
     const [bytes, accelerator] = [message.subarray(0, ballot.bytes.length), message.subarray(-100_000)]
-    const entry = { ...identified(ballot.transaction), bytes, accelerator, isOurs: false, slot: 0 }
+    const entry = { ...encodeWithId(ballot.transaction), bytes, accelerator, isOurs: false, slot: 0 }
     assert.equal(mayShareMessage([entry]), false)
   })
 

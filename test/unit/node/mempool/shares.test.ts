@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { identified } from '../../../../core/ledger/index.ts'
+import { encodeWithId } from '../../../../core/ledger/index.ts'
 import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { MempoolShares } from '../../../../node/mempool/shares.ts'
 import { aDraft, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
@@ -11,14 +11,14 @@ function anEntry(uuid: string, number: number): MempoolEntry {
   const registrar = keyOf('registrar 1')
   const rollHash = new Uint8Array(32).fill(number)
   const transaction = signed(NETWORK, { kind: 'rollSignature', uuid, registrar, rollHash }, 'registrar 1')
-  return { ...identified(transaction), isOurs: false, slot: undefined }
+  return { ...encodeWithId(transaction), isOurs: false, slot: undefined }
 }
 
 /** A trustee's commitment, as the mempool has it. */
 function aTrusteesEntry(uuid: string, name: string): MempoolEntry {
   const body = { uuid, trustee: keyOf(name), attempt: 1, commitment: new Uint8Array(32) }
   const transaction = signed(NETWORK, { kind: 'ceremonyCommitment', ...body }, name)
-  return { ...identified(transaction), isOurs: false, slot: undefined }
+  return { ...encodeWithId(transaction), isOurs: false, slot: undefined }
 }
 
 describe('the shares of a mempool', () => {

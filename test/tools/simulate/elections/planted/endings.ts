@@ -178,7 +178,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: CLOSED,
-        find: 'undecidedStrikes(original) + madeStrikes(original) - madeStrikes(record)',
+        find: 'undecidedStrikes(original) + countMadeStrikes(original) - countMadeStrikes(record)',
         replace: '0',
       },
     ],

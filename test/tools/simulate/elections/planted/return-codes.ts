@@ -39,7 +39,7 @@ export const RETURN_CODES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/return-key.ts',
-        find: '!equalBytes(registrar, printerOf(presentDraft(record)))',
+        find: '!equalBytes(registrar, printerOf(draftWithSuccessors(record)))',
         replace: 'false',
       },
     ],

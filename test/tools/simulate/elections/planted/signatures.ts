@@ -10,15 +10,19 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'if (registrarsText(exchange.draft) === registrarsText(election.draft)) return undefined',
+        find: 'if (formatRegistrars(exchange.draft) === formatRegistrars(election.draft)) return undefined',
         replace: 'return undefined',
       },
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'return draftedAt(one) > draftedAt(other)',
+        find: 'return draftedAt(record) > draftedAt(other)',
         replace: 'return false',
       },
-      { file: 'core/ledger/record/exchange.ts', find: 'if (isVacant(stated, counting)) ', replace: '' },
+      {
+        file: 'core/ledger/record/exchange.ts',
+        find: 'if (hasRoomInGroup(exchange, counting)) ',
+        replace: '',
+      },
     ],
     // The registrars also compare the total weight with their list. If they refuse the roll, the election
     // never opens.

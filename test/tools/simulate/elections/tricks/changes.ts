@@ -6,7 +6,7 @@ import { equalBytes, unwrap } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import { decodeAnyBallot, encodeAnyBallot, signReplacement } from '../../../../../core/election/index.ts'
 import { signAnyBallot } from '../../../../../core/election/internal.ts'
-import { identified, type Transaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
+import { encodeWithId, type Transaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { ballotIdIn } from '../checkers/chain.ts'
 import type { Play } from '../types.ts'
@@ -55,7 +55,7 @@ function changed(
     const body = withValue(original, path, dice.pick(replacements(value))) as Transaction
     try {
       const transaction = path.includes('signature') ? body : signedAgain(scene, original, body)
-      identified(transaction)
+      encodeWithId(transaction)
       scene.world.note(`${scene.party} changes ${path.join('.')} of a ${original.kind}`)
       tried()
       return [transaction]

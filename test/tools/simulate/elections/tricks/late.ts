@@ -1,4 +1,4 @@
-import { identified, type Transaction } from '../../../../../core/ledger/index.ts'
+import { encodeWithId, type Transaction } from '../../../../../core/ledger/index.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import type { Trick } from './trick.ts'
 
@@ -19,7 +19,7 @@ export const late: Trick = {
     }
     return {
       sends: (transaction) => {
-        const { id } = identified(transaction)
+        const { id } = encodeWithId(transaction)
         if (!due.has(id)) due.set(id, timeFor(transaction))
         if (due.get(id)! <= world.clock.now()) return [transaction]
         held.set(id, transaction)

@@ -2,7 +2,7 @@ import type { ElectionWithCeremony } from '../../../../../client/index.ts'
 import { unwrap } from '../../../../../core/base/index.ts'
 import { modOrder } from '../../../../../core/crypto/index.ts'
 import { decodeShare, openShare } from '../../../../../core/election/index.ts'
-import { certificateOf, identified, polynomialOf } from '../../../../../core/ledger/index.ts'
+import { certificateOf, encodeWithId, polynomialOf } from '../../../../../core/ledger/index.ts'
 import { deriveAttemptSecrets } from '../../../../../node/trustee/dkg-secrets.ts'
 import { dutyOf } from '../../../../../node/trustee/duty.ts'
 import { performDuty } from '../../../../../node/trustee/transactions.ts'
@@ -32,7 +32,7 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
   const site = await openSite(world.site.genesis, world.clock, (error) => world.crash(error))
   const own = trusteeNamed(party)
   const other = { ...draft, trustees: [...draft.trustees, own], trusteeThreshold: 1 }
-  await site.extend([identified(signedDraft(world, other))], world.clock.now())
+  await site.extend([encodeWithId(signedDraft(world, other))], world.clock.now())
   for (const { name } of draft.trustees) world.madeUp.set(name, boardOf(site))
   tried()
   const shown = (): ElectionWithCeremony => electionsIn(site.node.chain.state())[0]!
@@ -40,7 +40,7 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
     world.stayAwake()
     await world.nextBlock()
     const duty = dutyOf(shown(), own.publicKey)
-    const parts = duty ? [identified(unwrap(await performDuty(actorOn(site, party), duty, shown())))] : []
+    const parts = duty ? [encodeWithId(unwrap(await performDuty(actorOn(site, party), duty, shown())))] : []
     await site.extend([...site.node.mempool.entries(), ...parts], world.clock.now())
   }
   if (shown().ceremony.step === 'keys') world.loot.push(sumOfShares(site, party, shown()))

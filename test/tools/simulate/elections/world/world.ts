@@ -7,7 +7,7 @@ import {
   type ElectionRecord,
   electionCeremony,
   electionRecord,
-  identified,
+  encodeWithId,
   protocolVersionAt,
   type State,
   type Transaction,
@@ -148,7 +148,7 @@ export class ElectionWorld implements Truth {
 
   /** Sends a transaction of a party's honest work. The party's tricks may change it or hold it back. */
   async send(by: string, transaction: Transaction): Promise<SubmitOutcome> {
-    this.#see(identified(transaction))
+    this.#see(encodeWithId(transaction))
     let all: readonly Transaction[] = [transaction]
     for (const { party, play } of this.isUnderAttack ? this.#plays : []) {
       if (party !== by || play.sends === undefined) continue
@@ -164,7 +164,7 @@ export class ElectionWorld implements Truth {
 
   /** Gives a transaction to the pool as it is. */
   async deliver(by: string, transaction: Transaction): Promise<SubmitOutcome> {
-    const decoded = identified(transaction)
+    const decoded = encodeWithId(transaction)
     this.#see(decoded)
     const { code, detail } = await this.site.node.mempool.add(decoded.bytes, by, true)
     this.note(`${by}: ${transaction.kind} ${decoded.id.slice(0, 8)}: ${code}`, detail)
@@ -178,7 +178,7 @@ export class ElectionWorld implements Truth {
    * final.
    */
   async insist(by: string, transaction: Transaction, isNeeded: () => boolean): Promise<boolean> {
-    const { id } = identified(transaction)
+    const { id } = encodeWithId(transaction)
     let code = ''
     for (let blocks = 0; !this.site.final.has(id) && isNeeded(); blocks++) {
       if (blocks % RESEND_BLOCKS === 0) code = (await this.send(by, transaction)).code

@@ -31,6 +31,7 @@ import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
@@ -145,9 +146,14 @@ async function answerForOthers(
     facts([[texts.correction.reason, userText(reason)]]),
   ]
   const button = lineHtml(texts.shortage.countOthers({ names: namesOf(texts, papers.short) }))
+  // The cancellation is final by itself, and can have more signatures than the release.
+  const signatures = signaturesUnder(
+    plan.requests.filter(({ request }) => request.change.kind === 'cancel'),
+    now,
+  )
   return signingPage(
     request,
-    { ...signingAt('count-others', election, plan), next, title, summary, button },
+    { ...signingAt('count-others', election, plan), signatures, next, title, summary, button },
     form,
   )
 }

@@ -3,7 +3,7 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
-import { statusOf } from '../../../core/ledger/index.ts'
+import { madeChanges, statusOf } from '../../../core/ledger/index.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
 import {
@@ -12,6 +12,7 @@ import {
   type VotersPapers,
 } from '../../office/output/letters/voters-papers.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+import { beginsCorrection } from './changes/reason.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
@@ -31,9 +32,11 @@ export async function cachedLetters(
   return last.read(files, () => readLetters(directory, options), options)
 }
 
-/** Lists the ballot papers as they are now. A plain election has none. */
+/** Lists the ballot papers as they are now. Lists none of a plain election, or while a paper awaits its copy. */
 export function listPapers(election: PublishedElection): readonly NamedPaper[] {
   const records = election.papers ? recordsOf(election) : []
+  if (records.flatMap(madeChanges).some(({ request }) => beginsCorrection(request))) return []
+
   return records.map((one) => ({ election: one.draft.uuid, name: one.draft.name, status: statusOf(one) }))
 }
 

@@ -1,5 +1,6 @@
 /** Loads an election's recipients, their e-mails and the mail server, and says which mailing can be sent. */
 
+import { splitTelephone } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/diagnostics/problem.ts'
@@ -10,6 +11,7 @@ import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
 import { type MailRecipient, readRecipients, recipientsIn } from '../../office/output/mail/recipients.ts'
 import type { MailRecord } from '../../office/output/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
+import { findContact } from '../store/letters.ts'
 import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
 import type { DeskElection } from './load-election.ts'
@@ -57,13 +59,14 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
   const task = findTask(snapshot, 'letters')
   const { page, contact } = await presentSettings(desk)
+  const { telephone } = splitTelephone(election.slowest?.record.draft.description ?? '')
   return {
     ...common,
     obstacle: task === undefined ? 'others' : task.obstacle,
     // This list is empty if the register has been deleted, which happens after the election.
     recipients: await withValidCodes(election, await readRecipients(folder.credentials, record.addresses)),
-    page: progress.letters?.page ?? page[0] ?? '',
-    contact: progress.letters?.contact ?? contact,
+    page: progress.letters?.page || (page[0] ?? ''),
+    contact: findContact(folder, progress, telephone) ?? contact,
   }
 }
 

@@ -12,13 +12,27 @@ type LetterWording = Pick<ElectionProgress, 'letters' | 'letterTexts'>
 
 /** Returns where and until when people vote on paper. */
 export function findPaperPlace(
-  { path }: ElectionFolder,
+  folder: ElectionFolder,
   { letters }: ElectionProgress,
   draft: DraftContent,
 ): string | undefined {
   // Earlier desks also stored a place beside a draft's. It is the original's until the letters have been made.
-  const isOwn = letters?.paperPlace !== undefined && existsSync(fileIn(path, 'election.json'))
+  const isOwn = letters?.paperPlace !== undefined && hasLetters(folder)
   return isOwn ? letters.paperPlace : draft.paperPlace
+}
+
+/** Returns the stored contact, unless it is an earlier election's and lacks this election's `telephone`. */
+export function findContact(
+  folder: ElectionFolder,
+  { letters }: ElectionProgress,
+  telephone = '',
+): string | undefined {
+  return hasLetters(folder) || letters?.contact.includes(telephone) ? letters?.contact : undefined
+}
+
+/** Whether the clerk has made this election's letters. Until then, the settings are an earlier election's. */
+function hasLetters({ path }: ElectionFolder): boolean {
+  return existsSync(fileIn(path, 'election.json'))
 }
 
 export async function saveLetterSettings(folder: ElectionFolder, settings: LetterSettings): Promise<void> {

@@ -12,7 +12,8 @@ import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { withTownLetters } from '../../support/desk/town-letters.ts'
-import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
+import { agreeOn, CANCEL, requestOfAct } from '../../support/ledger/endings.ts'
+import { aRequestSignature, extend } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
 const LIST = 'Name,Street,City,Ward\nAda,Long Road 1,Athens,North\nBen,Hill 2,Athens,South\n'
@@ -140,6 +141,43 @@ describe('the letters of a town', () => {
       { registrars: 1 },
     ))
 
+  it("of a copy name its own telephone and voters' page, as its e-mails do", () =>
+    atADesk(
+      async (scene) => {
+        const { browser, folder } = scene
+        const hold = async ({ election, press, publish }: DraftEditor, name: string, telephone: string) => {
+          await press('save', { ...WRITTEN, name, paper: 'yes', telephone })
+          await publish()
+          await bringList(
+            browser,
+            election,
+            'Name,E-mail\nAda,ada@club.example\nBen,ben@club.example\nCy,cy@club.example\n',
+          )
+          await browser.send('codes', { election, passphrase })
+          return (await browser.open(`letters?election=${election}`)).text
+        }
+        const first = await anEditor(scene)
+        const typed = { page: 'The old hall', contact: 'The board, 555 0100' }
+        await browser.send('letters', { ...formFields(await hold(first, 'Club', '555 0100')), ...typed })
+        assert.ok(
+          (await hold(await aCopyOf(scene, first.election), 'Same', '555 0100')).includes(typed.contact),
+        )
+
+        const copy = await aCopyOf(scene, first.election)
+        const form = await hold(copy, 'Next year', '555 0199')
+        const settings = JSON.parse(readFileSync(join(folder, 'desk.json'), 'utf8'))
+        writeFileSync(join(folder, 'desk.json'), JSON.stringify({ ...settings, page: [SETTINGS.page] }))
+        writeFileSync(join(folder, 'mail-server.json'), JSON.stringify({ version: 1, isTested: true }))
+        const notice = `mailing?election=${copy.election}&mailing=notice`
+        const { text: mail } = await (await scene.restart()).open(notice)
+        assert.deepEqual(
+          [form.includes('555 0199'), mail.includes('555 0100'), mail.includes(SETTINGS.page)],
+          [true, false, true],
+        )
+      },
+      { registrars: 1 },
+    ))
+
   it("name each voter's ballot papers, and say what voters should know, as the e-mails do", () =>
     withPapers(
       async ({ browser, id: election, folder, save, as, chain, records, restart }) => {
@@ -176,6 +214,14 @@ describe('the letters of a town', () => {
         agreeOn(chain, south, CANCEL, ['registrar 1'])
         const later = (await (await restart()).open(`letters-file?election=${election}&batch=1`)).text
         assert.deepEqual(papersIn(later), ['Mayor', 'Mayor and &lt;North&gt;'])
+
+        // A paper that is being corrected will return, so no list would be true.
+        const correction = { ...requestOfAct(chain, north, CANCEL), reason: 'Correction: Nort → North' }
+        extend(chain, [aRequestSignature(chain, 'registrar 1', correction)])
+        assert.equal(
+          papersIn((await (await restart()).open(`letters-file?election=${election}&batch=1`)).text),
+          null,
+        )
 
         // A corrected copy can have other voters than the register of its original.
         const papers = [mayor, north, 'copy'].map((uuid) => ({ election: uuid, name: uuid, status: 'open' }))

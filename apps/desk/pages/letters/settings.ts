@@ -18,7 +18,7 @@ import { codesHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { ElectionFolder, type LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { findPaperPlace, saveLetterSettings } from '../../store/letters.ts'
+import { findContact, findPaperPlace, saveLetterSettings } from '../../store/letters.ts'
 import { contactOf } from '../../store/profile.ts'
 import { paperLocationField } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
@@ -46,11 +46,12 @@ export async function proposeSettings(
   const home = corrected && new ElectionFolder(request.folder, codesHomeOf(election, corrected))
   const original = home && (await loadSettings({ folder: home, progress: await home.progress.read() }))
 
-  const published = splitTelephone(slowest?.record.draft.description ?? '')
+  const published = { ...draft, ...splitTelephone(slowest?.record.draft.description ?? '') }
   return {
     language: request.texts.tag,
-    contact: await contactOf(request.folder, { ...draft, ...published }),
     ...progress.letters,
+    contact:
+      findContact(folder, progress, published.telephone) ?? (await contactOf(request.folder, published)),
     page: progress.letters?.page || (original?.page ?? (await presentSettings(request)).page[0] ?? ''),
     paperPlace: draft.paperPlace ?? original?.paperPlace,
   }

@@ -45,6 +45,8 @@ export async function hasFilesAside(desk: DeskFolder, publicKey: Uint8Array): Pr
 export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<void> {
   for (const folder of await listFolders(desk))
     await inCodesTurn(folder, async () => {
+      await forgetBackup(folder)
+
       const [last = 0] = await findNumbers(folder, publicKey)
       const aside = fileIn(folder.path, `${prefixOf(publicKey)}${last + 1}`)
       for (const name of await findEncrypted(folder.path)) {
@@ -52,6 +54,13 @@ export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Pr
         await moveDurably(join(folder.path, name), join(aside, name))
       }
     })
+}
+
+/** Makes the desk ask for a new backup, because the last one opens only with an old key. */
+export async function forgetBackup({ progress }: ElectionFolder): Promise<void> {
+  // One election's damaged file must not keep the clerk from replacing a key.
+  const { savedCodes } = (await progress.read().catch(() => undefined)) ?? {}
+  if (savedCodes !== undefined) await progress.change((before) => ({ ...before, savedCodes: undefined }))
 }
 
 /** Finds the encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
@@ -67,13 +76,11 @@ async function findEncrypted(folder: string): Promise<readonly string[]> {
 
 /** Encrypts the files of an `old` key with the `present` one, and moves them back. Newer files stay. */
 export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present: SigningKey): Promise<void> {
-  for (const folder of await listFolders(desk))
+  const isOtherKey = !equalBytes(old.publicKey, present.publicKey)
+  for (const folder of await listFolders(desk)) {
     for (const number of await findNumbers(folder, old.publicKey))
       await inCodesTurn(folder, async () => {
         const aside = fileIn(folder.path, `${prefixOf(old.publicKey)}${number}`)
-        const isOtherKey = !equalBytes(old.publicKey, present.publicKey)
-        // The last backup of these codes opens only with the old key, so the desk must ask for a new one.
-        if (isOtherKey) await folder.progress.change((progress) => ({ ...progress, savedCodes: undefined }))
         await moveBack(aside, folder.path, async (path) => {
           if (isOtherKey) await reencryptAll(path, old, present)
         })
@@ -83,6 +90,17 @@ export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present:
         if (existsSync(added) && (await folder.roll()))
           await mergeNotes(folder.credentials, await readFile(added))
       })
+    if (isOtherKey) await takeOverSecrets(folder, old, present)
+  }
+}
+
+/** Encrypts the secrets of check numbers with the `present` key. Those beside plain codes were never put aside. */
+export function takeOverSecrets(folder: ElectionFolder, old: SigningKey, present: SigningKey): Promise<void> {
+  return inCodesTurn(folder, async () => {
+    for (const entry of await readdir(folder.path, { withFileTypes: true }))
+      if (entry.isDirectory() && entry.name.startsWith('credentials'))
+        await reencryptSecrets(join(folder.path, entry.name), old, present)
+  })
 }
 
 async function moveBack(from: string, to: string, prepare: (path: string) => Promise<void>): Promise<void> {
@@ -106,6 +124,4 @@ async function reencryptAll(path: string, old: SigningKey, present: SigningKey):
     const chunks = reencrypt(await readFile(file), old.privateKey, present.privateKey)
     if (chunks !== undefined) await replaceFile(file, await buffer(chunks), 0o600)
   }
-
-  if (isDirectory) await reencryptSecrets(path, old, present)
 }

@@ -54,6 +54,14 @@ async function giveKey({ folder }: SparesScene, name: string): Promise<void> {
   await saveOfficeKey(path, privateKeyOf(name), { office: 'registrar', name }, protection)
 }
 
+/** Gives the desk the key of registrar 3, who takes the first registrar's office and seat. */
+async function succeedRegistrar(scene: SparesScene): Promise<DeskBrowser> {
+  replaceRegistrar(scene.chain, 'registrar 1', 'registrar 3')
+  await giveKey(scene, 'registrar 3')
+  agreeOn(scene.chain, scene.uuid, succeeding('registrar', 'registrar 1', 'registrar 3'), ['registrar 2'])
+  return scene.restart({ unlocks: false })
+}
+
 async function loadContents(folder: string): Promise<readonly string[]> {
   return (await filesBelow(folder)).map((name) => readFileSync(join(folder, name), 'hex')).sort()
 }
@@ -142,14 +150,58 @@ describe('the page "Replace my key"', () => {
       { trustees: 3 },
     ))
 
-  it('leaves the plain codes of an earlier release where they are', () =>
-    withSpares(async (scene) => {
-      const { uuid: election, folder } = scene
-      const code = await makeLetters(scene)
-      const credentials = join(folder, 'elections', election, 'credentials')
-      cpSync(plainCodes(folder, election), credentials, { recursive: true })
+  it('restores the backup of a stolen desk with the copy of its removed key', () =>
+    withSpares(
+      async (scene) => {
+        const { uuid: election, folder } = scene
+        await makeLetters(scene)
+        const batch = `letters-file?election=${election}&batch=1`
+        let browser = await scene.restart()
+        const letters = (await browser.open(batch)).text
+        // The second backup says that the codes are saved.
+        await browser.post('save-codes', { election, passphrase })
+        const file = (await browser.post('save-codes', { election, passphrase })).bytes
+        const keyCopy = readFileSync(join(folder, 'keys/registrar/registrar.key'))
+        for (const lost of ['elections', 'keys/registrar']) rmSync(join(folder, lost), { recursive: true })
 
-      await putAside(await scene.restart())
-      assert.ok(readFileSync(join(credentials, 'credentials.csv'), 'utf8').includes(code))
-    }))
+        browser = await succeedRegistrar(scene)
+        const restore = async (more: object): Promise<string> =>
+          (await browser.post('restore', { election, passphrase: NEW_PASSPHRASE, file, ...more })).text
+        assert.match(await restore({}), /saved with an earlier key.*The old passphrase/s)
+        assert.match(await restore({ 'old-key': keyCopy, old: 'wrong words' }), /does not open the key/)
+        const newKey = readFileSync(join(folder, 'keys/registrar/registrar.key'))
+        assert.match(await restore({ 'old-key': newKey, old: NEW_PASSPHRASE }), /saved with an earlier key/)
+
+        await restore({ 'old-key': keyCopy, old: passphrase })
+        assert.equal((await browser.open(batch)).text, letters)
+        assert.deepEqual(filesWithSecrets(folder), [])
+        assert.ok((await duePages(browser, election)).includes('save-codes'))
+      },
+      { returnCodes: true, paper: true },
+      { trustees: 3 },
+    ))
+
+  it("leaves an earlier release's plain codes in place, asks for their backup, and opens their check numbers", () =>
+    withSpares(
+      async (scene) => {
+        const { uuid: election, folder } = scene
+        const code = await makeLetters(scene)
+        const credentials = join(folder, 'elections', election, 'credentials')
+        cpSync(plainCodes(folder, election), credentials, { recursive: true })
+        const batch = `letters-file?election=${election}&batch=1`
+        let browser = await scene.restart()
+        const letters = (await browser.open(batch)).text
+        await browser.post('save-codes', { election, passphrase })
+
+        await putAside(browser, 'replace-key?office=registrar')
+        assert.ok(readFileSync(join(credentials, 'credentials.csv'), 'utf8').includes(code))
+
+        browser = await succeedRegistrar(scene)
+        const isBackupDue = (await duePages(browser, election)).includes('save-codes')
+        await browser.post('replace-key', { does: 'reopen', old: passphrase, passphrase: NEW_PASSPHRASE })
+        assert.deepEqual([isBackupDue, (await browser.open(batch)).text === letters], [true, true])
+      },
+      { returnCodes: true, paper: true },
+      { trustees: 3 },
+    ))
 })

@@ -6,7 +6,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { toHex } from '../../../../core/base/index.ts'
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
@@ -17,10 +17,11 @@ import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
 import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
-import { type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
+import { claimsOf, type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { filesBelow, groupOfFile } from '../../store/files.ts'
+import { forgetBackup, takeOverSecrets } from '../../store/old-files.ts'
 import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
@@ -85,11 +86,27 @@ function isBackedUp(name: string): boolean {
   )
 }
 
-/** Adds a backup's files to the desk. Newer work stays, and codes come back only while they can vote. */
+/** Returns the public key that a backup names as its sender; undefined if the file is damaged, or no backup. */
+export function findBackupKey(file: Uint8Array): Uint8Array | undefined {
+  try {
+    const { step, sender } = claimsOf(file)
+    return step === BACKUP_STEP ? sender : undefined
+  } catch (error) {
+    if (isFailure(error, 'handover-damaged')) return undefined
+    throw error
+  }
+}
+
+/**
+ * Adds a backup's files to the desk. Newer work stays, and codes come back only while they can vote. `saver` is the
+ * key of the backup, and `present` is the desk's.
+ */
 export async function restoreBackup(
   desk: Desk,
   election: PublishedElection,
   parts: HandoverFiles,
+  saver: SigningKey,
+  present: SigningKey,
 ): Promise<void> {
   await restoreOldKeys(desk.folder, parts)
   const takesCodes = needsCodes(await editionsOf(desk, election))
@@ -105,6 +122,10 @@ export async function restoreBackup(
       .sort(([a], [b]) => LAST.indexOf(a) - LAST.indexOf(b))
     const folder = new ElectionFolder(desk.folder, id)
     await inLongTurn(folder, () => inCodesTurn(folder, () => restoreFolder(desk, folder, new Map(files))))
+    if (equalBytes(saver.publicKey, present.publicKey)) continue
+
+    await forgetBackup(folder)
+    await takeOverSecrets(folder, saver, present)
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import { registrarsOf } from '../../../../core/ledger/index.ts'
+import { everSeatOf, registrarsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
@@ -13,13 +13,20 @@ import { recoverTicks } from '../paper/recovered.ts'
 import { BACKUP_STEP, restoreBackup } from './backup.ts'
 import { takeRegisters } from './registers.ts'
 
+export interface RestoreOptions {
+  /** Whether the clerk takes registers whose names the network cannot confirm. */
+  readonly isTrusted?: boolean
+  /** The key that has saved the backup, if the clerk has replaced it since. */
+  readonly oldKey?: SigningKey | undefined
+}
+
 /** Fails with `register-unconfirmed` if the file needs the clerk's trust. It can be repeated. */
 export async function restoreVote(
   desk: Desk,
   election: PublishedElection,
   file: Uint8Array,
   key: SigningKey,
-  isTrusted = false,
+  { isTrusted = false, oldKey }: RestoreOptions = {},
 ): Promise<void> {
   const { election: named, step, sender } = claimsOf(file)
   const isBackup = step === BACKUP_STEP
@@ -29,8 +36,10 @@ export async function restoreVote(
   // The sender may have left since.
   const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
   const { networkId } = desk.network!.trust
-  const expected = isBackup ? { step, registrars: [key.publicKey] } : { step: 'roll', registrars: seated }
-  const parts = openHandover(file, { networkId, election: named, ...expected }, key)
+  const wasSeated = oldKey && recordsOf(vote).some((record) => everSeatOf(record, oldKey.publicKey) >= 0)
+  const opener = wasSeated ? oldKey : key
+  const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
+  const parts = openHandover(file, { networkId, election: named, ...expected }, opener)
   const handedBack = {
     named,
     parts,
@@ -38,7 +47,9 @@ export async function restoreVote(
     isTrusted: isTrusted || equalBytes(sender, key.publicKey),
   }
   await desk.keyring.holding(key, async () => {
-    await (isBackup ? restoreBackup(desk, election, parts) : takeRegisters(desk, election, handedBack))
+    await (isBackup
+      ? restoreBackup(desk, election, parts, opener, key)
+      : takeRegisters(desk, election, handedBack))
     await recoverTicks(desk, election.voteId)
   })
 }

@@ -189,11 +189,11 @@ async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     await useKeyAgain(folder, key)
   }
 
-  for (const key of opened) {
-    if (!(await hasFilesAside(folder, key.publicKey))) continue
+  for (const key of opened.filter(({ office }) => office === 'registrar')) {
     const own = await heldKey(folder, 'registrar')
     if (own === undefined) return drawScreen(request, { '': t.needsKey })
-    const present = equalBytes(own, key.publicKey) ? { key } : await unlocked(request, 'registrar', form)
+    const same = opened.find(({ publicKey }) => equalBytes(own, publicKey))
+    const present = same ? { key: same } : await unlocked(request, 'registrar', form)
     if ('errors' in present) return drawScreen(request, present.errors)
     await bringFilesBack(folder, key, present.key)
   }

@@ -1,10 +1,16 @@
 /** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
 
+import { equalBytes } from '../../../../core/base/index.ts'
+import { publicKeyOf } from '../../../../core/crypto/index.ts'
+import { normalisePassphrase, openKey } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/format/html.ts'
+import type { SigningKey } from '../../../office/signing/session.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { recoverTicks } from '../../model/paper/recovered.ts'
+import { findBackupKey } from '../../model/safekeeping/backup.ts'
 import { takeRegisters } from '../../model/safekeeping/registers.ts'
 import { restoreVote } from '../../model/safekeeping/restore.ts'
+import { isRemoved } from '../../store/keys.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, paragraph, withLink } from '../frame/components.ts'
@@ -59,6 +65,18 @@ async function screenOf(
           plainFields(election, errors),
           (errors.roll ?? errors.register) !== undefined,
         ),
+        (errors['old-key'] ?? errors.old) !== undefined && [
+          field({ name: 'old-key', label: texts.keys.file, type: 'file' }, errors),
+          field(
+            {
+              name: 'old',
+              label: texts.replaceKey.oldPassphrase,
+              type: 'password',
+              more: { autocomplete: 'new-password' },
+            },
+            errors,
+          ),
+        ],
         asksTrust && checkbox('trust', t.trust, false),
         await unlockField(request, 'registrar', errors),
         actions(button(t.take)),
@@ -77,9 +95,13 @@ async function submit(
   if ('errors' in given) return screenOf(request, election, given.errors)
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return screenOf(request, election, opened.errors)
+  const old = 'bytes' in given ? await openOldKey(request, given.bytes, opened.key, form) : {}
+  if ('errors' in old) return screenOf(request, election, old.errors)
+
   const isTrusted = form.text('trust') === 'yes'
   return restoring(request, uuid, async () => {
-    if ('bytes' in given) return restoreVote(request, election, given.bytes, opened.key, isTrusted)
+    if ('bytes' in given)
+      return restoreVote(request, election, given.bytes, opened.key, { isTrusted, ...old })
     await takeRegisters(request, election, {
       ...given,
       named: uuid,
@@ -88,6 +110,33 @@ async function submit(
     })
     await recoverTicks(request, election.voteId)
   })
+}
+
+/** Opens the form's key file if a key that has left its office has saved the backup. The desk does not keep it. */
+async function openOldKey(
+  { texts, network }: DeskPageRequest,
+  backup: Uint8Array,
+  own: SigningKey,
+  form: SubmittedForm,
+): Promise<{ readonly oldKey?: SigningKey } | { readonly errors: FieldErrors }> {
+  const publicKey = findBackupKey(backup)
+  if (publicKey === undefined || equalBytes(publicKey, own.publicKey)) return {}
+  const offices = (await network?.offices())?.value
+  if (offices === undefined || !isRemoved(offices, 'registrar', publicKey)) return {}
+
+  const lacksKey = { errors: { 'old-key': texts.safekeeping.restore.oldKey } }
+  const file = await form.file('old-key')
+  if (file === undefined) return lacksKey
+  const passphrase = normalisePassphrase(form.exact('old'))
+  try {
+    const privateKey = await openKey(file.name, file.bytes, 'registrar', async () => passphrase)
+    return equalBytes(publicKeyOf(privateKey), publicKey) ? { oldKey: { privateKey, publicKey } } : lacksKey
+  } catch (error) {
+    const t = texts.keys
+    return {
+      errors: codeOf(error) === 'passphrase-wrong' ? { old: t.wrongPassphrase } : { 'old-key': t.badFile },
+    }
+  }
 }
 
 /** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */

@@ -23,6 +23,7 @@ import {
   applies,
   type Conviction,
   changesValidators,
+  findOvertakenAmendments,
   isMovable,
   isSame,
   lastChance,
@@ -31,7 +32,6 @@ import {
   noticeBlocks,
   type OfficeChange,
   type OpenMotion,
-  overtakenBy,
   type Parameters,
   type Party,
   RELEASE,
@@ -350,7 +350,9 @@ export function noticeLines(measure: Measure, { genesis }: GovernanceState): rea
 
 /** Names the decisions that a measure would drop. */
 export function overtakenLines(measure: Measure, state: GovernanceState): readonly string[] {
-  const dropped = applies('overtaking', versionIn(state.read)) ? overtakenBy(state.network, measure) : []
+  const dropped = applies('overtaking', versionIn(state.read))
+    ? findOvertakenAmendments(state.network, measure)
+    : []
   return dropped.map(
     (one) => `This drops the decision: ${measureText(one.measure, state)}, ${heightText(one.measure)}.`,
   )

@@ -3,7 +3,7 @@
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   applies,
-  checkNear,
+  checkNotTooFarAhead,
   type ElectionRecord,
   findVacantSeatsAt,
   hasEnded,
@@ -45,7 +45,7 @@ async function officesLines(
   state: GovernanceState,
   isPlanned: boolean,
 ): Promise<readonly string[]> {
-  orFail(checkNear(state.network, measure, state.read.height + 1))
+  orFail(checkNotTooFarAhead(state.network, measure, state.read.height + 1))
   const lines = [...overtakenLines(measure, state)]
   const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
   if (blocked !== '') {

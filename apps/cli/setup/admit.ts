@@ -6,10 +6,10 @@ import { quorum } from '../../../consensus/index.ts'
 import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
+  findBlockingHeight,
   type Genesis,
   holdersOf,
   isMovable,
-  lastHeightAhead,
   type Measure,
   noticeBlocks,
   type OfficeChange,
@@ -180,7 +180,7 @@ function whenText(measure: Measure, time: string, { read, genesis }: GovernanceS
   const accepted = measure.changes.some(({ office }) => office === 'validator')
     ? ' and its node has accepted'
     : ''
-  const ahead = lastHeightAhead(read.amendments, measure)
+  const ahead = findBlockingHeight(read.amendments, measure)
   const behind = ahead > read.height + notice ? `, but not before the decision for height ${ahead}` : ''
   const after = durationText(notice * genesis.next.parameters.heartbeatMs)
   return `about ${after} after a quorum has approved${accepted}${behind},\nand in about ${time} at the latest`

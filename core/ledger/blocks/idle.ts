@@ -11,7 +11,7 @@
  */
 import { openRequests } from '../changes/allowed.ts'
 import { createWaitFinder } from '../count/closed.ts'
-import { nearBlocks } from '../governance/measure-rules.ts'
+import { maxOfficesAheadBlocks } from '../governance/measure-rules.ts'
 import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
@@ -87,7 +87,7 @@ export function isGoverning(state: State): boolean {
     ({ measure, approvals }) =>
       approvals.length > 1 ||
       !applies('overtaking', nextBlock(state)) ||
-      measure.from <= nextHeight + nearBlocks(genesisAt(state, nextHeight)),
+      measure.from <= nextHeight + maxOfficesAheadBlocks(genesisAt(state, nextHeight)),
   )
   return hasWaitingMotion || upgrade !== undefined || hasPendingAmendment
 }

@@ -9,7 +9,7 @@ import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { castTallyJson } from '../mixing/mixnet.ts'
-import { reviewedFiles } from '../mixing/review-files.ts'
+import { loadReviewedFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
 import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
@@ -197,7 +197,7 @@ async function* countEntries(
   const files =
     record.review === undefined
       ? countFilesInState(election)
-      : loadPiece && reviewedFiles(election, loadPiece)
+      : loadPiece && loadReviewedFiles(election, loadPiece)
   assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
 
   for await (const [work, file] of files) {

@@ -11,7 +11,7 @@ import {
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
 import { formatLocation } from '../ballots/ballot.ts'
-import { NO_FACTOR_PROOF, withResult } from '../mixing/mixing.ts'
+import { endWithResult, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
   areDecryptionsComplete,
@@ -140,5 +140,5 @@ function applyDecryption(
 
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
   const partials = decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
-  return ok(withResult(next, next.tally, partials))
+  return ok(endWithResult(next, next.tally, partials))
 }

@@ -10,7 +10,7 @@
 
 import { assert } from '../../base/index.ts'
 import { nextEvent } from '../../election/index.ts'
-import { countBegun } from '../mixing/mixing.ts'
+import { beginCount } from '../mixing/mixing.ts'
 import { revocationOf } from '../record/course.ts'
 import { isVoided } from '../record/status.ts'
 import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
@@ -61,5 +61,5 @@ export function continueSorting(
   const noted =
     revoked === 0 ? election : withChanges(election, (changes) => ({ leftOut: changes.leftOut + revoked }))
   const next = withRecord(noted, { board: head, paper: { ...paper, leftOut } })
-  return end === ballots.length ? countBegun(next, moment) : next
+  return end === ballots.length ? beginCount(next, moment) : next
 }

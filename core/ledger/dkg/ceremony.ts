@@ -64,7 +64,7 @@ import type {
   ElectionRecord,
   MandatoryPart,
 } from '../types.ts'
-import { areInTime, deadlineOf, LAST_STEP, leastStepMs, stepsAfter } from './deadlines.ts'
+import { computeStepDeadline, countStepsAfter, hasTimeForSteps, LAST_STEP, leastStepMs } from './deadlines.ts'
 
 /**
  * What each member must publish in a step (`part`), and which fault is recorded if the member stays silent
@@ -80,7 +80,7 @@ interface StepRules {
   readonly mandatory?: keyof MandatoryPart
   readonly delay?: CeremonyFaultKind
 }
-const RULES: Readonly<Record<Exclude<CeremonyStep, 'done'>, StepRules>> = {
+const STEP_RULES: Readonly<Record<Exclude<CeremonyStep, 'done'>, StepRules>> = {
   certificates: { part: 'certificate', silence: 'no-certificate' },
   commitments: {
     part: 'commitment',
@@ -100,27 +100,27 @@ export interface CeremonyOutcome {
 export function newCeremony(draft: ElectionDraft, at: BlockMoment): Ceremony {
   const mandatory = draft.mandatoryTrustees.length
   const places = draft.trustees.map((_, i) => mandatory + i)
-  return { ...attemptOf(draft, places, 1, at), faults: [] }
+  return { ...beginAttempt(draft, places, 1, at), faults: [] }
 }
 
 /**
  * Returns an attempt's first step. If all trustees are mandatory (`size` is 0), no certificates are needed.
  */
-function firstStep(size: number): CeremonyStep {
+function firstStepOf(size: number): CeremonyStep {
   return size === 0 ? 'commitments' : 'certificates'
 }
 
-function attemptOf(
+function beginAttempt(
   draft: ElectionDraft,
   places: readonly number[],
   attempt: number,
   at: BlockMoment,
 ): Omit<Ceremony, 'faults'> {
-  const step = firstStep(places.length)
+  const step = firstStepOf(places.length)
   return {
     attempt,
     step,
-    deadline: deadlineOf(draft, { attempt, step, size: places.length }, at),
+    deadline: computeStepDeadline(draft, { attempt, step, size: places.length }, at),
     members: places.map((place) => ({ place })),
     mandatory: draft.mandatoryTrustees.map(() => ({})),
   }
@@ -141,10 +141,11 @@ export function contextOf({ trusteeThreshold }: ElectionDraft, { members }: Cere
 
 export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly number[] {
   if (step === 'done') return []
-  const { part, mandatory: mandatoryPart } = RULES[step]
+
+  const { part, mandatory: mandatoryPart } = STEP_RULES[step]
   return [
-    ...mandatory.flatMap((one, place) =>
-      mandatoryPart !== undefined && one[mandatoryPart] === undefined ? [place] : [],
+    ...mandatory.flatMap((trustee, place) =>
+      mandatoryPart !== undefined && trustee[mandatoryPart] === undefined ? [place] : [],
     ),
     ...members.filter((member) => member[part] === undefined).map(({ place }) => place),
   ]
@@ -154,7 +155,7 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
  * Records the part that a trustee has published for the current step. Begins the next step if no other part
  * is missing.
  */
-export function withPart(
+export function recordCeremonyPart(
   draft: ElectionDraft,
   ceremony: Ceremony,
   place: number,
@@ -162,21 +163,22 @@ export function withPart(
   moment: BlockMoment,
 ): Ceremony {
   const members = ceremony.members.map((member) => (member.place === place ? { ...member, ...part } : member))
-  const mandatory = ceremony.mandatory.map((one, i) => (i === place ? { ...one, ...part } : one))
+  const mandatory = ceremony.mandatory.map((trustee, i) => (i === place ? { ...trustee, ...part } : trustee))
   const next: Ceremony = { ...ceremony, members, mandatory }
   if (awaitedPlaces(next).length > 0) return next
+
   const following = STEPS[STEPS.indexOf(ceremony.step) + 1]
   assert(following !== undefined, 'nothing is published after the last step')
   const step = following === 'keys' && members.length === 0 ? 'done' : following
   const begun = { attempt: ceremony.attempt, step, size: members.length }
-  return { ...next, step, deadline: step === 'done' ? 0 : deadlineOf(draft, begun, moment) }
+  return { ...next, step, deadline: step === 'done' ? 0 : computeStepDeadline(draft, begun, moment) }
 }
 
 /**
  * Leaves out the trustees that have missed the step's deadline at this block time. `stalledMs` extends the
  * deadline by the time that the network was stalled. Returns the same ceremony object if nothing changes.
  */
-export function atDeadline(
+export function enforceStepDeadline(
   draft: ElectionDraft,
   ceremony: Ceremony,
   at: BlockMoment & { readonly stalledMs: number },
@@ -184,47 +186,56 @@ export function atDeadline(
   const { step, attempt, members, mandatory } = ceremony
   const { time, stalledMs } = at
   if (step === 'done') return { ceremony }
-  const moved = stalledMs === 0 ? ceremony : { ...ceremony, deadline: ceremony.deadline + stalledMs }
-  if (time < moved.deadline) return { ceremony: moved }
+
+  const extended = stalledMs === 0 ? ceremony : { ...ceremony, deadline: ceremony.deadline + stalledMs }
+  if (time < extended.deadline) return { ceremony: extended }
+
   const awaited = awaitedPlaces(ceremony)
   const silent = awaited.filter((place) => place >= mandatory.length)
   const size = members.length - silent.length
-  const steps = silent.length > 0 ? LAST_STEP : stepsAfter({ step, size })
-  const late = areInTime(draft, { steps, size }, at) ? silent : awaited
+  const steps = silent.length > 0 ? LAST_STEP : countStepsAfter({ step, size })
+  const late = hasTimeForSteps(draft, { steps, size }, at) ? silent : awaited
+
   const faults = late.map((place) => ({
     place,
     attempt,
-    kind: (place < mandatory.length ? RULES[step].delay : undefined) ?? RULES[step].silence,
+    kind: (place < mandatory.length ? STEP_RULES[step].delay : undefined) ?? STEP_RULES[step].silence,
   }))
-  return faults.length === 0 ? { ceremony: moved } : leaveOut(draft, moved, faults, at)
+  return faults.length === 0 ? { ceremony: extended } : leaveOutTrustees(draft, extended, faults, at)
 }
 
 /** Starts a new attempt without the trustees at fault, if enough members and enough time remain. */
-export function leaveOut(
+export function leaveOutTrustees(
   draft: ElectionDraft,
   ceremony: Ceremony,
   faults: readonly CeremonyFault[],
   at: BlockMoment,
 ): CeremonyOutcome {
   assert(faults.length > 0, 'somebody is left out')
-  const out = new Set(faults.map(({ place }) => place))
-  const remaining = ceremony.members.map(({ place }) => place).filter((place) => !out.has(place))
-  const all = [...ceremony.faults, ...faults]
-  const failed = (failure: Cause): CeremonyOutcome => ({ ceremony: { ...ceremony, faults: all }, failure })
-  const told = all.map((fault) => faultCause(draft, fault))
+  const placesAtFault = new Set(faults.map(({ place }) => place))
+  const remaining = ceremony.members.map(({ place }) => place).filter((place) => !placesAtFault.has(place))
+  const allFaults = [...ceremony.faults, ...faults]
+  const failWith = (failure: Cause): CeremonyOutcome => ({
+    ceremony: { ...ceremony, faults: allFaults },
+    failure,
+  })
+  const causes = allFaults.map((fault) => faultCause(draft, fault))
+
   const size = remaining.length
   if (size < draft.trusteeThreshold) {
     const counts = { threshold: draft.trusteeThreshold, trustees: draft.trustees.length, members: size }
-    return failed(causeOf('tooFewTrustees', { ...counts, faults: told }))
+    return failWith(causeOf('tooFewTrustees', { ...counts, faults: causes }))
   }
-  const steps = stepsAfter({ step: firstStep(size), size }) + 1
-  if (at.bounds !== undefined && !areInTime(draft, { steps, size }, at)) {
+
+  const steps = countStepsAfter({ step: firstStepOf(size), size }) + 1
+  if (at.bounds !== undefined && !hasTimeForSteps(draft, { steps, size }, at)) {
     const left = Math.ceil((draft.opensAt - at.time) / 1000)
     const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
-    return failed(causeOf('tooLittleTime', { left, least, faults: told }))
+    return failWith(causeOf('tooLittleTime', { left, least, faults: causes }))
   }
-  const next = attemptOf(draft, remaining, ceremony.attempt + 1, at)
-  return { ceremony: { ...ceremony, ...next, faults: all } }
+
+  const next = beginAttempt(draft, remaining, ceremony.attempt + 1, at)
+  return { ceremony: { ...ceremony, ...next, faults: allFaults } }
 }
 
 export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
@@ -243,9 +254,11 @@ export function faultCause(draft: ElectionDraft, { place, kind, other }: Ceremon
 export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): readonly number[] {
   if (record.phase === 'draft') return awaitedPlaces(ceremony)
   if (record.phase !== 'decrypting') return []
+
   const turn = record.mixing?.turn ?? 0
   const reviewed = record.review?.waiting ?? []
   if (turn !== 0) return reviewed.length > 0 ? [] : [placeOfOwner(record.draft, ceremony, turn)]
+
   const decryptions = [...record.decryptions, ...reviewed.filter(({ kind }) => kind === 'decryption')]
   const { mandatory, members } = missingDecryptions({ draft: record.draft, decryptions }, ceremony)
   return [...mandatory, ...members]
@@ -266,17 +279,18 @@ function stepCause({ step, members }: Ceremony): Cause {
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
-  return ceremonyWaits(draft, ceremony).map(formatCauseInEnglish)
+  return describeCeremonyWait(draft, ceremony).map(formatCauseInEnglish)
 }
 
 /** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */
-export function ceremonyWaits(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
+export function describeCeremonyWait(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
   if (ceremony.step === 'done') return []
-  const all = allTrustees(draft)
-  const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => all[place]?.name ?? ''))
+
+  const trustees = allTrustees(draft)
+  const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => trustees[place]?.name ?? ''))
   const { attempt } = ceremony
-  const first = [stepCause(ceremony)]
-  const step = attempt > 1 ? [causeOf('laterAttempt', { step: first, attempt })] : first
+  const bareStep = [stepCause(ceremony)]
+  const step = attempt > 1 ? [causeOf('laterAttempt', { step: bareStep, attempt })] : bareStep
   return [causeOf('ceremonyWaits', { step, names })]
 }
 
@@ -296,11 +310,11 @@ export function commitmentTo(
   points: Uint8Array,
 ): Uint8Array {
   const uuidHash = sha256(uuid)
-  const number = Uint8Array.of(attempt & 0xff, (attempt >> 8) & 0xff)
-  return sha256(concat(COMMITMENT_DOMAIN, networkId, uuidHash, number, trustee, points))
+  const attemptBytes = Uint8Array.of(attempt & 0xff, (attempt >> 8) & 0xff)
+  return sha256(concat(COMMITMENT_DOMAIN, networkId, uuidHash, attemptBytes, trustee, points))
 }
 
-function sharesList(shares: readonly Uint8Array[]): ListTree {
+function buildSharesTree(shares: readonly Uint8Array[]): ListTree {
   return buildListFromValues(
     TRUSTEES_DEPTH,
     shares.map((share) => sha256(share)),
@@ -312,10 +326,10 @@ function sharesList(shares: readonly Uint8Array[]): ListTree {
  * hashes. The state stores this root instead of the shares.
  */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
-  return listRoot(sharesList(shares))
+  return listRoot(buildSharesTree(shares))
 }
 
 /** Returns the Merkle branch from a member's share to {@link sharesRoot}. Members are numbered from 0. */
 export function proveShare(shares: readonly Uint8Array[], number: number): readonly Uint8Array[] {
-  return buildListBranch(sharesList(shares), number)
+  return buildListBranch(buildSharesTree(shares), number)
 }

@@ -40,7 +40,7 @@ export interface CeremonyStepId {
  * consensus round in case the proposer is down. If a gap is longer, the network counts as stalled, and
  * deadlines are extended by the excess.
  */
-export function countedMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
+export function maxCountedGapMs({ heartbeatMs, roundTimeoutMs }: Parameters): number {
   return heartbeatMs + roundTimeoutMs
 }
 
@@ -63,29 +63,31 @@ export function leastStepMs(
 }
 
 /** Returns the deadline, in block time, of a step that begins at this moment. */
-export function deadlineOf(
+export function computeStepDeadline(
   draft: ElectionDraft,
-  place: CeremonyStepId,
+  stepId: CeremonyStepId,
   { time, bounds }: BlockMoment,
 ): number {
   const { trusteeThreshold, opensAt } = draft
-  const { attempt, step, size } = place
-  const left = Math.max(0, opensAt - time)
-  const stepsOfThis = LAST_STEP - STEPS.indexOf(step)
-  const stepsOfOthers = LAST_STEP * Math.max(0, size - trusteeThreshold)
-  const parts = attempt === 1 ? limits.FIRST_ATTEMPT_FRACTION : stepsOfThis + stepsOfOthers + 1
-  const share = Math.max(1, Math.min(limits.MAX_CEREMONY_STEP_MS, Math.floor(left / parts)))
-  if (bounds === undefined) return time + share
-  const min = leastStepMs(bounds, draft, size)
-  const max = left - stepsAfter(place) * min
-  return max < min ? opensAt : time + Math.min(max, Math.max(min, share))
+  const { attempt, step, size } = stepId
+  const leftMs = Math.max(0, opensAt - time)
+
+  const stepsLeftInAttempt = LAST_STEP - STEPS.indexOf(step)
+  const stepsOfLaterAttempts = LAST_STEP * Math.max(0, size - trusteeThreshold)
+  const parts = attempt === 1 ? limits.FIRST_ATTEMPT_FRACTION : stepsLeftInAttempt + stepsOfLaterAttempts + 1
+  const shareMs = Math.max(1, Math.min(limits.MAX_CEREMONY_STEP_MS, Math.floor(leftMs / parts)))
+  if (bounds === undefined) return time + shareMs
+
+  const minMs = leastStepMs(bounds, draft, size)
+  const maxMs = leftMs - countStepsAfter(stepId) * minMs
+  return maxMs < minMs ? opensAt : time + Math.min(maxMs, Math.max(minMs, shareMs))
 }
 
 /**
  * Counts the steps that follow this step in its attempt. If all trustees are mandatory, the last step is
  * `dealings`.
  */
-export function stepsAfter({ step, size }: Pick<CeremonyStepId, 'step' | 'size'>): number {
+export function countStepsAfter({ step, size }: Pick<CeremonyStepId, 'step' | 'size'>): number {
   const last = size === 0 ? 'dealings' : 'keys'
   return Math.max(0, STEPS.indexOf(last) - STEPS.indexOf(step))
 }
@@ -94,7 +96,7 @@ export function stepsAfter({ step, size }: Pick<CeremonyStepId, 'step' | 'size'>
  * Whether the time until the opening suffices for `steps` steps of minimum length with `size` members. Always
  * true in protocol version 1.
  */
-export function areInTime(
+export function hasTimeForSteps(
   draft: ElectionDraft,
   { steps, size }: { readonly steps: number; readonly size: number },
   { time, bounds }: BlockMoment,

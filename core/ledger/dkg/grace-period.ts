@@ -18,7 +18,7 @@ import { isMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
-import { areInTime, countedMs, LAST_STEP, leastStepMs } from './deadlines.ts'
+import { hasTimeForSteps, LAST_STEP, leastStepMs, maxCountedGapMs } from './deadlines.ts'
 
 /**
  * The grace period is the time left for enrolment divided by this number. One member can delay at most four
@@ -34,31 +34,39 @@ const GRACE_MIN_STEPS = 3
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
 /** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
-export function withGrace(election: ElectionState, find: FindRecord, at: BlockMoment): ElectionState {
+export function startGracePeriodIfDue(
+  election: ElectionState,
+  find: FindRecord,
+  at: BlockMoment,
+): ElectionState {
   const { record, ceremony } = election
   if (!applies('strictExchanges', record) || record.phase !== 'draft' || at.bounds === undefined)
     return election
+
   const awaited = awaitedPlaces(ceremony)
   if (awaited.length === 0 || awaited.some((place) => place < ceremony.mandatory.length)) return election
   const size = ceremony.members.length
   if (size - awaited.length < record.draft.trusteeThreshold) return election
-  const grace = graceMs(election, find, at.time, at.bounds)
+
+  const grace = gracePeriodMs(election, find, at.time, at.bounds)
   if (grace === undefined) return election
+
   const deadline = at.time + grace
-  const canRepeat = areInTime(record.draft, { steps: LAST_STEP, size }, { ...at, time: deadline })
+  const canRepeat = hasTimeForSteps(record.draft, { steps: LAST_STEP, size }, { ...at, time: deadline })
   if (deadline >= ceremony.deadline || !canRepeat) return election
   return { ...election, ceremony: { ...ceremony, deadline } }
 }
 
 /** Returns the length of the grace period; undefined if the election has none. */
-function graceMs(
+function gracePeriodMs(
   { record, ceremony }: ElectionState,
   find: FindRecord,
   time: number,
   bounds: Parameters,
 ): number | undefined {
-  if (applies('quickMotions', record) && isMotion(record)) return countedMs(bounds)
-  const end = endOfEnrolment(record, find)
+  if (applies('quickMotions', record) && isMotion(record)) return maxCountedGapMs(bounds)
+
+  const end = findEndOfEnrolment(record, find)
   if (end === undefined) return undefined
   const min = GRACE_MIN_STEPS * leastStepMs(bounds, record.draft, ceremony.members.length)
   return Math.max(min, Math.floor((end - time) / GRACE_FRACTION))
@@ -73,14 +81,16 @@ function graceMs(
  * check, the administrator could draft an unrelated exchange 0 to shorten the grace period, so that an honest
  * trustee is left out.
  */
-function endOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
-  const stated = exchangeIn(draft.questions)
-  if (stated === undefined) return undefined
-  const first = stated.isReserve ? find(exchangeUuid(stated.election, 0))?.record : undefined
+function findEndOfEnrolment({ draft, administrator }: ElectionRecord, find: FindRecord): number | undefined {
+  const terms = exchangeIn(draft.questions)
+  if (terms === undefined) return undefined
+
+  const first = terms.isReserve ? find(exchangeUuid(terms.election, 0))?.record : undefined
   if (first === undefined || exchangeIn(first.draft.questions)?.isReserve !== false) return draft.opensAt
+
   // The election is drafted after its exchanges and may not exist yet. Assume that it has the same
   // administrator, registrars and trustees as the reserve, and opens when the reserve closes.
-  const expected = { ...draft, uuid: stated.election, opensAt: draft.closesAt }
+  const expected = { ...draft, uuid: terms.election, opensAt: draft.closesAt }
   if (exchangeFault(first, { ...first, administrator, draft: expected }) !== undefined) return draft.opensAt
   return Math.min(draft.opensAt, first.draft.opensAt)
 }

@@ -24,14 +24,14 @@ import { capCost, checkInElection, polynomialsPoints } from '../transactions/kin
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
 import type { CeremonyOutcome } from './ceremony.ts'
-import { leaveOut, memberNumber, sharesRoot, withPart } from './ceremony.ts'
-import { withGrace } from './grace-period.ts'
+import { leaveOutTrustees, memberNumber, recordCeremonyPart, sharesRoot } from './ceremony.ts'
+import { startGracePeriodIfDue } from './grace-period.ts'
 import {
-  authorIndex,
+  authorPlaceOf,
   certificateError,
   complaintError,
-  convictedBy,
   dealingError,
+  findProvenFault,
   mandatoryKeyError,
   memberKeyError,
 } from './verify-proofs.ts'
@@ -40,13 +40,13 @@ export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkStepContext(election, act, {
+    checkTurn(election, act, {
       by: 'member',
       step: 'certificates',
       part: 'certificate',
       name: 'certificate',
     }),
-  proofs: proofsOf('ceremony-invalid', certificateError),
+  proofs: defineProofs('ceremony-invalid', certificateError),
   apply: applyCertificate,
   cost: 'none',
 }
@@ -55,14 +55,14 @@ export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkStepContext(election, act, {
+    checkTurn(election, act, {
       by: 'both',
       step: 'commitments',
       part: 'commitment',
       name: 'commitment',
     }),
   proofs: 'none',
-  apply: (election, act, block) => published(election, act, { commitment: act.commitment }, block),
+  apply: (election, act, block) => applyPart(election, act, { commitment: act.commitment }, block),
   cost: 'none',
 }
 
@@ -70,7 +70,7 @@ export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
   since: 1,
   phases: ['draft'],
   check: checkDealing,
-  proofs: proofsOf('ceremony-invalid', dealingError),
+  proofs: defineProofs('ceremony-invalid', dealingError),
   apply: applyDealing,
   cost: ({ shares, polynomial }) => 2 * shares.length + Math.floor(polynomial.length / POINT_BYTES),
 }
@@ -79,9 +79,9 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkStepContext(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
-  proofs: proofsOf('key-invalid', mandatoryKeyError),
-  apply: (election, act, block) => published(election, act, { key: act.key }, block),
+    checkTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
+  proofs: defineProofs('key-invalid', mandatoryKeyError),
+  apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
   cost: 'none',
 }
 
@@ -89,9 +89,9 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
-  proofs: proofsOf('ceremony-invalid', memberKeyError),
-  apply: (election, act, block) => published(election, act, { key: act.key }, block),
+    checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
+  proofs: defineProofs('ceremony-invalid', memberKeyError),
+  apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
     if (size === undefined) return 0
@@ -104,7 +104,7 @@ export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   since: 1,
   phases: ['draft'],
   check: checkComplaint,
-  proofs: proofsOf('ceremony-invalid', complaintError),
+  proofs: defineProofs('ceremony-invalid', complaintError),
   apply: applyComplaint,
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
@@ -119,8 +119,8 @@ function memberPoints({ threshold }: CeremonySize): number {
 
 type Parts = Omit<CeremonyMember, 'place'>
 
-/** Says which trustees send a kind of transaction in which step. */
-interface StepContext {
+/** Says which trustees may send a kind of transaction, and in which step. */
+interface Turn {
   readonly by: 'member' | 'mandatory' | 'both'
   readonly step: CeremonyStep
   /** The part that ends a trustee's turn, and its name in a refusal. */
@@ -129,10 +129,10 @@ interface StepContext {
 }
 
 /** Checks author, attempt and step, and that the author has not published this part before. */
-function checkStepContext(
+function checkTurn(
   { record: { draft }, ceremony }: ElectionState,
   { trustee, attempt }: CeremonyAct,
-  { by, step, part, name }: StepContext,
+  { by, step, part, name }: Turn,
 ): Checked {
   const place = trusteePlace(draft, trustee)
   const role = place !== undefined && place < draft.mandatoryTrustees.length ? 'mandatory' : 'member'
@@ -140,10 +140,12 @@ function checkStepContext(
     const wanted = by === 'mandatory' ? 'mandatory trustee' : 'threshold trustee'
     return refuse('unknown-trustee', `the election has no ${wanted} with the key ${toHex(trustee)}`)
   }
+
   const parts: Parts | undefined =
-    ceremony.mandatory[place] ?? ceremony.members.find((one) => one.place === place)
+    ceremony.mandatory[place] ?? ceremony.members.find((member) => member.place === place)
   if (parts === undefined)
     return refuse('trustee-excluded', `${describeTrustee(draft, place)} was left out of the ceremony`)
+
   if (attempt !== ceremony.attempt)
     return refuse('wrong-attempt', `the ceremony is in attempt ${ceremony.attempt}, not ${attempt}`)
   if (step !== ceremony.step)
@@ -155,26 +157,28 @@ function checkStepContext(
 
 /** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
 function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDealing'>): Checked {
-  const turn = checkStepContext(election, act, {
+  const turn = checkTurn(election, act, {
     by: 'member',
     step: 'dealings',
     part: 'dealing',
     name: 'dealing',
   })
   if (!turn.ok) return turn
+
   const { polynomial, shares } = act
   const size = election.ceremony.members.length
   if (shares.length !== size) return refuse('ceremony-invalid', `${shares.length} shares for ${size} members`)
-  const length = POLYNOMIAL_OVERHEAD_BYTES + POINT_BYTES * election.record.draft.trusteeThreshold
-  return polynomial.length === length
+  const expectedBytes = POLYNOMIAL_OVERHEAD_BYTES + POINT_BYTES * election.record.draft.trusteeThreshold
+  return polynomial.length === expectedBytes
     ? ok(undefined)
-    : refuse('ceremony-invalid', `a polynomial of ${polynomial.length} bytes, not ${length}`)
+    : refuse('ceremony-invalid', `a polynomial of ${polynomial.length} bytes, not ${expectedBytes}`)
 }
 
 function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyComplaint'>): Checked {
   const name = 'key share, and with it accepted all shares,'
-  const turn = checkStepContext(election, act, { by: 'member', step: 'keys', part: 'key', name })
+  const turn = checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name })
   if (!turn.ok) return turn
+
   const { draft } = election.record
   const { dealer } = act
   if (memberNumber(election.ceremony, dealer) === undefined)
@@ -187,7 +191,7 @@ function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyCom
 /**
  * Makes the proofs of a kind from a function that describes their fault. A refusal names the author (T19).
  */
-function proofsOf<T extends CeremonyAct>(
+function defineProofs<T extends CeremonyAct>(
   code: RejectionCode,
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
 ): KindProofs<T> {
@@ -198,22 +202,22 @@ function proofsOf<T extends CeremonyAct>(
       if (error === undefined) return ok(undefined)
       return refuse(
         code,
-        `of ${describeTrustee(election.record.draft, authorIndex(election, act))}: ${error}`,
+        `of ${describeTrustee(election.record.draft, authorPlaceOf(election, act))}: ${error}`,
       )
     })
   return { verify, isLasting: true }
 }
 
 /** Adds a trustee's part to the ceremony. Freezes the election if nothing else is missing. */
-function published(
+function applyPart(
   election: ElectionState,
   act: CeremonyAct,
   part: Parts,
   { find, moment }: ApplyContext,
 ): ApplyResult {
-  const place = authorIndex(election, act)
-  const ceremony = withPart(election.record.draft, election.ceremony, place, part, moment)
-  return ok(withGrace(freezeIfReady({ ...election, ceremony }), find, moment))
+  const place = authorPlaceOf(election, act)
+  const ceremony = recordCeremonyPart(election.record.draft, election.ceremony, place, part, moment)
+  return ok(startGracePeriodIfDue(freezeIfReady({ ...election, ceremony }), find, moment))
 }
 
 function applyCertificate(
@@ -224,7 +228,7 @@ function applyCertificate(
   const { certificate } = act
   const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
   return twin === undefined
-    ? published(election, act, { certificate }, block)
+    ? applyPart(election, act, { certificate }, block)
     : refuse(
         'ceremony-invalid',
         `the verification key of ${describeTrustee(election.record.draft, twin.place)}`,
@@ -240,8 +244,11 @@ function applyCertificate(
  * encryption key first and so lock that trustee out. A party gains nothing else by copying an encryption key
  * (core/election/dkg/certificate.ts).
  */
-function hasSameSigner(one: Uint8Array | undefined, other: Uint8Array): boolean {
-  return one !== undefined && equalBytes(one.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
+function hasSameSigner(certificate: Uint8Array | undefined, other: Uint8Array): boolean {
+  return (
+    certificate !== undefined &&
+    equalBytes(certificate.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
+  )
 }
 
 function applyDealing(
@@ -252,7 +259,7 @@ function applyDealing(
 ): ApplyResult {
   const { polynomial, shares } = act
   const dealing = { polynomial, sharesRoot: sharesRoot(shares), transaction: hash }
-  return published(election, act, { dealing }, block)
+  return applyPart(election, act, { dealing }, block)
 }
 
 /** Ends the attempt, and leaves out the trustee that the complaint convicts. */
@@ -261,12 +268,13 @@ function applyComplaint(
   act: TransactionOf<'ceremonyComplaint'>,
   { moment, log }: ApplyContext,
 ): ApplyResult {
-  const error = convictedBy(election, act)
-  return ok(afterAttempt(election, leaveOut(election.record.draft, election.ceremony, [error], moment), log))
+  const fault = findProvenFault(election, act)
+  const outcome = leaveOutTrustees(election.record.draft, election.ceremony, [fault], moment)
+  return ok(applyCeremonyOutcome(election, outcome, log))
 }
 
 /** Stores the changed ceremony, and ends the election if the ceremony has failed. */
-export function afterAttempt(
+export function applyCeremonyOutcome(
   election: ElectionState,
   { ceremony, failure }: CeremonyOutcome,
   log: ChangeLog,

@@ -14,21 +14,27 @@ import { certificateOf, polynomialOf, trusteePlace } from '../record/trustees.ts
 import type { ElectionState } from '../state/election-state.ts'
 import type { CeremonyAct, TransactionOf } from '../transactions/transaction.ts'
 import { isInList } from '../trees/merkle.ts'
-import type { Ceremony, CeremonyFault } from '../types.ts'
+import type { Ceremony, CeremonyFault, CeremonyMember } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 
 /** Returns the place of a checked transaction's author among the trustees. */
-export function authorIndex({ record }: ElectionState, { trustee }: CeremonyAct): number {
+export function authorPlaceOf({ record }: ElectionState, { trustee }: CeremonyAct): number {
   const place = trusteePlace(record.draft, trustee)
   assert(place !== undefined, 'a checked step of a ceremony is by a trustee')
   return place
 }
 
 /** Returns the number of a checked transaction's author among the members, from 0. */
-function authorNumber(election: ElectionState, act: CeremonyAct): number {
-  const number = memberNumber(election.ceremony, authorIndex(election, act))
+function authorNumberOf(election: ElectionState, act: CeremonyAct): number {
+  const number = memberNumber(election.ceremony, authorPlaceOf(election, act))
   assert(number !== undefined, 'a checked step of a ceremony is by a member')
   return number
+}
+
+function memberAt({ members }: Ceremony, number: number): CeremonyMember {
+  const member = members[number]
+  assert(member !== undefined, 'a checked step of a ceremony is by a member')
+  return member
 }
 
 /** Verifies that a certificate is signed with its own key. */
@@ -38,8 +44,9 @@ export function certificateError(
 ): string | undefined {
   const decoded = belenios.decodeTrusteeCertificate(act.certificate)
   if (!decoded.ok) return decoded.error.detail
+
   const context = contextOf(election.record.draft, election.ceremony)
-  return belenios.verifyCertificate(context, authorNumber(election, act) + 1, decoded.value)
+  return belenios.verifyCertificate(context, authorNumberOf(election, act) + 1, decoded.value)
     ? undefined
     : 'the certificate is not signed by its own key for this attempt and number'
 }
@@ -51,18 +58,21 @@ export function dealingError(
   networkId: Uint8Array,
 ): string | undefined {
   const { record, ceremony } = election
-  const number = authorNumber(election, act)
+  const number = authorNumberOf(election, act)
   const polynomial = belenios.decodePublicPolynomial(act.polynomial)
   if (!polynomial.ok) return polynomial.error.detail
-  const { commitment } = ceremony.members[number]!
+
+  const { commitment } = memberAt(ceremony, number)
   const points = belenios.coefficientBytes(polynomial.value.coefficients)
   const opened = commitmentTo({ ...act, networkId }, points)
   if (commitment === undefined || !equalBytes(commitment, opened))
     return `the coefficients are not those it committed to (they give ${toHex(opened)})`
+
   const certificates = ceremony.members.map(certificateOf)
-  const at = { context: contextOf(record.draft, ceremony), certificates, index: number + 1 }
-  const verified = belenios.verifyPublicPolynomial(at, polynomial.value)
+  const dealer = { context: contextOf(record.draft, ceremony), certificates, index: number + 1 }
+  const verified = belenios.verifyPublicPolynomial(dealer, polynomial.value)
   if (!verified.ok) return verified.error.detail
+
   for (const [i, share] of act.shares.entries()) {
     const decoded = belenios.decodeShare(share)
     if (!decoded.ok) return `the share of member ${i + 1}: ${decoded.error.detail}`
@@ -76,12 +86,14 @@ export function mandatoryKeyError(
   act: TransactionOf<'trusteeKey'>,
   networkId: Uint8Array,
 ): string | undefined {
-  const commitment = election.ceremony.mandatory[authorIndex(election, act)]?.commitment
+  const commitment = election.ceremony.mandatory[authorPlaceOf(election, act)]?.commitment
   assert(commitment !== undefined, 'a trustee commits to its key before it reveals the key')
+
   const key = belenios.decodeTrusteeKey(act.key)
   if (!key.ok) return key.error.detail
   if (!belenios.verifyTrusteeKey(key.value))
     return 'neutral, or the proof that the trustee knows the private key is wrong'
+
   const opened = commitmentTo({ ...act, networkId }, encodePoint(key.value.publicKey))
   return equalBytes(commitment, opened) ? undefined : 'not the key that it committed to'
 }
@@ -92,12 +104,13 @@ export function memberKeyError(
   act: TransactionOf<'ceremonyKey'>,
 ): string | undefined {
   const { ceremony } = election
-  const number = authorNumber(election, act)
+  const number = authorNumberOf(election, act)
   const decoded = belenios.decodeMemberKey(act.key)
   if (!decoded.ok) return decoded.error.detail
-  const certificate = certificateOf(ceremony.members[number]!)
-  const at = { certificate, index: number + 1, combined: productOf(ceremony) }
-  const verified = belenios.verifyMemberKey(at, decoded.value)
+
+  const certificate = certificateOf(memberAt(ceremony, number))
+  const member = { certificate, index: number + 1, combined: combineCoefficients(ceremony) }
+  const verified = belenios.verifyMemberKey(member, decoded.value)
   return verified.ok ? undefined : verified.error.detail
 }
 
@@ -107,19 +120,20 @@ export function complaintError(
   act: TransactionOf<'ceremonyComplaint'>,
 ): string | undefined {
   const { ceremony } = election
-  const number = authorNumber(election, act)
+  const number = authorNumberOf(election, act)
   const dealing = ceremony.members[memberNumber(ceremony, act.dealer) ?? -1]?.dealing
   assert(dealing !== undefined, 'every member has dealt before complaints')
   if (!isInList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
     return 'this is not the share that the dealer has dealt to it'
-  const judged = judgementOf(election, act, number)
-  return judged === 'proof-invalid' || judged === undefined
+
+  const culprit = judgeComplaint(election, act, number)
+  return culprit === 'proof-invalid' || culprit === undefined
     ? 'the proof of what it received is wrong'
     : undefined
 }
 
-/** Caches the results of `productOf`, keyed by the first member's dealing. */
-const products = new WeakMap<
+/** Caches the results of `combineCoefficients`, keyed by the first member's dealing. */
+const combinedCache = new WeakMap<
   object,
   { readonly dealings: readonly unknown[]; readonly points: readonly Point[] }
 >()
@@ -128,18 +142,20 @@ const products = new WeakMap<
  * Multiplies the members' coefficients, separately for each power of the polynomial. The public key shares
  * are computed from these products.
  */
-function productOf({ members }: Ceremony): readonly Point[] {
+function combineCoefficients({ members }: Ceremony): readonly Point[] {
   const dealings = members.map(({ dealing }) => dealing)
   const [first] = dealings
   assert(first !== undefined, 'every member has dealt')
-  const known = products.get(first)
-  if (known?.dealings.every((dealing, i) => dealing === dealings[i])) return known.points
+
+  const cached = combinedCache.get(first)
+  if (cached?.dealings.every((dealing, i) => dealing === dealings[i])) return cached.points
+
   const points = belenios.combinedCoefficients(members.map((member) => polynomialOf(member).coefficients))
-  products.set(first, { dealings, points })
+  combinedCache.set(first, { dealings, points })
   return points
 }
 
-function judgementOf(
+function judgeComplaint(
   { ceremony }: ElectionState,
   { dealer: place, share, complaint }: TransactionOf<'ceremonyComplaint'>,
   number: number,
@@ -147,24 +163,25 @@ function judgementOf(
   const dealer = ceremony.members[memberNumber(ceremony, place) ?? -1]
   const [encrypted, proof] = [belenios.decodeShare(share), belenios.decodeComplaint(complaint)]
   if (dealer === undefined || !encrypted.ok || !proof.ok) return undefined
-  const at = {
+
+  const dispute = {
     dealer: certificateOf(dealer),
-    recipient: certificateOf(ceremony.members[number]!),
+    recipient: certificateOf(memberAt(ceremony, number)),
     index: number + 1,
     coefficients: polynomialOf(dealer).coefficients,
   }
-  return belenios.judgeComplaint(at, encrypted.value, proof.value)
+  return belenios.judgeComplaint(dispute, encrypted.value, proof.value)
 }
 
 /** Returns the fault that a verified complaint proves (T18). */
-export function convictedBy(
+export function findProvenFault(
   election: ElectionState,
   transaction: TransactionOf<'ceremonyComplaint'>,
 ): CeremonyFault {
-  const accuser = authorIndex(election, transaction)
-  const number = authorNumber(election, transaction)
+  const accuser = authorPlaceOf(election, transaction)
+  const number = authorNumberOf(election, transaction)
   const { attempt } = election.ceremony
-  return judgementOf(election, transaction, number) === 'dealer'
+  return judgeComplaint(election, transaction, number) === 'dealer'
     ? { place: transaction.dealer, attempt, kind: 'bad-share', other: accuser }
     : { place: accuser, attempt, kind: 'false-complaint', other: transaction.dealer }
 }

@@ -14,26 +14,27 @@ import { withEnding } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function completedPoll(
-  drafted: ElectionEntry,
+export function markCompletedPoll(
+  newElection: ElectionEntry,
   { state, find }: ApplyContext,
 ): readonly ElectionEntry[] {
-  const { uuid } = drafted.record.draft
+  const { uuid } = newElection.record.draft
   const id = pollIdIn(uuid)
-  const found: ElectionEntry[] = []
-  while (id !== undefined && found.length < MAX_ELECTORATES) {
-    const next = electorateUuid(id, found.length)
-    const member = next === uuid ? drafted : find(next)
+  const electorates: ElectionEntry[] = []
+  while (id !== undefined && electorates.length < MAX_ELECTORATES) {
+    const next = electorateUuid(id, electorates.length)
+    const member = next === uuid ? newElection : find(next)
     if (member === undefined || !applies('endings', member.record)) break
-    found.push(member)
+    electorates.push(member)
+
     // A shorter list was complete before this draft, and was hashed then.
-    if (found.length < 2 || !found.includes(drafted)) continue
-    const records = found.map(({ record }) => record)
-    if (
+    if (electorates.length < 2 || !electorates.includes(newElection)) continue
+    const records = electorates.map(({ record }) => record)
+    const isComplete =
       givesPollId(state.networkId, id, records) &&
-      records.every((one) => canSharePoll(one, drafted.record))
-    )
-      return found.map((one) => withEnding(one, { electorates: found.length }))
+      records.every((record) => canSharePoll(record, newElection.record))
+    if (isComplete)
+      return electorates.map((electorate) => withEnding(electorate, { electorates: electorates.length }))
   }
   return []
 }

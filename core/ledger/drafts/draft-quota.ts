@@ -26,26 +26,32 @@ export function quotaError(
   const needed = quotaCostOf(drafted)
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_QUOTA_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
-  const { own, all } = liveUsage(state, administrator)
-  const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
-  if (own + needed > share)
+
+  const { ofAdministrator, ofNetwork } = measureLiveUsage(state, administrator)
+  const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - ofNetwork))
+  if (ofAdministrator + needed > share)
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
-  if (usageSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_QUOTA_PER_DAY)
+
+  const startOfDay = time - (time % DAY_MS)
+  if (measureUsageSince(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
 }
 
-function liveUsage({ inside }: State, administrator: Uint8Array): { own: number; all: number } {
-  const usage = { own: 0, all: 0 }
+function measureLiveUsage(
+  { inside }: State,
+  administrator: Uint8Array,
+): { ofAdministrator: number; ofNetwork: number } {
+  const usage = { ofAdministrator: 0, ofNetwork: 0 }
   for (const index of inside.live) {
     const { record } = elementAt(inside.elections, index)
-    usage.all += quotaCostOf(record)
-    if (equalBytes(record.administrator, administrator)) usage.own += quotaCostOf(record)
+    usage.ofNetwork += quotaCostOf(record)
+    if (equalBytes(record.administrator, administrator)) usage.ofAdministrator += quotaCostOf(record)
   }
   return usage
 }
 
-function usageSince({ inside }: State, administrator: Uint8Array, since: number): number {
+function measureUsageSince({ inside }: State, administrator: Uint8Array, since: number): number {
   let usage = 0
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)

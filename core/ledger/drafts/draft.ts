@@ -44,7 +44,7 @@ const NAME_ERROR =
  */
 export function checkDraftForm(draft: ElectionDraft): Checked {
   const shallow = draft.questions.map((question) =>
-    isTooDeep(question) ? { ...question, extra: '0' } : question,
+    hasTooDeepExtra(question) ? { ...question, extra: '0' } : question,
   )
   return checkForm(draft, shallow)
 }
@@ -54,19 +54,22 @@ export function checkDraftForm(draft: ElectionDraft): Checked {
  * `extra`.
  */
 export function checkExtraDepth({ questions }: ElectionDraft): Checked {
-  const at = questions.findIndex(isTooDeep)
-  return at < 0
+  const index = questions.findIndex(hasTooDeepExtra)
+  return index < 0
     ? ok(undefined)
-    : refuse('draft-invalid', `question ${at + 1}: its extra has more than ${limits.MAX_EXTRA_DEPTH} levels`)
+    : refuse(
+        'draft-invalid',
+        `question ${index + 1}: its extra has more than ${limits.MAX_EXTRA_DEPTH} levels`,
+      )
 }
 
-function isTooDeep(question: AnyQuestion): boolean {
+function hasTooDeepExtra(question: AnyQuestion): boolean {
   const json = isNumbers(question) || isLists(question) ? (question.extra ?? '') : ''
   let depth = 0
   let isInText = false
-  for (let at = 0; at < json.length && depth <= limits.MAX_EXTRA_DEPTH; at++) {
-    const character = json[at]
-    if (character === '\\') at += 1
+  for (let offset = 0; offset < json.length && depth <= limits.MAX_EXTRA_DEPTH; offset++) {
+    const character = json[offset]
+    if (character === '\\') offset += 1
     else if (character === '"') isInText = !isInText
     else if (!isInText && (character === '[' || character === '{')) depth += 1
     else if (!isInText && (character === ']' || character === '}')) depth -= 1
@@ -98,15 +101,15 @@ function textsError(draft: ElectionDraft): string | undefined {
   )
 }
 
-function textError(what: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
-  if (!isText(text, maxBytes)) return `${what} must be a text of at most ${maxBytes} bytes in UTF-8`
+function textError(label: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
+  if (!fitsInUtf8(text, maxBytes)) return `${label} must be a text of at most ${maxBytes} bytes in UTF-8`
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
-  if (/[\u0000-\u0008\u000b-\u001f\u007f]/.test(text)) return `${what} has control characters`
+  if (/[\u0000-\u0008\u000b-\u001f\u007f]/.test(text)) return `${label} has control characters`
   return undefined
 }
 
 /** Whether a string can be encoded as UTF-8 (it has no lone surrogates) in at most `maxBytes` bytes. */
-function isText(text: string, maxBytes: number): boolean {
+function fitsInUtf8(text: string, maxBytes: number): boolean {
   if (text.length > maxBytes) return false
   const bytes = utf8(text)
   return bytes.length <= maxBytes && fromUtf8(bytes) === text
@@ -119,9 +122,12 @@ function questionsError(questions: readonly AnyQuestion[]): string | undefined {
     const error = questionError(question, `question ${i + 1}`)
     if (error !== undefined) return error
   }
+
   const parsed = parseAnyQuestions(JSON.parse(anyQuestionsJson(questions)))
   if (!parsed.ok) return parsed.error.detail
-  if (ballotBytes(questions) > limits.MAX_BALLOT_BYTES) return 'a ballot with so many lists is too large'
+
+  if (estimateBallotBytes(questions) > limits.MAX_BALLOT_BYTES)
+    return 'a ballot with so many lists is too large'
   const choices = questions.reduce((sum, question) => sum + choiceCount(question), 0)
   return choices > limits.MAX_CHOICES
     ? `${choices} choices over all questions, at most ${limits.MAX_CHOICES}`
@@ -132,67 +138,68 @@ function questionsError(questions: readonly AnyQuestion[]): string | undefined {
  * Finds a fault that Belenios allows in a question, but that would keep voters from reading or answering the
  * question.
  */
-function questionError(question: AnyQuestion, place: string): string | undefined {
+function questionError(question: AnyQuestion, label: string): string | undefined {
   const answers = question.answers.flat()
-  const most = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
-  if (answers.length === 0 || answers.length > most)
-    return `${place} has ${answers.length} answers, allowed are 1 to ${most}`
+  const maxAnswers = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
+  if (answers.length === 0 || answers.length > maxAnswers)
+    return `${label} has ${answers.length} answers, allowed are 1 to ${maxAnswers}`
+
   const error =
-    textError(place, question.question) ??
+    textError(label, question.question) ??
     answers
-      .map((answer, k) => textError(`${place}, answer ${k + 1}`, answer))
+      .map((answer, k) => textError(`${label}, answer ${k + 1}`, answer))
       .find((found) => found !== undefined)
   if (error !== undefined) return error
+
   if (isNumbers(question) || isLists(question))
-    return isText(question.extra ?? '', limits.MAX_EXTRA_BYTES)
+    return fitsInUtf8(question.extra ?? '', limits.MAX_EXTRA_BYTES)
       ? undefined
-      : `${place}: its extra has more than ${limits.MAX_EXTRA_BYTES} bytes in UTF-8`
+      : `${label}: its extra has more than ${limits.MAX_EXTRA_BYTES} bytes in UTF-8`
+
   const { min, max } = question
   if (!Number.isSafeInteger(min) || !Number.isSafeInteger(max) || min < 0 || min > max)
-    return `${place}: min and max must be whole numbers, 0 <= min <= max`
-  return max > answers.length ? `${place}: max is above the number of answers` : undefined
+    return `${label}: min and max must be whole numbers, 0 <= min <= max`
+  return max > answers.length ? `${label}: max is above the number of answers` : undefined
 }
 
 /**
  * Returns an upper bound on the size of a ballot with lists, rankings or grades, and 0 for other ballots.
  * Ballots of those three kinds are encoded as JSON, in which one ciphertext with its proofs takes 550 bytes.
  */
-function ballotBytes(questions: readonly AnyQuestion[]): number {
+function estimateBallotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
   const ciphertexts = questions.reduce((sum, question) => sum + Math.max(1, choiceCount(question)), 0)
   const proofs = questions.reduce((sum, question) => sum + 2 + question.answers.length, 0)
   return 1024 + 560 * ciphertexts + 400 * proofs
 }
 
-function keysError(what: string, keys: readonly Uint8Array[], max: number): string | undefined {
-  if (keys.length === 0 || keys.length > max) return `${keys.length} ${what}s, allowed are 1 to ${max}`
+function keysError(office: string, keys: readonly Uint8Array[], max: number): string | undefined {
+  if (keys.length === 0 || keys.length > max) return `${keys.length} ${office}s, allowed are 1 to ${max}`
   if (keys.some((key) => key.length !== PUBLIC_KEY_BYTES))
-    return `a ${what}'s key must have ${PUBLIC_KEY_BYTES} bytes`
-  return new Set(keys.map(toHex)).size < keys.length ? `a ${what} is named twice` : undefined
+    return `a ${office}'s key must have ${PUBLIC_KEY_BYTES} bytes`
+  return new Set(keys.map(toHex)).size < keys.length ? `a ${office} is named twice` : undefined
 }
 
 function thresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
-  const isGood =
+  const isInRange =
     Number.isSafeInteger(registrarThreshold) &&
     registrarThreshold >= 1 &&
     registrarThreshold <= registrars.length
-  return isGood ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
+  return isInRange ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
 }
 
 function trusteesError(draft: ElectionDraft): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold: threshold } = draft
-  const all = allTrustees(draft)
-  const name = all.find(
-    ({ name: one }) => one.length > limits.MAX_NAME_LENGTH || !isText(one, limits.MAX_NAME_BYTES),
-  )
-  if (name !== undefined || all.some(({ name: one }) => one === '')) return NAME_ERROR
-  if (new Set(all.map(({ name: one }) => one)).size < all.length) return 'two trustees have the same name'
-  const keys = keysError(
-    'trustee',
-    all.map(({ publicKey }) => publicKey),
-    limits.MAX_TRUSTEES,
-  )
-  if (keys !== undefined) return keys
+  const names = allTrustees(draft).map(({ name }) => name)
+  const isValidName = (name: string): boolean =>
+    name !== '' && name.length <= limits.MAX_NAME_LENGTH && fitsInUtf8(name, limits.MAX_NAME_BYTES)
+  if (!names.every(isValidName)) return NAME_ERROR
+  if (new Set(names).size < names.length) return 'two trustees have the same name'
+
+  const keys = allTrustees(draft).map(({ publicKey }) => publicKey)
+  const error = keysError('trustee', keys, limits.MAX_TRUSTEES)
+  if (error !== undefined) return error
+
   if (trustees.length === 0)
     return threshold === 0
       ? undefined
@@ -225,7 +232,7 @@ function sizeError(draft: ElectionDraft): string | undefined {
  * milliseconds since 1970.
  */
 export function parseDraft(json: unknown): Result<ElectionDraft, Rejection> {
-  const draft = checkedJson('draft-invalid', () => draftOf(json))
+  const draft = checkedJson('draft-invalid', () => readDraftFields(json))
   if (!draft.ok) return draft
   const checked = checkDraft(draft.value)
   return checked.ok ? draft : checked
@@ -235,19 +242,20 @@ const TEXTS = ['uuid', 'name', 'description'] as const
 const OPTIONAL_TEXTS = ['administratorName', 'credentialAuthorityName'] as const
 const NUMBERS = ['registrarThreshold', 'trusteeThreshold', 'opensAt', 'closesAt'] as const
 
-function draftOf(json: unknown): ElectionDraft {
-  const others = ['questions', 'registrars', 'mandatoryTrustees', 'trustees']
-  const fields = object(json, 'draft', [...TEXTS, ...NUMBERS, ...others], OPTIONAL_TEXTS)
+function readDraftFields(json: unknown): ElectionDraft {
+  const listKeys = ['questions', 'registrars', 'mandatoryTrustees', 'trustees']
+  const fields = object(json, 'draft', [...TEXTS, ...NUMBERS, ...listKeys], OPTIONAL_TEXTS)
   const questions = parseAnyQuestions(fields.questions)
-  const valuesOf = <K extends string, V>(keys: readonly K[], read: (value: unknown, where: string) => V) =>
+  const readFields = <K extends string, V>(keys: readonly K[], read: (value: unknown, where: string) => V) =>
     Object.fromEntries(keys.map((key) => [key, read(fields[key], key)])) as Record<K, V>
+
   return {
-    ...valuesOf(TEXTS, text),
-    ...valuesOf(
+    ...readFields(TEXTS, text),
+    ...readFields(
       OPTIONAL_TEXTS.filter((key) => fields[key] !== undefined),
       text,
     ),
-    ...valuesOf(NUMBERS, (value, where) =>
+    ...readFields(NUMBERS, (value, where) =>
       typeof value === 'number' ? value : throwJsonError(where, 'must be a number'),
     ),
     questions: questions.ok ? questions.value : throwJsonError('questions', questions.error.detail),

@@ -14,13 +14,16 @@ export function makerError(
   { find, state }: CheckContext,
 ): string | undefined {
   if (hasOtherMakerThanPapers(drafted, find)) return 'all ballot papers of a series must name the same maker'
+
   const maker = namedMakerOf(drafted)
   if (maker === undefined) return undefined
   // Each registrar computes a motion's roll itself, and the roll of exchanges has no register.
   if (isMotion(drafted)) return "a motion cannot name a maker; only its meeting's roster can"
+
   const exchange = find(exchangeUuid(drafted.draft.uuid, 0))?.record
   if (exchange !== undefined && equalBytes(exchange.administrator, drafted.administrator))
     return 'an election with exchanges cannot name a maker'
+
   return isRemoved(state, 'registrar', maker)
     ? "the validators have removed the maker's key; name another registrar as the maker"
     : undefined
@@ -30,9 +33,11 @@ export function makerError(
 function hasOtherMakerThanPapers(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return false
-  const other = memberUuids(member.id, member.series).find((uuid) => find(uuid) !== undefined)
+
+  const [other] = memberUuids(member.id, member.series).flatMap((uuid) => find(uuid) ?? [])
   if (other === undefined) return false
-  const { requests: _, ...paper } = find(other)!.record
+
+  const { requests: _, ...paper } = other.record
   const maker = namedMakerOf(paper)
   return maker === undefined ? namedMakerOf(drafted) !== undefined : !isNamedMaker(drafted, maker)
 }

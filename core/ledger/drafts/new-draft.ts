@@ -22,7 +22,7 @@ import { isRegistered, type State, withElection } from '../state/state.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
-import { completedPoll } from './complete-poll.ts'
+import { markCompletedPoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { quotaError } from './draft-quota.ts'
 import { makerError } from './maker.ts'
@@ -33,7 +33,7 @@ import {
   membershipError,
   removedTrusteesError,
 } from './officers.ts'
-import { firstPieces } from './pieces.ts'
+import { findSharedPieces } from './pieces.ts'
 import { returnCodesError } from './return-key.ts'
 import { newSafeguards } from './safeguards.ts'
 
@@ -48,10 +48,10 @@ export const NEW_DRAFT: KindRules<'draft'> = {
 
 // Cached, because the mempool checks a pending draft repeatedly, and these results do not depend on
 // the state.
-const depthOf = memoize(checkExtraDepth)
-const formOf = memoize(checkDraftForm)
-const olderFormOf = memoize(checkDraft)
-const exchangeOf = memoize(exchangeIn)
+const cachedCheckExtraDepth = memoize(checkExtraDepth)
+const cachedCheckDraftForm = memoize(checkDraftForm)
+const cachedCheckDraft = memoize(checkDraft)
+const cachedExchangeIn = memoize(exchangeIn)
 const cachedQuestionsError = memoize(questionsError)
 
 function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: CheckContext): Checked {
@@ -61,32 +61,24 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const genesis = genesisAt(state, state.head.height + 1)
   if (!isRegistered(genesis.administrators, administrator))
     return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
-  if (applies('limits', at) && !depthOf(draft).ok) return depthOf(draft)
-  const checked = applies('portableDrafts', at) ? formOf(draft) : olderFormOf(draft)
+
+  if (applies('limits', at) && !cachedCheckExtraDepth(draft).ok) return cachedCheckExtraDepth(draft)
+  const checked = applies('portableDrafts', at) ? cachedCheckDraftForm(draft) : cachedCheckDraft(draft)
   if (!checked.ok) return checked
-  if (!applies('allQuestions', at) && draft.questions.some(isTyped))
+  if (!applies('allQuestions', at) && draft.questions.some(isListsOrNumbers))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
   if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
-  if (!applies('endings', at) && ENDING_PROVISIONS.some((name) => name in provisionsOf(transaction)))
-    return refuse(
-      'wrong-version',
-      'provisions for paper ballots, for the count and for a maker need protocol version 5',
-    )
-  if (!applies('reconciliation', at) && provisionsOf(transaction).reconcile)
-    return refuse('wrong-version', 'the provision reconcile needs protocol version 6')
-  const { rules } = companionOf(transaction)
-  if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(newerForms).length))
-    return refuse(
-      'wrong-version',
-      'further bases, answers that cannot win, cents and weightScale need protocol version 5',
-    )
+  const tooNew = companionVersionError(transaction, at)
+  if (tooNew !== undefined) return refuse('wrong-version', tooNew)
+
   const seated = checkRegistrars(transaction, at)
   if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
   if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
   if (!applies('limits', at)) return ok(undefined)
-  const pieces = firstPieces(state, find, transaction)
+
+  const pieces = findSharedPieces(state, find, transaction)
   const error =
     closingError(draft) ??
     cachedQuestionsError(draft) ??
@@ -110,26 +102,41 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
+/** Describes which provision or rule of a draft needs a later protocol version; undefined if none does. */
+function companionVersionError(drafted: WithCompanion, at: CheckContext): string | undefined {
+  if (!applies('endings', at) && ENDING_PROVISIONS.some((name) => name in provisionsOf(drafted)))
+    return 'provisions for paper ballots, for the count and for a maker need protocol version 5'
+  if (!applies('reconciliation', at) && provisionsOf(drafted).reconcile)
+    return 'the provision reconcile needs protocol version 6'
+
+  const { rules } = companionOf(drafted)
+  if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(newerForms).length))
+    return 'further bases, answers that cannot win, cents and weightScale need protocol version 5'
+  return undefined
+}
+
 function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: ApplyContext): State {
   const { draft, administrator, companion } = transaction
   const index = state.inside.elections.length
   const drafted = newElection(index, draft, administrator, newCeremony(draft, block.moment))
+
   const safeguards = applies('safeguards', block) ? newSafeguards(draft, block.time) : undefined
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
-  const pieces = firstPieces(state, block.find, transaction)
+  const pieces = findSharedPieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
   const reconciliation = applies('reconciliation', block)
     ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
     : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
   const election = updateRoots(withRecord(drafted, fields))
+
   if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
   block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
-  for (const one of [election, ...completedPoll(election, block)]) block.touch(one)
+  for (const changed of [election, ...markCompletedPoll(election, block)]) block.touch(changed)
   return withElection(state, election)
 }
 
-function isTyped(question: AnyQuestion): boolean {
+function isListsOrNumbers(question: AnyQuestion): boolean {
   return isLists(question) || isNumbers(question)
 }
 
@@ -140,6 +147,7 @@ function closingError({ closesAt }: ElectionDraft): string | undefined {
 function closingRangeError(drafted: WithCompanion): string | undefined {
   const { closing, opensByHand } = provisionsOf(drafted)
   if (closing === undefined) return undefined
+
   const { opensAt, closesAt } = drafted.draft
   if (closing.earliest > closesAt || closing.latest < closesAt)
     return 'closesAt must be between the earliest and the latest closing'
@@ -156,10 +164,11 @@ function paperTimesError(drafted: WithCompanion, find: FindElection): string | u
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
+
   const timesOf = (paper: WithCompanion): string =>
     JSON.stringify([paper.draft.opensAt, paper.draft.closesAt, provisionsOf(paper).closing])
-  const other = memberUuids(member.id, member.series).find((uuid) => find(uuid) !== undefined)
-  return other === undefined || timesOf(find(other)!.record) === timesOf(drafted)
+  const [other] = memberUuids(member.id, member.series).flatMap((uuid) => find(uuid) ?? [])
+  return other === undefined || timesOf(other.record) === timesOf(drafted)
     ? undefined
     : 'all ballot papers of a series must have the same times'
 }
@@ -174,7 +183,7 @@ function motionOrderError(drafted: WithCompanion, find: FindElection): string | 
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
 function accompaniedExchangeError({ draft, companion }: WithCompanion): string | undefined {
-  const isAccompanied = companion !== undefined && exchangeOf(draft.questions) !== undefined
+  const isAccompanied = companion !== undefined && cachedExchangeIn(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
 
@@ -183,7 +192,7 @@ function accompaniedExchangeError({ draft, companion }: WithCompanion): string |
  * terms and results would omit the exchange's question.
  */
 function questionsError({ questions }: ElectionDraft): string | undefined {
-  const isMixed = questions.length > 1 && questions.some((one) => exchangeIn([one]) !== undefined)
+  const isMixed = questions.length > 1 && questions.some((question) => exchangeIn([question]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
 
@@ -198,10 +207,10 @@ function exchangesError(
   administrator: Uint8Array,
   find: FindElection,
 ): string | undefined {
-  for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
-    const { record } = find(uuid)!
-    if (!equalBytes(record.administrator, administrator)) continue
-    if (exchangeOf(record.draft.questions)?.election !== draft.uuid)
+  for (const uuid of exchangeUuidsWhile(draft.uuid, (candidate) => find(candidate) !== undefined)) {
+    const record = find(uuid)?.record
+    if (record === undefined || !equalBytes(record.administrator, administrator)) continue
+    if (cachedExchangeIn(record.draft.questions)?.election !== draft.uuid)
       return `election ${uuid} has the uuid of an exchange for this one, but is none; choose another uuid`
   }
   return undefined
@@ -220,11 +229,11 @@ function pollIdError({ uuid }: ElectionDraft, find: FindElection): string | unde
   )
 }
 
-/** Groups the network's validators and trustees by name, normalised with `comparable`. */
-const institutionsOf = memoize(({ validators, trustees }: Genesis) => {
+/** Groups the network's validators and trustees by name, normalised with `normaliseName`. */
+const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
   const byName = new Map<string, readonly Party[]>()
   for (const party of [...validators, ...trustees]) {
-    const name = comparable(party.name)
+    const name = normaliseName(party.name)
     byName.set(name, [...(byName.get(name) ?? []), party])
   }
   return byName
@@ -235,10 +244,10 @@ const institutionsOf = memoize(({ validators, trustees }: Genesis) => {
  * key.
  */
 function namesError(trustees: readonly Party[], genesis: Genesis): string | undefined {
-  const institutions = institutionsOf(genesis)
+  const institutions = groupInstitutionsByName(genesis)
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
-    const namesakes = institutions.get(comparable(name))
+    const namesakes = institutions.get(normaliseName(name))
     if (namesakes !== undefined && !isRegistered(namesakes, publicKey))
       return (
         `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
@@ -253,6 +262,6 @@ function namesError(trustees: readonly Party[], genesis: Genesis): string | unde
  * because they differ between releases of Node.js. This simple normalisation is enough, because clients
  * identify trustees from outside the network by key, not by name.
  */
-function comparable(name: string): string {
+function normaliseName(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }

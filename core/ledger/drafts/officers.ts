@@ -20,61 +20,64 @@ type Drafted = TransactionOf<'draft'>
 type Staffed = Pick<Drafted, 'administrator' | 'draft'>
 
 /** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
-function rosterOf(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+function findRoster(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   const member = applies('successors', at) ? membershipOf(drafted) : undefined
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const roster = at.find(memberUuid(member.id, 0))?.record
   return roster && membershipOf(roster) && roster
 }
 
-function originalOf(drafted: Drafted, { find }: CheckContext): ElectionRecord | undefined {
+function findOriginal(drafted: Drafted, { find }: CheckContext): ElectionRecord | undefined {
   const { corrects } = companionOf(drafted)
   return corrects === undefined ? undefined : find(corrects)?.record
 }
 
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
-function predecessorOf(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
-  return applies('successors', at) ? (rosterOf(drafted, at) ?? originalOf(drafted, at)) : undefined
+function findPredecessor(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+  return applies('successors', at) ? (findRoster(drafted, at) ?? findOriginal(drafted, at)) : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
 export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
   const holders = genesisAt(at.state, at.state.head.height + 1).registrars
-  const strangers = registrars.filter((key) => !isRegistered(holders, key))
-  if (strangers[0] === undefined) return ok(undefined)
-  const areEnough = registrars.length - strangers.length >= registrarThreshold
-  return areEnough && predecessorOf(drafted, at) !== undefined
+  const unregistered = registrars.filter((key) => !isRegistered(holders, key))
+  if (unregistered[0] === undefined) return ok(undefined)
+
+  const areEnough = registrars.length - unregistered.length >= registrarThreshold
+  return areEnough && findPredecessor(drafted, at) !== undefined
     ? ok(undefined)
-    : refuse('unknown-registrar', `no registrar has the key ${toHex(strangers[0])}`)
+    : refuse('unknown-registrar', `no registrar has the key ${toHex(unregistered[0])}`)
 }
 
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
 export function chosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
-  const predecessor = predecessorOf(drafted, at)
+  const predecessor = findPredecessor(drafted, at)
   const inherited = predecessor === undefined ? [] : allTrustees(draftWithSuccessors(predecessor))
   return allTrustees(drafted.draft).filter(
     ({ name, publicKey }) =>
-      !inherited.some((one) => one.name === name && equalBytes(one.publicKey, publicKey)),
+      !inherited.some((trustee) => trustee.name === name && equalBytes(trustee.publicKey, publicKey)),
   )
 }
 
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
 export function removedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
-  const isGone = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
-  const areEnough = trustees.filter((one) => !isGone(one)).length >= trusteeThreshold
-  const gone = [...chosenTrustees(drafted, at), ...mandatoryTrustees, ...(areEnough ? [] : trustees)].find(
-    isGone,
-  )
+  const hasRemovedKey = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
+  const areEnough = trustees.filter((trustee) => !hasRemovedKey(trustee)).length >= trusteeThreshold
+
+  const required = [...chosenTrustees(drafted, at), ...mandatoryTrustees]
+  if (!areEnough) required.push(...trustees)
+  const removed = required.find(hasRemovedKey)
   return (
-    gone && `the validators have removed the key of the trustee "${gone.name}"; its seat needs a successor`
+    removed &&
+    `the validators have removed the key of the trustee "${removed.name}"; its seat needs a successor`
   )
 }
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
 export function membershipError(drafted: Drafted, at: CheckContext): string | undefined {
-  const roster = rosterOf(drafted, at)
+  const roster = findRoster(drafted, at)
   if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
   // The series' id covers the officers of the roster's draft.
   return (
@@ -87,7 +90,7 @@ export function membershipError(drafted: Drafted, at: CheckContext): string | un
 
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
 export function copyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
-  const original = originalOf(drafted, at)
+  const original = findOriginal(drafted, at)
   if (original === undefined || keepsOfficers(drafted, original, at)) return undefined
   const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'
   return `a corrected copy must have the same administrator${officers} as the original`
@@ -100,6 +103,7 @@ export function keepsOfficers(
   where: number | VersionedBlock,
 ): boolean {
   if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
+
   const { registrars, registrarThreshold } = copy.draft
   return hasOfficersOf(
     { ...copy, draft: { ...draftWithSuccessors(original), registrars, registrarThreshold } },

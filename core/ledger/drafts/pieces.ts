@@ -2,7 +2,7 @@
  * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
-import { equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
+import { assert, equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { administratorOf } from '../record/registrars.ts'
@@ -52,13 +52,14 @@ export function pieceId(record: ElectionRecord, name: string): Uint8Array | unde
  * Returns the pieces with which a new election begins; undefined if it has no files. It shares those of the
  * election that it corrects, of its series' first member, and of its administrator's newest live elections.
  */
-export function firstPieces(
+export function findSharedPieces(
   { inside }: State,
   find: FindElection,
   drafted: TransactionOf<'draft'>,
 ): Pieces | undefined {
   const names = [...pieceNumbers(drafted).keys()]
   if (names.length === 0) return undefined
+
   const member = membershipOf(drafted)
   const newest = inside.live
     .map((index) => elementAt(inside.elections, index).record)
@@ -68,6 +69,7 @@ export function firstPieces(
   const sources = [companionOf(drafted).corrects, member && memberUuid(member.id, 0), ...newest]
     .filter((uuid) => uuid !== undefined)
     .flatMap((uuid) => find(uuid)?.record ?? [])
+
   const ids = names.map((name) => sources.map((source) => pieceId(source, name)).find(Boolean))
   return { ids, own: ids.filter((id) => id === undefined).length }
 }
@@ -77,16 +79,17 @@ function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>
     return refuse('unknown-administrator', "only an election's administrator publishes its files")
   if (record.pieces?.ids[piece.index] !== undefined)
     return refuse('piece-exists', `the election has piece ${piece.index} already`)
-  return pieceNumbers(record).get(nameOf(piece.content)) === piece.index
+  return pieceNumbers(record).get(cachedPieceName(piece.content)) === piece.index
     ? ok(undefined)
     : refuse('piece-invalid', `the companion names no such content as piece ${piece.index}`)
 }
 
 // Cached, because the mempool checks a pending piece repeatedly.
-const nameOf = memoize(pieceName)
+const cachedPieceName = memoize(pieceName)
 
 /** Records that the transaction `id` holds the piece with this index. */
 function applyPiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {
-  const { ids, own } = election.record.pieces!
+  assert(election.record.pieces !== undefined, 'an election that takes a piece has files')
+  const { ids, own } = election.record.pieces
   return withRecord(election, { pieces: { ids: ids.with(index, id), own } })
 }

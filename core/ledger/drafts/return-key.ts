@@ -43,6 +43,7 @@ function checkReturnKey(
   if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
   if (!equalBytes(registrar, printerOf(draftWithSuccessors(record))))
     return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
+
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
   if (record.roll === undefined) return refuse('wrong-phase', 'the roll is not accepted yet')
   // The members and their keys change with each attempt.

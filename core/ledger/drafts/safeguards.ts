@@ -11,6 +11,7 @@
  * submitted for it. So the record alone shows which rules apply.
  */
 
+import { present } from '../../base/index.ts'
 import { findOlderAgreement } from '../paper/paper-totals.ts'
 import type { VersionedBlock } from '../protocol-version.ts'
 import { applies } from '../protocol-version.ts'
@@ -21,7 +22,7 @@ import type { ElectionDraft, Safeguards } from '../types.ts'
 
 /** Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft. */
 export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
-  return beginningAt(draft, draftedAt, 0)
+  return createSafeguards(draft, draftedAt, 0)
 }
 
 /**
@@ -31,14 +32,14 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
 export function upgradeSafeguards<E extends ElectionEntry>(election: E, block: VersionedBlock): E {
   const { record } = election
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
+
   const agreement = findOlderAgreement(record)
-  const safeguards = { ...beginningAt(record.draft, 0, 1), ...(agreement && { agreement }) }
-  return withRecord(hasLists(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election, {
-    safeguards,
-  })
+  const safeguards = { ...createSafeguards(record.draft, 0, 1), ...present({ agreement }) }
+  const upgraded = hasLists(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election
+  return withRecord(upgraded, { safeguards })
 }
 
-function beginningAt(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
+function createSafeguards(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
   return {
     draftedAt,
     rollSteps: draft.registrars.map(() => step),

@@ -39,12 +39,12 @@ export const ACCEPTANCE: KindRules<'acceptance'> = {
 
 function checkAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
   const awaited = awaitedSeat(state, validator)
-  if (awaited?.decided !== decided || isTooLate(awaited, state.head.height + 1))
+  if (awaited?.decided !== decided || isTooLateToAccept(awaited, state.head.height + 1))
     return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
   return ok(undefined)
 }
 
-function isTooLate({ measure }: Amendment, height: number): boolean {
+function isTooLateToAccept({ measure }: Amendment, height: number): boolean {
   return measure.from < height + SETTLED_AHEAD
 }
 
@@ -54,12 +54,14 @@ function applyAcceptance(
   { log }: ApplyContext,
 ): State {
   const awaited = awaitedSeat(state, validator)
-  const list = state.inside.amendments.map((one) => (one === awaited ? { ...one, isAccepted: true } : one))
-  return withAmendments(state, movedForward(state, list), log)
+  const amendments = state.inside.amendments.map((amendment) =>
+    amendment === awaited ? { ...amendment, isAccepted: true } : amendment,
+  )
+  return storeAmendments(state, moveAcceptedForward(state, amendments), log)
 }
 
 /** Adds a measure that the next block decides. It takes the place of the amendments `replaced`. */
-export function withDecided(
+export function addAmendment(
   state: State,
   measure: Amending,
   log: ChangeLog,
@@ -70,50 +72,56 @@ export function withDecided(
     decided: state.head.height + 1,
     isAccepted: joiningValidatorsOf(measure).length === 0,
   }
-  const others = state.inside.amendments.filter((one) => !replaced.includes(one))
-  return withAmendments(state, movedForward(state, sorted([...others, amendment])), log)
+  const others = state.inside.amendments.filter((other) => !replaced.includes(other))
+  return storeAmendments(state, moveAcceptedForward(state, sortByHeight([...others, amendment])), log)
 }
 
 /** The sort is stable, so amendments for the same height stay in their order. */
-function sorted(list: readonly Amendment[]): readonly Amendment[] {
-  return list.toSorted((one, other) => one.measure.from - other.measure.from)
+function sortByHeight(amendments: readonly Amendment[]): readonly Amendment[] {
+  return amendments.toSorted((a, b) => a.measure.from - b.measure.from)
 }
 
 /** Gives an accepted amendment with `isLatest` its final height, and removes the flag [G7]. */
-function movedForward(state: State, list: readonly Amendment[]): readonly Amendment[] {
+function moveAcceptedForward(state: State, amendments: readonly Amendment[]): readonly Amendment[] {
   const height = state.head.height + 1
-  const noticed = height + noticeBlocks(genesisAt(state, height))
-  const moved = list.map((one, index) => {
-    const { measure, isAccepted } = one
-    if (!isAccepted || measure.kind !== 'offices' || measure.isLatest !== true) return one
-    const from = Math.min(measure.from, Math.max(noticed, lastHeightAhead(list.slice(0, index), measure)))
-    return { ...one, measure: { kind: measure.kind, changes: measure.changes, from } }
+  const endOfNotice = height + noticeBlocks(genesisAt(state, height))
+
+  const moved = amendments.map((amendment, index) => {
+    const { measure, isAccepted } = amendment
+    if (!isAccepted || measure.kind !== 'offices' || measure.isLatest !== true) return amendment
+    const from = Math.min(
+      measure.from,
+      Math.max(endOfNotice, findBlockingHeight(amendments.slice(0, index), measure)),
+    )
+    return { ...amendment, measure: { kind: measure.kind, changes: measure.changes, from } }
   })
-  return sorted(moved)
+  return sortByHeight(moved)
 }
 
 /**
  * Returns the height of the last amendment that a measure must not overtake, or 0 if there is none. These are
  * the accepted changes of the same offices, because the measure was checked on top of them [G5].
  */
-export function lastHeightAhead(list: readonly Amendment[], measure: Amending): number {
-  const officesOf = (one: Amending): readonly Office[] =>
-    one.kind === 'offices' ? one.changes.map(({ office }) => office) : []
-  const own = officesOf(measure)
+export function findBlockingHeight(amendments: readonly Amendment[], measure: Amending): number {
+  const officesOf = (amending: Amending): readonly Office[] =>
+    amending.kind === 'offices' ? amending.changes.map(({ office }) => office) : []
+  const offices = officesOf(measure)
   const isAhead = ({ measure: other, isAccepted }: Amendment): boolean =>
-    isAccepted && other.from <= measure.from && officesOf(other).some((office) => own.includes(office))
-  return list.findLast(isAhead)?.measure.from ?? 0
+    isAccepted && other.from <= measure.from && officesOf(other).some((office) => offices.includes(office))
+  return amendments.findLast(isAhead)?.measure.from ?? 0
 }
 
 /** Drops the amendments whose new validator has not accepted its seat and can no longer do so. */
-export function withoutLapsed(state: State, log: ChangeLog): State {
-  const list = state.inside.amendments
+export function dropLapsedAmendments(state: State, log: ChangeLog): State {
+  const amendments = state.inside.amendments
   const height = state.head.height + 1
-  const left = list.filter((one) => one.isAccepted || !isTooLate(one, height))
-  return left.length === list.length ? state : withAmendments(state, left, log)
+  const remaining = amendments.filter(
+    (amendment) => amendment.isAccepted || !isTooLateToAccept(amendment, height),
+  )
+  return remaining.length === amendments.length ? state : storeAmendments(state, remaining, log)
 }
 
-function withAmendments(state: State, list: readonly Amendment[], log: ChangeLog): State {
-  log.put(amendmentsKey(), encodeAmendments(list))
-  return { ...state, inside: { ...state.inside, amendments: list } }
+function storeAmendments(state: State, amendments: readonly Amendment[], log: ChangeLog): State {
+  log.put(amendmentsKey(), encodeAmendments(amendments))
+  return { ...state, inside: { ...state.inside, amendments: amendments } }
 }

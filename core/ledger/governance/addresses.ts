@@ -12,7 +12,7 @@
  * - A4: All addresses keep the validator's peer id, because gossip knows validators by their peer ids.
  * - A5: A publication replaces the validator's last one. It leaves room for the amendment of an open motion.
  */
-import { equalBytes, ok, refuse } from '../../base/index.ts'
+import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
 import { isAddress } from '../genesis.ts'
 import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'
 import { type Amendment, genesisAt } from '../state/amendments.ts'
@@ -20,60 +20,69 @@ import type { ChangeLog } from '../state/image.ts'
 import { type Amending, encodeMeasure } from '../state/measure.ts'
 import { nextRules, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
-import { withDecided } from './acceptance.ts'
+import { addAmendment } from './acceptance.ts'
 import { maxAmendments } from './lifetime.ts'
 
 type Publication = Extract<Amending, { kind: 'addresses' }>
 
-const invalid = (detail: string): Checked => refuse('measure-invalid', detail)
+const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
 
 /** Checks that the next block may contain this publication by the validator `author` [A1] to [A5]. */
 export function checkPublication(state: State, author: Uint8Array, measure: Publication): Checked {
-  if (!equalBytes(measure.validator, author)) return invalid('a validator publishes only its own addresses')
+  if (!equalBytes(measure.validator, author))
+    return refuseMeasure('a validator publishes only its own addresses')
   const height = state.head.height + 1
   if (measure.from >= height)
-    return invalid(`the addresses are dated at height ${measure.from}, which has no block yet`)
+    return refuseMeasure(`the addresses are dated at height ${measure.from}, which has no block yet`)
+
   const { validators, parameters } = genesisAt(state, height)
-  const own = validators.find(({ publicKey }) => equalBytes(publicKey, author))!
-  const error = addressesError(own.addresses[0], measure)
-  if (error !== undefined) return invalid(error)
-  const last = lastPublication(state, author)?.measure.from
+  const validator = validators.find(({ publicKey }) => equalBytes(publicKey, author))
+  assert(validator !== undefined, 'the author of a checked motion is a validator')
+  const error = addressesError(validator.addresses[0], measure)
+  if (error !== undefined) return refuseMeasure(error)
+
+  const last = findLastPublication(state, author)?.measure.from
   if (last === undefined)
     return state.inside.amendments.length < maxAmendments(state) - 1
       ? ok(undefined)
-      : invalid(`the genesis file has no room for another of its ${maxAmendments(state)} amendments`)
-  const awake = Math.floor(
+      : refuseMeasure(`the genesis file has no room for another of its ${maxAmendments(state)} amendments`)
+
+  const blocksUntilRest = Math.floor(
     (nextRules(state)?.rest?.quietMs ?? Number.POSITIVE_INFINITY) / parameters.heartbeatMs,
   )
-  const next = last + Math.min(ADDRESS_INTERVAL_BLOCKS, awake)
-  if (height < next)
-    return invalid(`the addresses were changed at height ${last}; try again from height ${next} on`)
+  const nextAllowed = last + Math.min(ADDRESS_INTERVAL_BLOCKS, blocksUntilRest)
+  if (height < nextAllowed)
+    return refuseMeasure(
+      `the addresses were changed at height ${last}; try again from height ${nextAllowed} on`,
+    )
   return measure.from < last
-    ? invalid(`these addresses are older than those of height ${last}; publish them again`)
+    ? refuseMeasure(`these addresses are older than those of height ${last}; publish them again`)
     : ok(undefined)
 }
 
-function addressesError(present: string | undefined, measure: Publication): string | undefined {
-  if (present === undefined)
+function addressesError(currentAddress: string | undefined, measure: Publication): string | undefined {
+  if (currentAddress === undefined)
     return 'this validator has no address, and so no known peer id; it needs new keys'
+
   const { addresses } = measure
   if (addresses.length === 0 || !addresses.every(isAddress)) return 'give multiaddrs with a peer id'
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return `a measure has at most ${MAX_MEASURE_BYTES} bytes: name fewer addresses`
-  const ending = present.slice(present.lastIndexOf('/p2p/'))
-  if (addresses.every((address) => address.endsWith(ending))) return undefined
+
+  const peerIdSuffix = currentAddress.slice(currentAddress.lastIndexOf('/p2p/'))
+  if (addresses.every((address) => address.endsWith(peerIdSuffix))) return undefined
   return (
-    `the network knows this validator as ${ending}, and an address has another peer id; ` +
+    `the network knows this validator as ${peerIdSuffix}, and an address has another peer id; ` +
     'restore keys/network.key from a backup, or get new keys'
   )
 }
 
 export function withPublication(state: State, measure: Publication, log: ChangeLog): State {
-  const last = lastPublication(state, measure.validator)
-  return withDecided(state, { ...measure, from: state.head.height + 1 }, log, last ? [last] : [])
+  const last = findLastPublication(state, measure.validator)
+  return addAmendment(state, { ...measure, from: state.head.height + 1 }, log, last ? [last] : [])
 }
 
-function lastPublication({ inside }: State, validator: Uint8Array): Amendment | undefined {
+function findLastPublication({ inside }: State, validator: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure }) => measure.kind === 'addresses' && equalBytes(measure.validator, validator),
   )

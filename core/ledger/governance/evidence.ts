@@ -45,18 +45,19 @@ function checkEvidence(state: State, { validator }: Equivocation): Checked {
     return refuse('unknown-validator', `no validator has the key ${toHex(validator)}`)
   if (convictions(state).length >= MAX_VALIDATORS)
     return refuse('already-convicted', `the state has no room for more than ${MAX_VALIDATORS} convictions`)
-  const before = convictionOf(state, validator)
-  return before === undefined
+
+  const earlier = convictionOf(state, validator)
+  return earlier === undefined
     ? ok(undefined)
-    : refuse('already-convicted', `the validator was convicted at height ${before.height}`)
+    : refuse('already-convicted', `the validator was convicted at height ${earlier.height}`)
 }
 
 /** Verifies that the accused has signed both statements. */
 export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation): Checked {
   const { validator, first, second } = equivocation
-  const [one, other] = encodeSignedStatements(networkId, equivocation)
-  return verifySignature(one, first.signature, validator) &&
-    verifySignature(other, second.signature, validator)
+  const [firstBytes, secondBytes] = encodeSignedStatements(networkId, equivocation)
+  return verifySignature(firstBytes, first.signature, validator) &&
+    verifySignature(secondBytes, second.signature, validator)
     ? ok(undefined)
     : refuse('bad-signature', 'the accused did not sign both statements in this network')
 }

@@ -27,7 +27,7 @@
  * Signatures contain the network id (T15). Validators can decide only the kinds of change that `Measure`
  * lists.
  */
-import { equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, equalBytes, ok, quorum, type Result, refuse, toHex } from '../../base/index.ts'
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
 import { applies, type Release, rulesOf } from '../protocol-version.ts'
 import { type Amendment, genesisAt, setEnds, validatorsAt } from '../state/amendments.ts'
@@ -41,10 +41,16 @@ import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Genesis } from '../types.ts'
-import { withDecided, withoutLapsed } from './acceptance.ts'
+import { addAmendment, dropLapsedAmendments } from './acceptance.ts'
 import { checkPublication, withPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
-import { checkContent, checkNear, isSame, noticeBlocks, overtakenBy } from './measure-rules.ts'
+import {
+  checkMeasureContent,
+  checkNotTooFarAhead,
+  findOvertakenAmendments,
+  isSame,
+  noticeBlocks,
+} from './measure-rules.ts'
 
 export const MOTION: KindRules<'motion'> = {
   since: 1,
@@ -74,27 +80,31 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckCon
   const isNewForm = motion.measure.kind === 'addresses' || isMovable(motion.measure)
   if (isNewForm && !applies('membership', nextBlock(state)))
     return refuse('wrong-version', 'new addresses and measures with a latest height need protocol version 5')
-  const index = validatorIndex(state, motion.validator)
+
+  const index = findVotingValidator(state, motion.validator)
   if (!index.ok) return index
+
   const { decisions, motions } = governance(state)
   if (motion.decisions !== decisions)
     return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
   const step = checkStep(motion, motionStep(state.inside, state.head.height + 1, state.release))
   if (!step.ok) return step
+
   if (motion.measure.kind === 'addresses') return checkPublication(state, motion.validator, motion.measure)
   const measure = checkMeasure(state, motion.measure)
   if (!measure.ok) return measure
-  const near = checkDistance(motion.measure, at)
+  const near = checkDistanceIfRequired(motion.measure, at)
   if (!near.ok) return near
+
   const same = motions.find((open) => isSame(open.measure, motion.measure))
   if (same !== undefined)
     return refuse('motion-exists', `motion ${toHex(same.id)} says the same: approve it instead`)
-  const own = motions.filter(({ approvals }) => approvals[0] === index.value).length
-  return own < MAX_MOTIONS_PER_VALIDATOR
+  const ownMotions = motions.filter(({ approvals }) => approvals[0] === index.value).length
+  return ownMotions < MAX_MOTIONS_PER_VALIDATOR
     ? ok(undefined)
     : refuse(
         'too-many-motions',
-        `${own} motions of this validator are open: wait until they are decided or over`,
+        `${ownMotions} motions of this validator are open: wait until they are decided or over`,
       )
 }
 
@@ -121,27 +131,29 @@ function checkApproval(
   { validator, motion }: TransactionOf<'approval'>,
   at: CheckContext,
 ): Checked {
-  const index = validatorIndex(state, validator)
+  const index = findVotingValidator(state, validator)
   if (!index.ok) return index
+
   const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
   if (open === undefined)
     return refuse('unknown-motion', `no motion ${toHex(motion)} is open: decided, over, or never made`)
   if (open.approvals.includes(index.value))
     return refuse('already-approved', 'this validator has approved this motion already')
-  const near = checkDistance(open.measure, at)
+
+  const near = checkDistanceIfRequired(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
   // A change that the motion was to overtake may have moved before it [G7].
-  return checkContent(state, governance(state), open.measure)
+  return checkMeasureContent(state, governance(state), open.measure)
 }
 
-function checkDistance(measure: Measure, at: CheckContext): Checked {
+function checkDistanceIfRequired(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
   return isPool || applies('overtaking', at)
-    ? checkNear(state, measure, state.head.height + 1)
+    ? checkNotTooFarAhead(state, measure, state.head.height + 1)
     : ok(undefined)
 }
 
-function validatorIndex(state: State, key: Uint8Array): Result<number, Rejection> {
+function findVotingValidator(state: State, key: Uint8Array): Result<number, Rejection> {
   const index = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
   if (index < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
   return convictionOf(state, key) === undefined
@@ -154,6 +166,7 @@ function checkMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses
   const height = state.head.height + 1
   const genesis = genesisAt(state, height)
   const { from } = measure
+
   if (lastChance(genesis, measure) < height)
     return refuse(
       'measure-invalid',
@@ -164,15 +177,16 @@ function checkMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses
       'measure-invalid',
       `height ${from} is too far away: ${height + MAX_AHEAD_BLOCKS} is the last possible`,
     )
-  return checkContent(state, governance(state), measure)
+  return checkMeasureContent(state, governance(state), measure)
 }
 
 /** At the start of a block, activates an upgrade that is due and drops expired motions. */
 export function beginGovernance(before: State, log: ChangeLog): State {
-  const state = withoutLapsed(before, log)
+  const state = dropLapsedAmendments(before, log)
   const { upgrade, ...rest } = governance(state)
   const height = state.head.height + 1
   const version = protocolVersionAt(state, height)
+
   const isNewSet = setEnds(state, height - 1, height - 1, 1).length > 0
   const genesis = genesisAt(state, height)
   const motions = rest.motions.filter(({ measure }) => {
@@ -180,8 +194,10 @@ export function beginGovernance(before: State, log: ChangeLog): State {
     return !isNewSet && !isOver && lastChance(genesis, measure) >= height
   })
   if (version === rest.version && motions.length === rest.motions.length) return state
+
+  const next = { ...rest, version, motions }
   const isWaiting = upgrade !== undefined && upgrade.version !== version
-  return withGovernance(state, { ...rest, version, ...(isWaiting ? { upgrade } : {}), motions }, log)
+  return storeGovernance(state, isWaiting ? { ...next, upgrade } : next, log)
 }
 
 function applyMotion(
@@ -191,9 +207,10 @@ function applyMotion(
   decoded: Decoded,
 ): State {
   if (measure.kind === 'addresses') return withPublication(state, measure, log)
+
   const { motions, ...rest } = governance(state)
   const motion: OpenMotion = { id: decoded.hash, height: state.head.height + 1, measure, approvals: [] }
-  return approved(state, { ...rest, motions: [...motions, motion] }, motion, validator, log)
+  return countApproval(state, { ...rest, motions: [...motions, motion] }, motion, validator, log)
 }
 
 function applyApproval(
@@ -202,12 +219,13 @@ function applyApproval(
   { log }: ApplyContext,
 ): State {
   const before = governance(state)
-  const motion = before.motions.find((open) => equalBytes(open.id, id))!
-  return approved(state, before, motion, validator, log)
+  const motion = before.motions.find((open) => equalBytes(open.id, id))
+  assert(motion !== undefined, 'a checked approval names an open motion')
+  return countApproval(state, before, motion, validator, log)
 }
 
 /** Counts an approval, and decides the measure if this approval completes a quorum [G3]. */
-function approved(
+function countApproval(
   state: State,
   before: Governance,
   motion: OpenMotion,
@@ -220,18 +238,19 @@ function approved(
   const counting = approvals.filter((index) => convictionOf(state, validators[index]!) === undefined)
   if (counting.length < quorum(validators.length)) {
     const motions = before.motions.map((open) => (open === motion ? { ...motion, approvals } : open))
-    return withGovernance(state, { ...before, motions }, log)
+    return storeGovernance(state, { ...before, motions }, log)
   }
+
   const { measure } = motion
   const decided = { ...before, decisions: before.decisions + 1, motions: [] }
-  const dropped = applies('overtaking', nextBlock(state)) ? overtakenBy(state, measure) : []
+  const dropped = applies('overtaking', nextBlock(state)) ? findOvertakenAmendments(state, measure) : []
   if (measure.kind !== 'upgrade')
-    return withDecided(withGovernance(state, decided, log), measure, log, dropped)
+    return addAmendment(storeGovernance(state, decided, log), measure, log, dropped)
   const { version, from } = measure
-  return withGovernance(state, { ...decided, upgrade: { version, from, decided: height } }, log)
+  return storeGovernance(state, { ...decided, upgrade: { version, from, decided: height } }, log)
 }
 
-function withGovernance(state: State, next: Governance, log: ChangeLog): State {
+function storeGovernance(state: State, next: Governance, log: ChangeLog): State {
   log.put(governanceKey(), encodeGovernance(next))
   return { ...state, inside: { ...state.inside, governance: next } }
 }

@@ -13,7 +13,7 @@
  * - M5: Parameters stay within the limits of a genesis file.
  * - M6: From protocol version 6 on, a change of offices is checked against the offices at its own height. It
  *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
- * - M7: A change of offices takes effect within `nearBlocks`, or together with a decided one, so that it can
+ * - M7: A change of offices takes effect within `maxOfficesAheadBlocks`, or together with a decided one, so that it can
  *   undo an older distant admission. Mempools apply this rule in every protocol version.
  *
  * Validators that run different releases of Node.js must reach the same result, so the rules must not depend
@@ -47,70 +47,73 @@ import { maxAmendments } from './lifetime.ts'
 type Offices = Extract<Amending, { kind: 'offices' }>
 type IsConvicted = (key: Uint8Array) => boolean
 
-const invalid = (detail: string): Checked => refuse('measure-invalid', detail)
+const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
 
 export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): number {
   return parameters.noticeBlocks ?? limits.NOTICE_BLOCKS
 }
 
 /** Returns the maximum number of blocks between the motion for a change of offices and its effect [M7]. */
-export function nearBlocks(genesis: Pick<Genesis, 'parameters'>): number {
+export function maxOfficesAheadBlocks(genesis: Pick<Genesis, 'parameters'>): number {
   const notice = noticeBlocks(genesis)
-  const days = Math.floor(limits.MAX_OFFICES_AHEAD_MS / genesis.parameters.heartbeatMs)
-  return notice + Math.max(days, limits.APPROVAL_NOTICES * notice)
+  const blocksInMaxTime = Math.floor(limits.MAX_OFFICES_AHEAD_MS / genesis.parameters.heartbeatMs)
+  return notice + Math.max(blocksInMaxTime, limits.APPROVAL_NOTICES * notice)
 }
 
 /** Checks that a change of offices is not too far ahead of the block at `height` [M7]. */
-export function checkNear(network: Amended, { kind, from }: Measure, height: number): Checked {
-  const last = height + nearBlocks(genesisAt(network, height))
-  const isJoined = network.inside.amendments.some(
+export function checkNotTooFarAhead(network: Amended, { kind, from }: Measure, height: number): Checked {
+  const last = height + maxOfficesAheadBlocks(genesisAt(network, height))
+  const joinsDecidedChange = network.inside.amendments.some(
     ({ measure }) => measure.kind === kind && measure.from === from,
   )
-  return kind !== 'offices' || from <= last || isJoined
+  return kind !== 'offices' || from <= last || joinsDecidedChange
     ? ok(undefined)
-    : invalid(`height ${from} is too far away for a change of offices: ${last} is the last possible`)
+    : refuseMeasure(`height ${from} is too far away for a change of offices: ${last} is the last possible`)
 }
 
 /**
  * Returns the decided changes of offices that a valid measure drops, if the rule `overtaking` applies [M6].
  */
-export function overtakenBy(network: Amended, measure: Measure): readonly Amendment[] {
+export function findOvertakenAmendments(network: Amended, measure: Measure): readonly Amendment[] {
   if (measure.kind !== 'offices') return []
+
   const dropped: Amendment[] = []
-  let file = withMeasure(genesisAt(network, measure.from), measure)
+  let genesis = withMeasure(genesisAt(network, measure.from), measure)
   for (const amendment of network.inside.amendments) {
     const { measure: later, isAccepted } = amendment
     if (later.kind !== 'offices' || later.from <= measure.from) continue
     const isRival = changesValidators(measure) && changesValidators(later)
-    if (isRival || officesError(file, later, () => false) !== undefined) dropped.push(amendment)
-    else if (isAccepted) file = withMeasure(file, later)
+    if (isRival || officesError(genesis, later, () => false) !== undefined) dropped.push(amendment)
+    else if (isAccepted) genesis = withMeasure(genesis, later)
   }
   return dropped
 }
 
-export function isSame(one: Measure, other: Measure): boolean {
-  return equalBytes(encodeMeasure(one), encodeMeasure(other))
+export function isSame(first: Measure, second: Measure): boolean {
+  return equalBytes(encodeMeasure(first), encodeMeasure(second))
 }
 
 /**
  * Checks whether the next block may decide this measure. Does not check the height at which the measure takes
  * effect.
  */
-export function checkContent(
+export function checkMeasureContent(
   state: State,
   governance: Governance,
   measure: Exclude<Measure, { kind: 'addresses' }>,
 ): Checked {
   if (measure.kind === 'upgrade') return checkUpgrade(governance, measure)
+
   if (state.inside.amendments.length >= maxAmendments(state))
-    return invalid(
+    return refuseMeasure(
       `the genesis file was amended ${maxAmendments(state)} times, the most that its protocol version allows`,
     )
   if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
-    return invalid(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
+    return refuseMeasure(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
+
   if (measure.kind === 'offices') return checkOffices(state, measure)
   const error = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
-  return error === undefined ? ok(undefined) : invalid(error)
+  return error === undefined ? ok(undefined) : refuseMeasure(error)
 }
 
 function checkUpgrade(
@@ -118,45 +121,47 @@ function checkUpgrade(
   { version, from }: Extract<Measure, { kind: 'upgrade' }>,
 ): Checked {
   if (version !== present + 1)
-    return invalid(`version ${version} does not follow the present one, ${present}`)
+    return refuseMeasure(`version ${version} does not follow the present one, ${present}`)
   return upgrade?.version === version && upgrade.from === from
-    ? invalid(`decided already, at height ${upgrade.decided}`)
+    ? refuseMeasure(`decided already, at height ${upgrade.decided}`)
     : ok(undefined)
 }
 
 function checkOffices(state: State, measure: Offices): Checked {
   const { changes } = measure
-  if (changes.length === 0) return invalid('it changes nothing')
+  if (changes.length === 0) return refuseMeasure('it changes nothing')
   if (changes.filter(({ office }) => office === 'validator').length > 1)
-    return invalid('one seat of a validator changes at a time')
-  const next = state.head.height + 1
+    return refuseMeasure('one seat of a validator changes at a time')
+
+  const nextHeight = state.head.height + 1
   const until = applies('overtaking', nextBlock(state)) ? measure.from : Number.POSITIVE_INFINITY
   const underway = state.inside.amendments.find(
-    ({ measure: other }) => changesValidators(other) && other.from > next && other.from <= until,
+    ({ measure: other }) => changesValidators(other) && other.from > nextHeight && other.from <= until,
   )
   if (changesValidators(measure) && underway !== undefined)
-    return invalid(
+    return refuseMeasure(
       `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
     )
+
   const error = officesError(
     genesisAt(state, until),
     measure,
     (key) => convictionOf(state, key) !== undefined,
   )
-  return error === undefined ? ok(undefined) : invalid(error)
+  return error === undefined ? ok(undefined) : refuseMeasure(error)
 }
 
 function officesError(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
-  let file = decided
+  let genesis = decided
   for (const change of measure.changes) {
-    const error = changeError(file, change, isConvicted)
+    const error = officeChangeError(genesis, change, isConvicted)
     if (error !== undefined) return error
-    file = withMeasure(file, { ...measure, changes: [change] })
+    genesis = withMeasure(genesis, { ...measure, changes: [change] })
   }
   return undefined
 }
 
-function changeError(
+function officeChangeError(
   decided: Genesis,
   { office, leaving, joining }: OfficeChange,
   isConvicted: IsConvicted,
@@ -167,8 +172,10 @@ function changeError(
     return `no ${office} has the key ${toHex(leaving)}`
   if (joining === undefined)
     return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
+
   const max = office === 'validator' ? limits.MAX_VALIDATORS : limits.MAX_PARTIES
   if (leaving === undefined && holders.length >= max) return `there are ${max} ${office}s, and can be no more`
+
   const others = holders.filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
   if (holders.some(({ publicKey }) => equalBytes(publicKey, joining.publicKey)))
     return `some ${office} has the key ${toHex(joining.publicKey)} already`

@@ -8,8 +8,8 @@ import { sha256 } from '../../crypto/index.ts'
 import type { PartialDecryption } from '../../election/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
 import { ROLL_DEPTH } from '../limits.ts'
-import { nextDigest } from '../mixing/mixing.ts'
-import { castRows } from '../mixing/mixnet.ts'
+import { extendPartsDigest } from '../mixing/mixing.ts'
+import { collectSortedRows } from '../mixing/mixnet.ts'
 import { hasFinalTally } from '../record/course.ts'
 import { countMixedQuestions } from '../record/preconditions.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
@@ -90,7 +90,7 @@ export function* rebuildMixnet(
   const pending = collectPendingParts(mixing.publications, parts)
   return {
     ...election,
-    mixnet: { rows: castRows(election), shuffles, parts: pending, decryptions: decrypted },
+    mixnet: { rows: collectSortedRows(election), shuffles, parts: pending, decryptions: decrypted },
   }
 }
 
@@ -107,7 +107,7 @@ function collectPendingParts(
         (_, i) => ofTrustee?.get(i) ?? throwDamaged('a part is missing'),
       )
       const computedDigest = ordered.reduce<Uint8Array | undefined>(
-        (before, part) => nextDigest(before, part),
+        (before, part) => extendPartsDigest(before, part),
         undefined,
       )
       return computedDigest !== undefined && equalBytes(computedDigest, digest) && ofTrustee?.size === parts

@@ -8,33 +8,37 @@
 import { FREE_ATTEMPTS } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Review } from '../types.ts'
-import { turnMs } from './turns.ts'
+import { reviewOf, turnMs } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
 export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: number): boolean {
-  return review?.attempts.some((one) => one.owner === owner && one.pausedUntil !== 0) === true
+  return review?.attempts.some((attempt) => attempt.owner === owner && attempt.pausedUntil !== 0) === true
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function attemptsAfter(
+export function countAttempt(
   election: ElectionState,
   owner: number,
   moment: BlockMoment,
 ): Review['attempts'] {
-  const { attempts } = election.record.review!
-  const times = (attempts.find((one) => one.owner === owner)?.times ?? 0) + 1
+  const { attempts } = reviewOf(election.record)
+  const times = (attempts.find((attempt) => attempt.owner === owner)?.times ?? 0) + 1
   const pausedUntil =
     times < FREE_ATTEMPTS ? 0 : moment.time + turnMs(election, moment) * 2 ** (times - FREE_ATTEMPTS)
-  return [...attempts.filter((one) => one.owner !== owner), { owner, times, pausedUntil }]
+  return [...attempts.filter((attempt) => attempt.owner !== owner), { owner, times, pausedUntil }]
 }
 
 /** Ends the pauses that have run out. Returns the same object if nothing changes. */
-export function atPauseEnd(election: ElectionState, moment: BlockMoment): ElectionState {
+export function endExpiredPauses(election: ElectionState, moment: BlockMoment): ElectionState {
   const { review, mixing } = election.record
   if (review === undefined || mixing === undefined) return election
+
   const ended = review.attempts.filter(({ pausedUntil }) => pausedUntil !== 0 && pausedUntil <= moment.time)
   if (ended.length === 0) return election
-  const attempts = review.attempts.map((one) => (ended.includes(one) ? { ...one, pausedUntil: 0 } : one))
+
+  const attempts = review.attempts.map((attempt) =>
+    ended.includes(attempt) ? { ...attempt, pausedUntil: 0 } : attempt,
+  )
   // The turn begins again, because the rest of it could be too short for the pieces after every pause.
   const hasTurn = ended.some(({ owner }) => owner === mixing.turn)
   const deadline = hasTurn ? moment.time + turnMs(election, moment) : mixing.deadline

@@ -4,7 +4,13 @@
  */
 import { assert, bigEndian, concat } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { createPartialDecryption, decodeTally, parseAnyElection, proveFactors } from '../../election/index.ts'
+import {
+  type AnyElection,
+  createPartialDecryption,
+  decodeTally,
+  parseAnyElection,
+  proveFactors,
+} from '../../election/index.ts'
 import {
   encodeLongDecryption,
   encodeShuffle,
@@ -17,7 +23,7 @@ import {
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
-import { type FlatRows, flatRows, mixedTally, splitRows } from './mixnet.ts'
+import { type FlatRows, flatRows, insertMixedRows, splitRows } from './mixnet.ts'
 import { type ReviewJob, runReview } from './review-job.ts'
 
 /**
@@ -56,41 +62,64 @@ export function mix(job: MixJob, random: Random): Uint8Array {
   const rows = flatRows(job.rows)
   const election = parseAnyElection(job.election)
   assert(election.ok, 'an election that was opened is well-formed')
-  if (job.kind === 'review') return runReview(election.value, job)
-  if (job.kind === 'shuffle') return makeShuffle(election.value, rows, random)
-  if (job.kind === 'ticket-shuffle')
-    return createTicketShuffle(election.value, rows[0] ?? new Uint8Array(0), random)
-  if (job.kind === 'ticket-decryption')
-    return createTicketDecryption(election.value, rows[0] ?? new Uint8Array(0), takenKey(job), random)
-  if (job.kind !== 'check') {
-    const { questions } = election.value
-    const sums = decodeTally(questions, job.tally)
-    assert(sums.ok, 'a finalised tally is well-formed')
-    const key = takenKey(job)
-    if (job.kind === 'reviewed-decryption')
-      return makeDecryption(election.value, flatTally(questions, sums.value, rows), key, random)
-    const tally = mixedTally(questions, sums.value, splitRows(rows))
-    const decryption = createPartialDecryption(election.value, tally, key, random)
-    const whole = encodeLongDecryption(decryption)
-    if (job.kind === 'decryption') return whole
-    return concat(whole, proveFactors(election.value, tally, decryption.factors, key, random))
+
+  switch (job.kind) {
+    case 'review':
+      return runReview(election.value, job)
+    case 'shuffle':
+      return makeShuffle(election.value, rows, random)
+    case 'check':
+      return verifyAndCompactShuffle(election.value, rows, job.shuffle) ?? new Uint8Array(0)
+    case 'ticket-shuffle':
+      return createTicketShuffle(election.value, rows[0] ?? new Uint8Array(0), random)
+    case 'ticket-decryption':
+      return createTicketDecryption(election.value, rows[0] ?? new Uint8Array(0), takeAndWipeKey(job), random)
+    default:
+      return decryptRows(election.value, rows, job, random)
   }
-  if (typeof job.shuffle !== 'string')
-    return shuffleError(election.value, rows, job.shuffle) === undefined ? job.shuffle : new Uint8Array(0)
-  const shuffle = parseShuffle(job.shuffle)
-  const isRight =
-    shuffle.ok &&
-    shuffle.value.ciphertexts.length === rows.length &&
-    shuffle.value.proofs.length === rows.length &&
-    splitRows(rows).every((row, i) => {
-      const { ciphertexts, proofs } = shuffle.value
-      return questionShuffleError(election.value, row, ciphertexts[i]!, proofs[i]!) === undefined
-    })
-  return isRight ? encodeShuffle(shuffle.value) : new Uint8Array(0)
+}
+
+type DecryptionJob = Extract<MixJob, { kind: 'decryption' | 'proved-decryption' | 'reviewed-decryption' }>
+
+function decryptRows(election: AnyElection, rows: FlatRows, job: DecryptionJob, random: Random): Uint8Array {
+  const { questions } = election
+  const sums = decodeTally(questions, job.tally)
+  assert(sums.ok, 'a finalised tally is well-formed')
+
+  const key = takeAndWipeKey(job)
+  if (job.kind === 'reviewed-decryption')
+    return makeDecryption(election, flatTally(questions, sums.value, rows), key, random)
+
+  const tally = insertMixedRows(questions, sums.value, splitRows(rows))
+  const decryption = createPartialDecryption(election, tally, key, random)
+  const encoded = encodeLongDecryption(decryption)
+  if (job.kind === 'decryption') return encoded
+  return concat(encoded, proveFactors(election, tally, decryption.factors, key, random))
+}
+
+/** Verifies a shuffle of `rows`, and returns it in compact form; undefined if it is invalid. */
+function verifyAndCompactShuffle(
+  election: AnyElection,
+  rows: FlatRows,
+  given: string | Uint8Array,
+): Uint8Array | undefined {
+  if (typeof given !== 'string') return shuffleError(election, rows, given) === undefined ? given : undefined
+
+  const shuffle = parseShuffle(given)
+  if (!shuffle.ok) return undefined
+
+  const { ciphertexts, proofs } = shuffle.value
+  const isValid =
+    ciphertexts.length === rows.length &&
+    proofs.length === rows.length &&
+    splitRows(rows).every(
+      (row, i) => questionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
+    )
+  return isValid ? encodeShuffle(shuffle.value) : undefined
 }
 
 /** Converts a job's private key to a scalar, and overwrites the key's bytes with zeros. */
-function takenKey({ key }: { readonly key: Uint8Array }): bigint {
+function takeAndWipeKey({ key }: { readonly key: Uint8Array }): bigint {
   const scalar = bigEndian(key)
   key.fill(0)
   return scalar

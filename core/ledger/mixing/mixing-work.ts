@@ -16,7 +16,7 @@ import type { TransactionOf } from '../transactions/transaction.ts'
 import { transactionId, type Unsigned } from '../transactions/transaction-ssz.ts'
 import type { AcceptedShuffle, Ceremony, ElectionRecord, ReviewedWork } from '../types.ts'
 import { tallyToDecrypt } from './mixing.ts'
-import { presentRows } from './mixnet.ts'
+import { latestRowsOf } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
 /** The ciphertexts of a mixnet, with one row for each ranking or grading question. */
@@ -28,7 +28,7 @@ export type MixedRows = Mixnet['rows']
  */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
   const mixnet = findElection(state, uuid)?.mixnet
-  return mixnet && presentRows(mixnet)
+  return mixnet && latestRowsOf(mixnet)
 }
 
 /**
@@ -52,9 +52,9 @@ export function isTrusteesShuffle(
   whole: Uint8Array,
 ): boolean {
   const trustee = allTrustees(draft)[placeOfOwner(draft, ceremony, owner)]
-  const last = trustee && splitMixing(draft.uuid, trustee.publicKey, whole).at(-1)
-  const step = safeguards?.shuffleSteps.find((one) => one.owner === owner)?.step ?? 0
-  return last !== undefined && verifyAuthor(networkId, { ...atStep(last, step), signature }).ok
+  const lastPart = trustee && splitMixing(draft.uuid, trustee.publicKey, whole).at(-1)
+  const step = safeguards?.shuffleSteps.find((shuffleStep) => shuffleStep.owner === owner)?.step ?? 0
+  return lastPart !== undefined && verifyAuthor(networkId, { ...atStep(lastPart, step), signature }).ok
 }
 
 /**
@@ -100,21 +100,16 @@ export function announcementOf(
   made: Uint8Array,
 ): Announcement {
   const { uuid } = draft
-  const place = trusteePlace(draft, trustee)!
-  const step = safeguards!.mixingSteps[place]!
-  const proof = mixing?.turn === 0 && { factorProof: made.slice(-FACTOR_PROOF_BYTES) }
-  const whole = proof ? made.subarray(0, -FACTOR_PROOF_BYTES) : made
-  const pieces = mixingPieces(uuid, { owner: ownerOf(draft, ceremony, place)!, step }, whole)
+  const trusteeIndex = trusteePlace(draft, trustee)!
+  const step = safeguards!.mixingSteps[trusteeIndex]!
+
+  const isDecryption = mixing?.turn === 0
+  const whole = isDecryption ? made.subarray(0, -FACTOR_PROOF_BYTES) : made
+  const pieces = mixingPieces(uuid, { owner: ownerOf(draft, ceremony, trusteeIndex)!, step }, whole)
   const content = concatAll(pieces.map(transactionId))
-  const part = {
-    kind: 'mixingPart',
-    uuid,
-    trustee,
-    hash: sha256(whole),
-    index: 0,
-    content,
-    ...proof,
-  } as const
+
+  const bare = { kind: 'mixingPart', uuid, trustee, hash: sha256(whole), index: 0, content } as const
+  const part = isDecryption ? { ...bare, factorProof: made.slice(-FACTOR_PROOF_BYTES) } : bare
   return { part: atStep(part, step), pieces }
 }
 

@@ -62,6 +62,7 @@ export function withBallotNumbers(
   log: ChangeLog,
 ): ElectionState {
   if (election.record.mixing === undefined) return election
+
   const added: (readonly [number, Uint8Array])[] = []
   const hashes: (readonly [number, Uint8Array])[] = []
   for (const [rollIndex, { ballot }] of cast) {
@@ -74,6 +75,7 @@ export function withBallotNumbers(
     added.push([rollIndex, bytes])
     hashes.push([rollIndex, sha256(bytes)])
   }
+
   hashes.sort(([a], [b]) => a - b)
   const numbers = withNumbersAt(election.numbers, added)
   return { ...election, numbers, numbersHashes: withValues(election.numbersHashes, hashes) }
@@ -83,12 +85,12 @@ export function withBallotNumbers(
  * Returns the encrypted rankings and grades of all ballots that count: a row for each question, sorted as
  * Belenios requires.
  */
-export function castRows(election: ElectionState): Mixnet['rows'] {
-  return splitRows(unsortedRows(election).map((row) => sortRow(row)))
+export function collectSortedRows(election: ElectionState): Mixnet['rows'] {
+  return splitRows(collectUnsortedRows(election).map((row) => sortRow(row)))
 }
 
-/** Returns the ciphertexts of {@link castRows} in the order of the roll. */
-export function unsortedRows(election: ElectionState): FlatRows {
+/** Returns the ciphertexts of {@link collectSortedRows} in the order of the roll. */
+export function collectUnsortedRows(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
   const rows = Array.from(
     { length: countMixedQuestions(draft) },
@@ -110,14 +112,14 @@ export function unsortedRows(election: ElectionState): FlatRows {
  * Inserts `rows` into the tally, one for each ranking or grading question. The `tally` argument has empty
  * rows for these questions.
  */
-export function mixedTally(
+export function insertMixedRows(
   questions: readonly AnyQuestion[],
   tally: EncryptedTally,
   rows: Mixnet['rows'],
 ): EncryptedTally {
   let next = 0
-  const all = questions.map((question) => (isNumbers(question) ? rows[next++]! : []))
-  const mixed = withNumbers(tally, questions, all)
+  const rowsByQuestion = questions.map((question) => (isNumbers(question) ? rows[next++]! : []))
+  const mixed = withNumbers(tally, questions, rowsByQuestion)
   assert(mixed !== undefined, 'the ciphertexts of verified ballots and shuffles are valid')
   return mixed
 }
@@ -130,13 +132,13 @@ export function castTallyJson(election: ElectionState): string {
   const isMixed = record.mixing !== undefined
   return anyTallyJson(
     questions,
-    isMixed ? mixedTally(questions, tally, mixnet?.rows ?? castRows(election)) : tally,
+    isMixed ? insertMixedRows(questions, tally, mixnet?.rows ?? collectSortedRows(election)) : tally,
   )
 }
 
 /**
  * Returns the ciphertexts of the last shuffle, or the ballots' own ciphertexts if there is no shuffle yet.
  */
-export function presentRows({ rows, shuffles }: Mixnet): Mixnet['rows'] {
+export function latestRowsOf({ rows, shuffles }: Mixnet): Mixnet['rows'] {
   return shuffles.at(-1)?.ciphertexts ?? rows
 }

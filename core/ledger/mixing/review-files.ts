@@ -6,57 +6,69 @@ import { countMixedQuestions } from '../record/preconditions.ts'
 import { verificationKeyOf } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { CIPHERTEXT_BYTES, unsortedRows } from './mixnet.ts'
+import { CIPHERTEXT_BYTES, collectUnsortedRows } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
+import { reviewOf } from './turns.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
-export async function* reviewedFiles(
+export async function* loadReviewedFiles(
   found: ElectionState,
   load: LoadPiece,
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {
   const { record, ceremony, election } = found
   const { questions } = record.draft
   const rows = countMixedQuestions(record.draft)
-  const tallyOf = (all: belenios.StoredBytes): belenios.FlatTally =>
-    belenios.flatTally(questions, found.tally!, belenios.equalParts(all, rows))
-  const textOf = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {
-    if (kind === 'tally') return belenios.tallyText(questions, tallyOf(whole))
+
+  const buildTally = (ciphertexts: belenios.StoredBytes): belenios.FlatTally =>
+    belenios.flatTally(questions, found.tally!, belenios.equalParts(ciphertexts, rows))
+  const formatFile = ({ kind, owner, outcome }: ReviewedWork, whole: Uint8Array): Iterable<Uint8Array> => {
+    if (kind === 'tally') return belenios.tallyText(questions, buildTally(whole))
     if (kind === 'shuffle') return belenios.shuffleText(whole, rows)
     if (kind === 'result') return belenios.resultText(questions, { counts: outcome!.counts, votes: whole })
     const key = verificationKeyOf(record.draft, ceremony, owner)
     // Zeros serve as the tally, because only the lengths of its rows matter.
-    const tally = tallyOf(zeros(rows * record.voted * CIPHERTEXT_BYTES))
+    const tally = buildTally(createZeroBytes(rows * record.voted * CIPHERTEXT_BYTES))
     return belenios.decryptionText(questions, tally, belenios.compactDecryption(election!, key, whole))
   }
-  const bytesOf = async (work: ReviewedWork): Promise<Uint8Array> =>
-    work.kind === 'tally' ? concatAll(unsortedRows(found).map(belenios.sortRow)) : loadWork(work, load)
-  for (const work of record.review!.accepted) {
+  const loadBytes = async (work: ReviewedWork): Promise<Uint8Array> =>
+    work.kind === 'tally' ? concatAll(collectUnsortedRows(found).map(belenios.sortRow)) : loadWork(work, load)
+
+  for (const work of reviewOf(record).accepted) {
     const { hash, length } = work.outcome!
-    yield [work, { kind: 'long', hash, length, texts: asTexts(textOf(work, await shared(work, bytesOf))) }]
+    yield [
+      work,
+      {
+        kind: 'long',
+        hash,
+        length,
+        texts: decodeAsciiParts(formatFile(work, await loadShared(work, loadBytes))),
+      },
+    ]
   }
 }
 
-function zeros(length: number): belenios.StoredBytes {
+function createZeroBytes(length: number): belenios.StoredBytes {
   return { length, subarray: (from, to) => new Uint8Array(to - from) }
 }
 
 /** The works that some reader still holds. All readers of an archive share them. */
-const loaded = new WeakMap<ReviewedWork, Promise<Uint8Array> | WeakRef<Uint8Array>>()
+const loadedWorks = new WeakMap<ReviewedWork, Promise<Uint8Array> | WeakRef<Uint8Array>>()
 
-async function shared(
+async function loadShared(
   work: ReviewedWork,
   load: (work: ReviewedWork) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {
-  const known = loaded.get(work)
+  const known = loadedWorks.get(work)
   const held = known instanceof WeakRef ? known.deref() : known
   if (held !== undefined) return held
-  const loading = load(work).finally(() => loaded.delete(work))
-  loaded.set(work, loading)
+
+  const loading = load(work).finally(() => loadedWorks.delete(work))
+  loadedWorks.set(work, loading)
   const whole = await loading
-  loaded.set(work, new WeakRef(whole))
+  loadedWorks.set(work, new WeakRef(whole))
   return whole
 }
 
-function* asTexts(ascii: Iterable<Uint8Array>): Iterable<string> {
+function* decodeAsciiParts(ascii: Iterable<Uint8Array>): Iterable<string> {
   for (const part of ascii) yield fromUtf8(part)!
 }

@@ -20,7 +20,7 @@ import { trusteesOf, verificationKeyOf } from '../record/trustees.ts'
 import { findElection, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
-import { type FlatRows, unsortedRows } from './mixnet.ts'
+import { collectUnsortedRows, type FlatRows } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
 /** Returns the content of the final `mixingPiece` with this id. */
@@ -56,6 +56,7 @@ export async function loadWork({ pieces, announced }: ReviewedWork, load: LoadPi
     whole.set(bytes, length)
     length += bytes.length
   }
+
   for (const id of pieces) append(await load(id))
   if (announced?.factorProof !== undefined) append(announced.factorProof)
   return whole.subarray(0, length)
@@ -75,6 +76,7 @@ export async function* reviewInput(
       if (kind === 'decryption') for (const id of pieces) yield belenios.factorsOfChunk(await load(id))
     return
   }
+
   for (const id of work.pieces) yield await load(id)
   if (work.announced?.factorProof !== undefined) yield work.announced.factorProof
 }
@@ -89,52 +91,69 @@ export function reviewJob(
 ): ReviewJob {
   const found = findElection(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
+
   const { draft, decryptions, votedWeight, tally } = found.record
+  assert(tally !== undefined, 'an election under review has a tally')
   return {
     kind: 'review',
     election: found.election.json,
     record: { draft, decryptions, votedWeight },
     ceremony: found.ceremony,
-    tally: tally!,
+    tally,
     work,
-    rows: work.kind === 'tally' ? unsortedRows(found) : rows,
+    rows: work.kind === 'tally' ? collectUnsortedRows(found) : rows,
     input,
   }
 }
 
 const INVALID: Reviewed = { output: [] }
 
-function reviewed(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
+function reviewWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
   const { record, ceremony, work, input } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
   const tally = belenios.flatTally(questions, unwrap(decodeTally(questions, job.tally)), rows)
-  if (work.kind === 'tally') return { outcome: outcomeOf(belenios.tallyText(questions, tally)), output: rows }
-  if (work.kind === 'result') {
-    const factors = belenios.equalParts(input, record.decryptions.length)
-    const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: factors[i]! }))
-    const trustees = trusteesOf(record.draft, ceremony)
-    const result = belenios.flatResult(questions, trustees, tally, owned, record.votedWeight)
-    if (!result.ok) return INVALID
-    const { counts, votes } = result.value
-    const pieces = mixingPieces(record.draft.uuid, work, votes).map(transactionId)
-    const outcome = { ...outcomeOf(belenios.resultText(questions, result.value)), counts, pieces }
-    return { outcome, output: [votes] }
-  }
-  const hashed =
-    work.kind === 'shuffle' ? input : belenios.sliceOf(input, 0, input.length - FACTOR_PROOF_BYTES)
-  if (sha256HexOf(belenios.allChunksIn(hashed)) !== toHex(work.announced!.hash)) return INVALID
+  if (work.kind === 'tally')
+    return { outcome: hashOutcomeText(belenios.tallyText(questions, tally)), output: rows }
+  if (work.kind === 'result') return computeResult(election, job, tally)
+  if (!matchesAnnouncedHash(work, input)) return INVALID
+
   if (work.kind === 'shuffle') {
     if (belenios.shuffleError(election, rows, input) !== undefined) return INVALID
     return {
-      outcome: outcomeOf(belenios.shuffleText(input, rows.length)),
+      outcome: hashOutcomeText(belenios.shuffleText(input, rows.length)),
       output: belenios.shuffledRows(input, rows.length),
     }
   }
+
   const key = verificationKeyOf(record.draft, ceremony, work.owner)
   if (belenios.decryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
-  return { outcome: outcomeOf(belenios.decryptionText(questions, tally, compact)), output: [] }
+  return { outcome: hashOutcomeText(belenios.decryptionText(questions, tally, compact)), output: [] }
+}
+
+function computeResult(
+  { questions }: AnyElection,
+  { record, ceremony, work, input }: ReviewJob,
+  tally: belenios.FlatTally,
+): Reviewed<belenios.StoredBytes> {
+  const factors = belenios.equalParts(input, record.decryptions.length)
+  const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: factors[i]! }))
+  const trustees = trusteesOf(record.draft, ceremony)
+  const result = belenios.flatResult(questions, trustees, tally, owned, record.votedWeight)
+  if (!result.ok) return INVALID
+
+  const { counts, votes } = result.value
+  const pieces = mixingPieces(record.draft.uuid, work, votes).map(transactionId)
+  const outcome = { ...hashOutcomeText(belenios.resultText(questions, result.value)), counts, pieces }
+  return { outcome, output: [votes] }
+}
+
+/** The announced hash of a decryption does not cover its factor proof. */
+function matchesAnnouncedHash({ kind, announced }: ReviewedWork, input: belenios.StoredBytes): boolean {
+  assert(announced !== undefined, "a trustee's work is announced")
+  const hashed = kind === 'shuffle' ? input : belenios.sliceOf(input, 0, input.length - FACTOR_PROOF_BYTES)
+  return sha256HexOf(belenios.allChunksIn(hashed)) === toHex(announced.hash)
 }
 
 /** Copies the ciphertexts out of a valid shuffle in compact form. */
@@ -142,15 +161,16 @@ export function rowsAfter(shuffle: Uint8Array, rows: number): FlatRows {
   return belenios.shuffledRows(shuffle, rows).map(belenios.wholeOf)
 }
 
-function outcomeOf(text: Iterable<Uint8Array>): WorkOutcome {
+function hashOutcomeText(text: Iterable<Uint8Array>): WorkOutcome {
   let length = 0
-  function* measured(): Iterable<Uint8Array> {
+  function* measureParts(): Iterable<Uint8Array> {
     for (const part of text) {
       length += part.length
       yield part
     }
   }
-  const hash = fromHex(sha256HexOf(measured()))!
+
+  const hash = fromHex(sha256HexOf(measureParts()))!
   return { hash, length, counts: [], pieces: [] }
 }
 
@@ -158,7 +178,7 @@ const LENGTH_BYTES = 4
 
 /** Runs a job. The answer is the outcome and the outputs, each after its length; empty for invalid work. */
 export function runReview(election: AnyElection, job: ReviewJob): Uint8Array {
-  const { outcome, output } = reviewed(election, job)
+  const { outcome, output } = reviewWork(election, job)
   const parts = outcome === undefined ? [] : [outcomeCodec.encode(outcome), ...output]
   const withLengths = parts.flatMap((part) => [toBigEndian(BigInt(part.length), LENGTH_BYTES), part])
   return belenios.wholeOf(belenios.joined(withLengths))
@@ -172,6 +192,7 @@ export function reviewedBy(answer: Uint8Array): Reviewed {
     parts.push(rest.subarray(LENGTH_BYTES, end))
     rest = rest.subarray(end)
   }
+
   const [outcome, ...output] = parts
   return { ...present({ outcome: outcome && unwrap(outcomeCodec.decode(outcome.slice())) }), output }
 }

@@ -2,7 +2,7 @@
  * Passes the turn from trustee to trustee, and notes accepted work and faults in an election's record. The
  * rules are the same whether blocks verify the work (mixing.ts) or validators review it (review.ts).
  */
-import { assert } from '../../base/index.ts'
+import { assert, present } from '../../base/index.ts'
 import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import { shuffleBytes } from '../../election/internal.ts'
 import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
@@ -12,15 +12,21 @@ import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { type ChangeLog, partKey } from '../state/image.ts'
 import { withFactorProof, withSafeguards } from '../state/update.ts'
 import { advanceMixingStep } from '../transactions/steps.ts'
-import type { BlockMoment, Mixing, MixingFaultKind, Parameters } from '../types.ts'
+import type { BlockMoment, ElectionRecord, Mixing, MixingFaultKind, Parameters, Review } from '../types.ts'
 
 function mixingOf({ record }: ElectionState): Mixing {
   assert(record.mixing !== undefined, 'the ballots of this election are mixed')
   return record.mixing
 }
 
+/** Returns the review of an election whose count the validators review. */
+export function reviewOf({ review }: ElectionRecord): Review {
+  assert(review !== undefined, 'the validators review this count')
+  return review
+}
+
 /** Appends `EndBallots` and `EncryptedTally` to the board. `file` is the hash of the tally's JSON. */
-export function withTallyEvents(election: ElectionState, file: Uint8Array): ElectionState {
+export function appendTallyEvents(election: ElectionState, file: Uint8Array): ElectionState {
   const { voted, votedWeight, board } = election.record
   const sized = sizedTallyJson(voted, votedWeight, file)
   const end = nextEvent(board, 'EndBallots').head
@@ -28,16 +34,17 @@ export function withTallyEvents(election: ElectionState, file: Uint8Array): Elec
 }
 
 /** Gives the turn to the next trustee, or ends the shuffling if enough trustees have shuffled. */
-export function nextTurn(election: ElectionState, moment: BlockMoment): ElectionState {
+export function beginNextTurn(election: ElectionState, moment: BlockMoment): ElectionState {
   const mixing = mixingOf(election)
   const { record, ceremony } = election
-  const faultsOf = (owner: number): number =>
+  const countFaults = (owner: number): number =>
     mixing.faults.reduce((sum, fault) => sum + (fault.owner === owner ? fault.times : 0), 0)
   const needed = neededOwners({ draft: record.draft, decryptions: mixing.shuffles }, ceremony)
-  const [turn = 0] = [...needed].sort((a, b) => faultsOf(a) - faultsOf(b) || a - b)
+  const [turn = 0] = [...needed].sort((a, b) => countFaults(a) - countFaults(b) || a - b)
+
   const deadline = turn === 0 ? 0 : moment.time + turnMs(election, moment)
   const board = turn === 0 ? nextEvent(record.board, 'EndShuffles').head : record.board
-  return withRecord(election, { ...(board && { board }), mixing: { ...mixing, turn, deadline } })
+  return withRecord(election, { ...present({ board }), mixing: { ...mixing, turn, deadline } })
 }
 
 /** Returns the length of a turn in this election. */
@@ -56,58 +63,63 @@ export function mixingTurnMs(
   { heartbeatMs, roundTimeoutMs }: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>,
 ): number {
   const parts = Math.ceil(shuffleBytes(questions, ballots) / MAX_MIXING_PART_BYTES)
-  const first = Math.min(questions * ballots, MAX_MIXED)
-  const workMs = first * MIXING_MS + (questions * ballots - first) * FURTHER_MIXING_MS
+  const firstCiphertexts = Math.min(questions * ballots, MAX_MIXED)
+  const workMs = firstCiphertexts * MIXING_MS + (questions * ballots - firstCiphertexts) * FURTHER_MIXING_MS
   return heartbeatMs + (4 + parts) * roundTimeoutMs + workMs
 }
 
 /** Skips a trustee whose turn has run out. Returns the same object if nothing changes. */
-export function atTurnEnd(
+export function enforceTurnDeadline(
   election: ElectionState,
   moment: BlockMoment & { readonly stalledMs: number },
   log: ChangeLog,
 ): ElectionState {
   const { mixing, review } = election.record
   if (mixing === undefined || mixing.turn === 0 || review?.waiting[0] !== undefined) return election
+
   const deadline = mixing.deadline + moment.stalledMs
-  if (moment.time >= deadline) return passedOver(election, 'silent', moment, log)
+  if (moment.time >= deadline) return skipTrustee(election, 'silent', moment, log)
   return moment.stalledMs === 0 ? election : withRecord(election, { mixing: { ...mixing, deadline } })
 }
 
-export function passedOver(
+/** Notes a fault of the trustee whose turn it is, and begins the next turn. */
+export function skipTrustee(
   election: ElectionState,
   kind: MixingFaultKind,
   moment: BlockMoment,
   log: ChangeLog,
 ): ElectionState {
   const { turn } = mixingOf(election)
-  const place = placeOfOwner(election.record.draft, election.ceremony, turn)
-  const without = advanceMixingStep(withoutParts(election, turn, log), place)
-  return nextTurn(withFault(without, turn, kind), moment)
+  const trusteeIndex = placeOfOwner(election.record.draft, election.ceremony, turn)
+  const cleared = advanceMixingStep(dropIncompleteWork(election, turn, log), trusteeIndex)
+  return beginNextTurn(withFault(cleared, turn, kind), moment)
 }
 
 export function withFault(election: ElectionState, owner: number, kind: MixingFaultKind): ElectionState {
   const mixing = mixingOf(election)
-  const isThis = (fault: Mixing['faults'][number]): boolean => fault.owner === owner && fault.kind === kind
-  const times = (mixing.faults.find(isThis)?.times ?? 0) + 1
-  const faults = [...mixing.faults.filter((fault) => !isThis(fault)), { owner, kind, times }]
+  const isSameFault = (fault: Mixing['faults'][number]): boolean =>
+    fault.owner === owner && fault.kind === kind
+  const times = (mixing.faults.find(isSameFault)?.times ?? 0) + 1
+  const faults = [...mixing.faults.filter((fault) => !isSameFault(fault)), { owner, kind, times }]
   return withRecord(election, { mixing: { ...mixing, faults } })
 }
 
 /** Drops a trustee's incomplete shuffle or decryption. */
-export function withoutParts(election: ElectionState, owner: number, log: ChangeLog): ElectionState {
+export function dropIncompleteWork(election: ElectionState, owner: number, log: ChangeLog): ElectionState {
   const { mixnet, record } = election
   if (record.review !== undefined) {
-    const arriving = record.review.arriving.filter((one) => one.owner !== owner)
+    const arriving = record.review.arriving.filter((work) => work.owner !== owner)
     return withRecord(election, { review: { ...record.review, arriving } })
   }
+
   const dropped = mixnet?.parts.get(owner)
   if (mixnet === undefined || dropped === undefined) return election
+
   for (const index of dropped.keys()) log.remove(partKey(election.index, owner, index))
   const parts = new Map(mixnet.parts)
   parts.delete(owner)
   const mixing = mixingOf(election)
-  const publications = mixing.publications.filter((one) => one.owner !== owner)
+  const publications = mixing.publications.filter((work) => work.owner !== owner)
   return withRecord({ ...election, mixnet: { ...mixnet, parts } }, { mixing: { ...mixing, publications } })
 }
 
@@ -118,7 +130,7 @@ interface Hashed {
 }
 
 /** Accepts the shuffle of the trustee whose turn it is. */
-export function withShuffled(
+export function acceptShuffle(
   election: ElectionState,
   { hash, file, signature, step }: Hashed & { readonly signature: Uint8Array; readonly step: number },
   moment: BlockMoment,
@@ -132,11 +144,11 @@ export function withShuffled(
     board: nextEvent(election.record.board, 'Shuffle', payloadHash(ownedDecryptionJson(owner, file))).head,
     mixing: { ...mixing, shuffles: [...shuffles, { owner, hash, signature }] },
   })
-  return nextTurn(next, moment)
+  return beginNextTurn(next, moment)
 }
 
 /** Accepts a trustee's decryption. */
-export function withDecrypted(
+export function acceptDecryption(
   election: ElectionState,
   work: Hashed & { readonly owner: number; readonly factorProof: Uint8Array | undefined },
 ): ElectionState {

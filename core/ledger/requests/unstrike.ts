@@ -16,7 +16,7 @@ import { firstCredential } from '../record/course.ts'
 import { isSameAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { requestsOf, withNewRevision, withRequests, withRequestsSpent } from '../state/update.ts'
-import { unstruckTicketError, withTicketsUnstruck } from '../tickets/tickets.ts'
+import { unstrikeTickets, unstruckTicketError } from '../tickets/tickets.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
@@ -79,7 +79,7 @@ export function applyUnstrike(
   block: ApplyContext,
 ): ElectionState {
   const { record } = election
-  let next = withTicketsUnstruck(election, act.tickets, block)
+  let next = unstrikeTickets(election, act.tickets, block)
   for (const credential of act.voters) next = unstrikeVoter(next, credential, block)
 
   next = withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]

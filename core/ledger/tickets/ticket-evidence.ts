@@ -40,7 +40,7 @@ export interface BatchPlace {
 
 type Proven<T> = Result<T, CodedError<'unproven'>>
 
-const unproven = (detail: string): { readonly ok: false; readonly error: CodedError<'unproven'> } =>
+const refuseUnproven = (detail: string): { readonly ok: false; readonly error: CodedError<'unproven'> } =>
   refuse('unproven', detail)
 
 /**
@@ -52,13 +52,15 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   const error = exchangeFault(exchange.record, election)
   const belenios = electionOf(exchange.record)
   if (error !== undefined || belenios === undefined)
-    return unproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
-  const wrong = listError(place, evidence) ?? ballotError(belenios, evidence)
-  if (wrong !== undefined) return unproven(wrong)
+    return refuseUnproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
+
+  const evidenceError = listError(place, evidence) ?? ballotError(belenios, evidence)
+  if (evidenceError !== undefined) return refuseUnproven(evidenceError)
+
   const row = evidence.ballots.flatMap(({ answers }) =>
     answers.flatMap((answer) => (isNumbersAnswer(answer) ? [answer.choices] : [])),
   )
-  return afterShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
+  return verifyShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
 }
 
 function listError(
@@ -69,6 +71,7 @@ function listError(
   const signers = new Map<string, Set<number>>(tickets.map((ticket) => [toHex(ticket), new Set()]))
   if (signers.size !== tickets.length || tickets.length === 0)
     return 'it has no tickets, or one of them twice'
+
   for (const list of lists) {
     const seat = currentOrFormerSeatOf(election, list.registrar)
     const named = ticketsNamedBy(list, draft.uuid)
@@ -76,10 +79,11 @@ function listError(
       return 'a list of its tickets is not signed by a registrar of the election'
     for (const ticket of named) signers.get(toHex(ticket))?.add(seat)
   }
-  const alone = [...signers].find(([, { size }]) => size < draft.registrarThreshold)
+
+  const undersigned = [...signers].find(([, { size }]) => size < draft.registrarThreshold)
   return (
-    alone &&
-    `${alone[1].size} of ${draft.registrarThreshold} registrars have signed for the ticket ${alone[0]}`
+    undersigned &&
+    `${undersigned[1].size} of ${draft.registrarThreshold} registrars have signed for the ticket ${undersigned[0]}`
   )
 }
 
@@ -96,38 +100,40 @@ export function ticketsNamedBy(
 }
 
 function ballotError(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
-  const isOwn = (ballot: AnyBallot, i: number): boolean =>
+  const belongsToTicket = (ballot: AnyBallot, i: number): boolean =>
     ballot.uuid === belenios.uuid &&
     equalBytes(ballot.electionHash, belenios.hash) &&
     equalBytes(ballot.credential, tickets[i]!)
-  if (ballots.length !== tickets.length || !ballots.every(isOwn)) return 'a ballot belongs to another ticket'
+  if (ballots.length !== tickets.length || !ballots.every(belongsToTicket))
+    return 'a ballot belongs to another ticket'
   return verifyAnyBallots(belenios, ballots).every(({ ok }) => ok)
     ? undefined
     : 'a ballot is not signed with its ticket'
 }
 
-function afterShuffles(
+function verifyShuffles(
   { networkId, exchange: { record, ceremony } }: BatchPlace,
   belenios: AnyElection,
   ciphertexts: Uint8Array,
   shuffles: BatchEvidence['shuffles'],
 ): Proven<Uint8Array> {
   const owners: { readonly owner: number }[] = []
-  let present = ciphertexts
+  let latest = ciphertexts
   for (const shuffle of shuffles) {
-    const owner = ownerBy(record, ceremony, shuffle.trustee)
-    const next = verifyTicketShuffle(belenios, present, shuffle.shuffle)
+    const owner = findOwner(record, ceremony, shuffle.trustee)
+    const next = verifyTicketShuffle(belenios, latest, shuffle.shuffle)
     if (owner === undefined || !next.ok || !verifyAuthor(networkId, shuffle).ok)
-      return unproven(`shuffle ${owners.length + 1} is false`)
+      return refuseUnproven(`shuffle ${owners.length + 1} is false`)
     owners.push({ owner })
-    present = next.value
+    latest = next.value
   }
+
   return neededOwners({ draft: record.draft, decryptions: owners }, ceremony).length === 0
-    ? ok(present)
-    : unproven('too few trustees have shuffled')
+    ? ok(latest)
+    : refuseUnproven('too few trustees have shuffled')
 }
 
-function ownerBy({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Array): number | undefined {
+function findOwner({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Array): number | undefined {
   const place = trusteePlace(draft, trustee)
   return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }
@@ -144,23 +150,24 @@ export function provenCredentials(
   const { record, ceremony } = exchange
   const belenios = electionOf(record)
   const given: TicketBatch['decryptions'][number][] = []
-  for (const one of decryptions) {
-    const owner = ownerBy(record, ceremony, one.trustee)
+  for (const signed of decryptions) {
+    const owner = findOwner(record, ceremony, signed.trustee)
     const factors =
-      owner === undefined || belenios === undefined || !verifyAuthor(networkId, one).ok
+      owner === undefined || belenios === undefined || !verifyAuthor(networkId, signed).ok
         ? undefined
         : verifyTicketDecryption(
             belenios,
             verificationKeyOf(record.draft, ceremony, owner),
             ciphertexts,
-            one.decryption,
+            signed.decryption,
           )
     if (owner === undefined || factors?.ok !== true)
-      return unproven(`decryption ${given.length + 1} is false`)
+      return refuseUnproven(`decryption ${given.length + 1} is false`)
     given.push({ owner, factors: factors.value })
   }
+
   const credentials = openedCredentials(exchange, ciphertexts, given)
-  return credentials === undefined ? unproven('too few trustees have decrypted') : ok(credentials)
+  return credentials === undefined ? refuseUnproven('too few trustees have decrypted') : ok(credentials)
 }
 
 /**
@@ -176,6 +183,6 @@ export function provenCredentials(
  */
 export function strikesWeight(election: ElectionRecord, exchange: ElectionRecord, weight: bigint): boolean {
   if (!applies('strictReserves', election)) return true
-  const stated = exchangeIn(exchange.draft.questions)
-  return stated?.isReserve !== true || stated.weight === weight
+  const terms = exchangeIn(exchange.draft.questions)
+  return terms?.isReserve !== true || terms.weight === weight
 }

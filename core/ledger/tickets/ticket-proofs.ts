@@ -87,6 +87,7 @@ export function verifyTicketShuffle(
   const before = ticketRow(ciphertexts)
   const decoded = decodeShuffle(shuffle, 1, before.length)
   if (!decoded.ok) return refuse('shuffle-invalid', decoded.error.detail)
+
   const { ciphertexts: after, proofs } = decoded.value
   const error = questionShuffleError(exchange, before, after[0]!, proofs[0]!)
   return error === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', error)
@@ -99,7 +100,7 @@ export function ciphertextsIn(shuffle: Uint8Array, count: number): Uint8Array {
 
 /** Reads the decryption factors from a verified partial decryption of `count` tickets. */
 export function factorsIn(decryption: Uint8Array, count: number): Uint8Array {
-  return factorBytes(unwrap(decodeLongDecryption(decryption, [count])).factors)
+  return joinFactors(unwrap(decodeLongDecryption(decryption, [count])).factors)
 }
 
 /**
@@ -112,11 +113,12 @@ export function createTicketDecryption(
   privateKey: bigint,
   random: Random,
 ): Uint8Array {
-  const tally = tallyOf(ciphertexts)
+  const tally = decodeAsTally(ciphertexts)
   const { factors } = createPartialDecryption(exchange, tally, privateKey, random)
+
   // The proofs must cover the factors, so decrypt twice. The first run, above, gave the factors. The second
   // run gives the same factors, with proofs that include their hash.
-  const bound = boundTo(exchange, ciphertexts, factorBytes(factors))
+  const bound = bindFingerprint(exchange, ciphertexts, joinFactors(factors))
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }
 
@@ -130,11 +132,17 @@ export function verifyTicketDecryption(
   ciphertexts: Uint8Array,
   decryption: Uint8Array,
 ): Proved {
-  const tally = tallyOf(ciphertexts)
+  const tally = decodeAsTally(ciphertexts)
   const decoded = decodeLongDecryption(decryption, [tally.ciphertexts[0]!.length])
   if (!decoded.ok) return refuse('decryption-invalid', decoded.error.detail)
-  const factors = factorBytes(decoded.value.factors)
-  const verified = verifyPartialDecryption(boundTo(exchange, ciphertexts, factors), tally, key, decoded.value)
+
+  const factors = joinFactors(decoded.value.factors)
+  const verified = verifyPartialDecryption(
+    bindFingerprint(exchange, ciphertexts, factors),
+    tally,
+    key,
+    decoded.value,
+  )
   return verified.ok ? ok(factors) : refuse('decryption-invalid', verified.error.detail)
 }
 
@@ -147,22 +155,22 @@ export function openedCredentials(
   ciphertexts: Uint8Array,
   decryptions: TicketBatch['decryptions'],
 ): readonly Uint8Array[] | undefined {
-  const owned = decryptions.map(({ owner, factors }) => ({ owner, decryption: withoutProofs(factors) }))
-  const points = combineDecryptions(trusteesOf(record.draft, ceremony), tallyOf(ciphertexts), owned)
+  const owned = decryptions.map(({ owner, factors }) => ({ owner, decryption: splitFactors(factors) }))
+  const points = combineDecryptions(trusteesOf(record.draft, ceremony), decodeAsTally(ciphertexts), owned)
   return points.ok ? exchangedCredentials(points.value.flat()) : undefined
 }
 
-function tallyOf(ciphertexts: Uint8Array): EncryptedTally {
+function decodeAsTally(ciphertexts: Uint8Array): EncryptedTally {
   const row = decodeRow(ticketRow(ciphertexts))
   assert(row !== undefined, 'the ciphertexts of verified ballots and shuffles are valid')
   return { ciphertexts: [row] }
 }
 
-function factorBytes(factors: PartialDecryption['factors']): Uint8Array {
+function joinFactors(factors: PartialDecryption['factors']): Uint8Array {
   return concatAll(factors.flat())
 }
 
-function withoutProofs(factors: Uint8Array): PartialDecryption {
+function splitFactors(factors: Uint8Array): PartialDecryption {
   const row = Array.from({ length: factors.length / POINT_BYTES }, (_, i) =>
     factors.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
@@ -172,7 +180,7 @@ function withoutProofs(factors: Uint8Array): PartialDecryption {
 /**
  * Extends the exchange's fingerprint, so that a decryption's proofs also cover its ciphertexts and factors.
  */
-function boundTo(
+function bindFingerprint(
   { fingerprint }: AnyElection,
   ciphertexts: Uint8Array,
   factors: Uint8Array,

@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { countedMs } from '../../../core/ledger/dkg/deadlines.ts'
+import { maxCountedGapMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   applies,
   type Ceremony,
@@ -131,7 +131,7 @@ export async function finaliseWaiting(on: NodeChain, others: readonly Transactio
  * it.
  */
 export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
-  const most = countedMs(on.genesis.parameters)
+  const most = maxCountedGapMs(on.genesis.parameters)
   const { deadline } = ceremonyOn(on, uuid)
   for (let time = on.chain.state().head.time; time < deadline; ) {
     time = Math.min(deadline, time + most)

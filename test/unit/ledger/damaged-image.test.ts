@@ -6,7 +6,7 @@ import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, encodeRecord, loadState } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
-import { nextDigest } from '../../../core/ledger/mixing/mixing.ts'
+import { extendPartsDigest } from '../../../core/ledger/mixing/mixing.ts'
 import * as image from '../../../core/ledger/state/image.ts'
 import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
@@ -60,7 +60,7 @@ describe('the image of an election that is being mixed', () => {
   const shuffled = aRecord({
     mixing: { ...record.mixing!, shuffles: [{ owner: 1, hash, signature: zeros(64) }] },
   })
-  const digest = nextDigest(nextDigest(undefined, junk), junk)
+  const digest = extendPartsDigest(extendPartsDigest(undefined, junk), junk)
   const twoParts = aRecord({
     mixing: { ...record.mixing!, publications: [{ owner: 1, hash, parts: 2, digest }] },
   })

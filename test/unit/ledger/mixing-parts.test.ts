@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
-import { nextDigest } from '../../../core/ledger/mixing/mixing.ts'
+import { extendPartsDigest } from '../../../core/ledger/mixing/mixing.ts'
 import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { partKey } from '../../../core/ledger/state/image.ts'
@@ -59,7 +59,7 @@ describe('the parts of a trustee’s work', () => {
         ['wrong-step', 'wrong-step', 'wrong-step'].with(index, 'ok'),
       )
       extend(chain, [parts[index]!])
-      digest = nextDigest(digest, content)
+      digest = extendPartsDigest(digest, content)
       assert.deepEqual(
         recordOf(chain, uuid).mixing!.publications,
         index < 2 ? [{ owner: 1, hash, parts: index + 1, digest }] : [],
@@ -92,7 +92,7 @@ describe('the parts of a trustee’s work', () => {
         owner: name === ONE ? 1 : 2,
         hash: first.hash,
         parts: 1,
-        digest: nextDigest(undefined, first.content),
+        digest: extendPartsDigest(undefined, first.content),
       }
     })
     assert.deepEqual(recordOf(chain, uuid).mixing!.publications, publications.toReversed())

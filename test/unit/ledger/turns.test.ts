@@ -3,7 +3,7 @@
  * docs/specification/counting.md.
  */
 import { strict as assert } from 'node:assert'
-import { atPauseEnd, attemptsAfter, isPaused } from '../../../core/ledger/mixing/attempts.ts'
+import { countAttempt, endExpiredPauses, isPaused } from '../../../core/ledger/mixing/attempts.ts'
 import {
   awaitsFindings,
   awaitsValidators,
@@ -11,11 +11,11 @@ import {
   mixingPieces,
 } from '../../../core/ledger/mixing/review.ts'
 import {
-  atTurnEnd,
+  beginNextTurn,
+  dropIncompleteWork,
+  enforceTurnDeadline,
   mixingTurnMs,
-  nextTurn,
   withFault,
-  withoutParts,
 } from '../../../core/ledger/mixing/turns.ts'
 import { type ElectionState, withRecord } from '../../../core/ledger/state/election-state.ts'
 import { createChangeLog, partKey } from '../../../core/ledger/state/image.ts'
@@ -80,8 +80,8 @@ describe('the mixing by two of three trustees', () => {
       [3, { shuffles: [shuffle(1)], faults: [silent(2)] }],
     ]
     for (const [turn, mixing] of cases)
-      assert.deepEqual(turnOf(nextTurn(anElection(mixing), at(7))), [turn, 7 + TURN_MS])
-    assert.deepEqual(turnOf(nextTurn(anElection({ shuffles: [1, 3].map(shuffle) }), at(7))), [0, 0])
+      assert.deepEqual(turnOf(beginNextTurn(anElection(mixing), at(7))), [turn, 7 + TURN_MS])
+    assert.deepEqual(turnOf(beginNextTurn(anElection({ shuffles: [1, 3].map(shuffle) }), at(7))), [0, 0])
   })
 
   it('ends a turn at its deadline, which a standstill postpones', () => {
@@ -91,7 +91,10 @@ describe('the mixing by two of three trustees', () => {
       [100, 1, 1, 101],
       [101, 1, 2, 101 + TURN_MS],
     ] as const)
-      assert.deepEqual(turnOf(atTurnEnd(anElection(), at(time, stalledMs), createChangeLog())), turn)
+      assert.deepEqual(
+        turnOf(enforceTurnDeadline(anElection(), at(time, stalledMs), createChangeLog())),
+        turn,
+      )
   })
 
   it('keeps the same object before the deadline, after the shuffles, and while work waits', () => {
@@ -100,8 +103,8 @@ describe('the mixing by two of three trustees', () => {
       anElection({ turn: 0 }),
       anElection({}, { waiting: [work('tally')] }),
     ]) {
-      assert.equal(atTurnEnd(one, at(100), createChangeLog()), one)
-      assert.equal(atPauseEnd(one, at(100)), one)
+      assert.equal(enforceTurnDeadline(one, at(100), createChangeLog()), one)
+      assert.equal(endExpiredPauses(one, at(100)), one)
     }
   })
 
@@ -115,7 +118,7 @@ describe('the mixing by two of three trustees', () => {
   it('drops the arriving work of one trustee alone', () => {
     const arriving = [work('decryption', 1), work('decryption', 2)]
     assert.deepEqual(
-      withoutParts(anElection({}, { arriving }), 1, createChangeLog()).record.review!.arriving,
+      dropIncompleteWork(anElection({}, { arriving }), 1, createChangeLog()).record.review!.arriving,
       [arriving[1]],
     )
   })
@@ -125,7 +128,7 @@ describe('the mixing by two of three trustees', () => {
     const { review: _, ...record } = anElection({ publications }).record
     const parts = new Map([1, 2].map((owner) => [owner, [hash, hash]]))
     const log = createChangeLog()
-    const after = withoutParts(
+    const after = dropIncompleteWork(
       { ...closed, record, mixnet: { rows: [], shuffles: [], decryptions: [], parts } },
       1,
       log,
@@ -141,7 +144,7 @@ describe('the mixing by two of three trustees', () => {
   it('pauses a trustee from its third announcement on, twice as long each time', () => {
     for (const [times, until] of [0, 0, 7 + TURN_MS, 7 + 2 * TURN_MS, 7 + 4 * TURN_MS].entries()) {
       const attempts = [attempt(2, 9), ...(times === 0 ? [] : [attempt(1, times)]), attempt(3, 1)]
-      assert.deepEqual(attemptsAfter(anElection({}, { attempts }), 1, at(7)), [
+      assert.deepEqual(countAttempt(anElection({}, { attempts }), 1, at(7)), [
         attempt(2, 9),
         attempt(3, 1),
         attempt(1, times + 1, until),
@@ -156,7 +159,7 @@ describe('the mixing by two of three trustees', () => {
       [50, [1], 100],
       [51, [], 51 + TURN_MS],
     ] as const) {
-      const { record } = atPauseEnd(paused, at(time))
+      const { record } = endExpiredPauses(paused, at(time))
       assert.deepEqual(
         [1, 2, 3].filter((owner) => isPaused(record, owner)),
         owners,

@@ -17,7 +17,7 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { coefficientBytes, coefficientPoints } from '../../../../core/election/index.ts'
-import { atDeadline, newCeremony, withPart } from '../../../../core/ledger/dkg/ceremony.ts'
+import { enforceStepDeadline, newCeremony, recordCeremonyPart } from '../../../../core/ledger/dkg/ceremony.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -79,7 +79,7 @@ function anAttempt(
 ): { readonly ceremony: Ceremony; readonly coefficients?: readonly Point[] } {
   let ceremony = before
   const publish = (place: number, part: Omit<CeremonyMember, 'place'>): void => {
-    ceremony = withPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
+    ceremony = recordCeremonyPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
   }
   const places = ceremony.members.map(({ place }) => place)
   const own = new Map(places.map((place) => [place, coefficientPoints([randomScalar(random)])[0]!]))
@@ -119,7 +119,7 @@ function aCeremony(rules: Rules, draft: ElectionDraft, random: Random): Outcome 
   for (let draws = 1; ; draws++) {
     const { ceremony, coefficients } = anAttempt(rules, draft, before, random)
     if (coefficients !== undefined) return { hasBit: hasBit(coefficients), draws, ceremony }
-    const outcome = atDeadline(draft, ceremony, { time: ceremony.deadline, stalledMs: 0 })
+    const outcome = enforceStepDeadline(draft, ceremony, { time: ceremony.deadline, stalledMs: 0 })
     assert.equal(outcome.failure, undefined)
     before = outcome.ceremony
   }
@@ -191,7 +191,7 @@ function lastMandatory(hasCommitments: boolean, random: Random): boolean {
   const draft = aDraft(thresholdTrustees(HONEST, 1, ['court']))
   let ceremony = newCeremony(draft, { time: GENESIS_TIME })
   const publish = (place: number, part: Omit<CeremonyMember, 'place'>): void => {
-    ceremony = withPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
+    ceremony = recordCeremonyPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
   }
   const [court = 0, ...members] = allTrustees(draft).map((_, place) => place)
   const own = allTrustees(draft).map(() => coefficientPoints([randomScalar(random)])[0]!)
@@ -206,7 +206,7 @@ function lastMandatory(hasCommitments: boolean, random: Random): boolean {
   // It waits as long as it likes: no deadline leaves it out. It knows everything, and tries keys until one is
   // right.
   const late = { time: ceremony.deadline + 1000, stalledMs: 0 }
-  assert.equal(atDeadline(draft, ceremony, late).ceremony, ceremony)
+  assert.equal(enforceStepDeadline(draft, ceremony, late).ceremony, ceremony)
   const others = members.map((place) => own[place]!)
   let mine = own[court]!
   const opens = (key: Point): boolean =>

@@ -4,7 +4,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { blockRoom } from '../../../../core/ledger/blocks/capacity.ts'
-import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../../core/ledger/dkg/ceremony.ts'
+import {
+  awaitedPlaces,
+  enforceStepDeadline,
+  newCeremony,
+  recordCeremonyPart,
+} from '../../../../core/ledger/dkg/ceremony.ts'
 import { leastStepMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import type { Ceremony, CeremonyMember, Transaction } from '../../../../core/ledger/index.ts'
 import { MAX_TRUSTEES, POLYNOMIAL_OVERHEAD_BYTES } from '../../../../core/ledger/limits.ts'
@@ -179,11 +184,11 @@ describe('members who delay each step to its last millisecond and fall silent on
           begun = silent === undefined ? deadline - 1 : deadline
           const moment = { time: deadline - 1, bounds: parameters }
           for (const place of awaitedPlaces(ceremony))
-            if (place !== silent) ceremony = withPart(draft, ceremony, place, PART[step]!, moment)
+            if (place !== silent) ceremony = recordCeremonyPart(draft, ceremony, place, PART[step]!, moment)
           outcome =
             silent === undefined
               ? { ceremony }
-              : atDeadline(draft, ceremony, { time: deadline, bounds: parameters, stalledMs: 0 })
+              : enforceStepDeadline(draft, ceremony, { time: deadline, bounds: parameters, stalledMs: 0 })
         }
         const named = outcome.ceremony.faults.map(({ place }) => place)
         assert.deepEqual(named, [4, 3].slice(0, named.length))

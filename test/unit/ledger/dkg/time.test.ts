@@ -3,8 +3,13 @@
  * blames nobody.
  */
 import { strict as assert } from 'node:assert'
-import { atDeadline, awaitedPlaces, newCeremony, withPart } from '../../../../core/ledger/dkg/ceremony.ts'
-import { countedMs } from '../../../../core/ledger/dkg/deadlines.ts'
+import {
+  awaitedPlaces,
+  enforceStepDeadline,
+  newCeremony,
+  recordCeremonyPart,
+} from '../../../../core/ledger/dkg/ceremony.ts'
+import { maxCountedGapMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../../core/ledger/index.ts'
 import {
   aStage,
@@ -43,10 +48,11 @@ function erosion(draft: ElectionDraft, silentIn: Step): readonly number[] {
     const mayFall = step === silentIn && ceremony.members.length > draft.trusteeThreshold
     const last = mayFall ? ceremony.members.at(-1)!.place : undefined
     for (const place of awaitedPlaces(ceremony))
-      if (place !== last) ceremony = withPart(draft, ceremony, place, PART[step], { time: deadline - 1 })
+      if (place !== last)
+        ceremony = recordCeremonyPart(draft, ceremony, place, PART[step], { time: deadline - 1 })
     begun = deadline - 1
     if (last === undefined) continue
-    const outcome = atDeadline(draft, ceremony, { time: deadline, stalledMs: 0 })
+    const outcome = enforceStepDeadline(draft, ceremony, { time: deadline, stalledMs: 0 })
     assert.equal(outcome.failure, undefined)
     assert.equal(outcome.ceremony.attempt, attempt + 1)
     ceremony = outcome.ceremony
@@ -90,7 +96,7 @@ describe('a network that stands still', () => {
     playStep(stage, ['trustee 2'])
     return stage
   }
-  const counted = ({ chain }: CeremonyStage): number => countedMs(chain.genesis.parameters)
+  const counted = ({ chain }: CeremonyStage): number => maxCountedGapMs(chain.genesis.parameters)
 
   it('past a deadline leaves nobody out: the deadline moves by all but a heartbeat and a round of the time', () => {
     const stage = stand()

@@ -122,7 +122,7 @@ export const ENDINGS: readonly PlantedBug[] = [
         find: 'if (shortage !== undefined) return failElection(closed, shortage)',
         replace: '',
       },
-      { file: 'core/ledger/mixing/mixing.ts', find: 'withBallotsSealed(closed)', replace: 'closed' },
+      { file: 'core/ledger/mixing/mixing.ts', find: 'sealBallots(closed)', replace: 'closed' },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',

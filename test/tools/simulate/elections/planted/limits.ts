@@ -63,7 +63,7 @@ export const LIMITS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/draft-quota.ts',
-        find: 'if (own + needed > share)',
+        find: 'if (ofAdministrator + needed > share)',
         replace: 'if (false)',
       },
     ],

@@ -40,8 +40,8 @@ export const PROOFS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/mixing/mixing.ts',
-        find: '(factorProof !== undefined &&\n',
-        replace: '(false &&\n',
+        find: 'if (factorProof &&',
+        replace: 'if (false &&',
       },
     ],
     convictedBy: ['result'],

@@ -65,6 +65,7 @@ export const PAPER_TOTALS: ssz.SszSchema<PaperTotals> = ssz.container<Omit<Paper
 /** Each phase is encoded as its index, so never reorder this list. */
 const PHASES: readonly Phase[] = ['draft', 'frozen', 'open', 'decrypting', 'tallied', 'abandoned', 'sorting']
 const SIGNERS = ssz.listOf(ssz.BYTES32, limits.MAX_REGISTRARS)
+const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
 
 const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
   draft: DRAFT,
@@ -114,7 +115,7 @@ const FIELDS: ssz.SszFields<Omit<AnnexedRecord, LaterField>> = {
 
 const PAPER: ssz.SszSchema<Paper> = ssz.container({
   strikesRoot: ssz.BYTES32,
-  lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
+  lists: BY_REGISTRAR,
   named: ssz.UINT32,
   struck: ssz.UINT32,
   withdrawn: ssz.UINT32,
@@ -148,7 +149,7 @@ const MIXING: ssz.SszSchema<Mixing> = ssz.container({
 
 const TICKETS: ssz.SszSchema<Tickets> = ssz.container({
   entriesRoot: ssz.BYTES32,
-  lists: ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS),
+  lists: BY_REGISTRAR,
   named: ssz.UINT32,
   waiting: ssz.UINT32,
   absent: ssz.UINT32,
@@ -177,7 +178,6 @@ const TICKETS: ssz.SszSchema<Tickets> = ssz.container({
 })
 
 export const FACTOR_PROOF: ssz.SszSchema<Uint8Array> = ssz.fixedBytes(FACTOR_PROOF_BYTES)
-const BY_REGISTRAR = ssz.listOf(ssz.UINT32, limits.MAX_REGISTRARS)
 const SAFEGUARDS: ssz.SszSchema<Safeguards> = ssz.container({
   draftedAt: ssz.UINT64,
   rollSteps: BY_REGISTRAR,

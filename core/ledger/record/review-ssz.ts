@@ -3,8 +3,6 @@ import * as ssz from '../../base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { FACTOR_PROOF_BYTES } from '../../election/index.ts'
 import {
-  MAX_CHOICES,
-  MAX_QUESTIONS,
   MAX_TRANSACTION_BYTES,
   MAX_TRUSTEES,
   MAX_VALIDATORS,
@@ -12,11 +10,12 @@ import {
   MAX_WORK_PIECES,
 } from '../limits.ts'
 import type { Review, ReviewedWork, WorkOutcome } from '../types/mixing.ts'
+import { COUNTS } from './paper-details.ts'
 
 export const OUTCOME: ssz.SszSchema<WorkOutcome> = ssz.container({
   hash: ssz.BYTES32,
   length: ssz.UINT64,
-  counts: ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS),
+  counts: COUNTS,
   pieces: ssz.listOf(ssz.BYTES32, MAX_VOTES_PIECES),
 })
 

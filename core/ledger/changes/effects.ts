@@ -3,7 +3,7 @@ import * as limits from '../limits.ts'
 import { causeOf } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
 import { asLive, type ElectionEntry } from '../state/election-state.ts'
-import { cancelElection, endCountWait, failElection, openElection } from '../state/lifecycle.ts'
+import { beginVoting, cancelElection, endCountWait, failElection } from '../state/lifecycle.ts'
 import {
   voidRequestSignatures,
   withChanges,
@@ -49,7 +49,7 @@ function applyChangeEffect(
         ? cancelElection(withoutRolls(election, log), reason, time)
         : failElection(election, causeOf('countGivenUp', { reason }))
     case 'open':
-      return withCourse(openElection(asLive(election)), { awaitsOpening: undefined, openedAt: time })
+      return withCourse(beginVoting(asLive(election)), { awaitsOpening: undefined, openedAt: time })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
       return withCourse(voidRequestSignatures(asLive(election), CLOSING_CHANGES), {

@@ -174,7 +174,7 @@ export function freezeIfReady(election: ElectionState): ElectionState {
 }
 
 /** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
-export function openElection(election: ElectionState): ElectionState {
+export function beginVoting(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
   const mixing = newMixing(election)
   const board = computeSetupHead(election)

@@ -83,7 +83,7 @@ export function writeIds(bucket: IdBucket, target: Uint8Array, to: number): numb
   return end
 }
 
-export function decodeIds(bucket: IdBucket): readonly Uint8Array[] {
+export function extractIds(bucket: IdBucket): readonly Uint8Array[] {
   return splitEntries(bucket).map((entry) => {
     const id = new Uint8Array(ROOT_BYTES)
     writeIds(entry, id, 0)

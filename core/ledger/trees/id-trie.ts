@@ -17,9 +17,9 @@ import { sha256 } from '../../crypto/index.ts'
 import {
   type BucketEntry,
   countEntries,
-  decodeIds,
   EMPTY_BUCKET,
   encodeEntry,
+  extractIds,
   findPosition,
   type IdBucket,
   splitEntries,
@@ -213,7 +213,7 @@ export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
       if (slot !== pathSlot) siblings.push(content.slice(childHashOffset(slot), childHashOffset(slot + 1)))
     node = node.children[pathSlot]
   }
-  return { siblings, bucket: decodeIds(node ?? EMPTY_BUCKET) }
+  return { siblings, bucket: extractIds(node ?? EMPTY_BUCKET) }
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */

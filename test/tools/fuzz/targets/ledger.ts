@@ -105,7 +105,10 @@ export function chainDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'whole block',
-        covers: 'core/ledger/blocks/whole-block.ts decodeWholeBlock',
+        covers: [
+          'core/ledger/blocks/whole-block.ts decodeWholeBlock',
+          'core/ledger/blocks/whole-block.ts decodeTransactions',
+        ],
         samples: blocks.map(({ bytes }) => bytes),
       },
       ledger.decodeWholeBlock,
@@ -315,7 +318,15 @@ export function stateDecoders(): readonly FuzzTarget[] {
       headCodec.encode,
     ),
     ofBytes(
-      { name: 'image of a state', covers: 'core/ledger/loading/load.ts loadState', samples: images },
+      {
+        name: 'image of a state',
+        covers: [
+          'core/ledger/loading/load.ts loadState',
+          'core/ledger/loading/image-parts.ts decodeStoredRecord',
+          'core/ledger/loading/image-parts.ts decodeStoredCeremony',
+        ],
+        samples: images,
+      },
       (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
     ),
     ofBytes(

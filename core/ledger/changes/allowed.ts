@@ -25,7 +25,7 @@ const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
  * The statuses in which an election of protocol version 5 takes each act. docs/specification/requests.md has
  * the same table.
  */
-export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {
+const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {
   roll: ['draft'],
   open: ['frozen'],
   close: ['open'],

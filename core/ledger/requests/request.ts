@@ -18,7 +18,7 @@
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { makePlanChange } from '../changes/effects.ts'
-import { maxActsOf, reasonError } from '../changes/requests.ts'
+import { maxActsOf, openRequestsError, reasonError } from '../changes/requests.ts'
 import { credentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
@@ -279,16 +279,11 @@ function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['ki
     : `this registrar has signed or retracted ${maxPerHolder} requests`
 }
 
-/** Limits each asker separately, so that none can use up the room of the others. */
+/** Applies the limit on open requests to the registrar that asks first. */
 function waitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
-  const isAboutVoter = isVoterChange(act)
-  const ofSameKind = requestsOf(record).waiting.filter(
-    (waiting) => equalBytes(waiting.asker, asker) && isVoterChange(waiting.act) === isAboutVoter,
-  )
-  const max = isAboutVoter ? limits.MAX_PENDING_REQUESTS : limits.MAX_OTHER_REQUESTS
-  return ofSameKind.length < max
-    ? undefined
-    : `this registrar has ${max} such requests that are neither made nor expired; another one must ask`
+  const asked = requestsOf(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
+  const openActs = asked.map((waiting) => waiting.act)
+  return openRequestsError(act, openActs)
 }
 
 // ---- effects ----------------------------------------------------------------------------------------------

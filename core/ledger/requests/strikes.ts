@@ -1,8 +1,7 @@
 /** Checks and applies a request that strikes off voters, by their credentials or their tickets. */
 import { refuse } from '../../base/index.ts'
-import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
-import { applyStrike, checkStrike } from '../paper/paper.ts'
+import { applyStrike, checkStrike, splitIntoSortedLists } from '../paper/paper.ts'
 import type { StrikeSigner } from '../paper/waiting-strikes.ts'
 import { applies } from '../protocol-version.ts'
 import { countMadeStrikes } from '../record/course.ts'
@@ -92,10 +91,5 @@ export function splitIntoStrikeActs(
   voters: readonly Uint8Array[],
 ): readonly Strike[] {
   const step = requestsOf(record).strikeSteps[seatOf(record, registrar)] ?? 0
-  const sorted = voters.toSorted(compareCredentials)
-  return Array.from({ length: Math.ceil(sorted.length / MAX_STRIKES) }, (_, i) => ({
-    kind,
-    voters: sorted.slice(i * MAX_STRIKES, (i + 1) * MAX_STRIKES),
-    step,
-  }))
+  return splitIntoSortedLists(voters, MAX_STRIKES).map((list) => ({ kind, voters: list, step }))
 }

@@ -52,7 +52,7 @@ const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/^roll\//, 'roll-invalid'],
   [/#INCOMPLETE_POLL/, `draft-invalid ${BY_ACT}`],
   [/#(STATUS_ERRORS|actError|checkPossible)$/, BY_ACT],
-  [/#actsError$/, 'change-invalid roll-invalid'],
+  [/#signatureLimitError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
   [/#newTotalsError|paper-totals|paper-details|piles#/, 'totals-invalid'],
   [/^(requests|changes)\/|#unstruck\w*Error/, 'change-invalid'],

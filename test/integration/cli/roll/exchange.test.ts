@@ -291,7 +291,7 @@ describe('an exchange that was open for seconds', () => {
           holdExchange(chain, exchanges[0]!, voters.slice(missing))
           const { text } = await browser.open(`exchanged?election=${election.uuid}`)
           assert.match(text, /Codes on the list: 3/)
-          assert.equal(/less than a day: from .*\d:\d\d \(.*\) to .*\d:\d\d/.test(text), missing > 0)
+          assert.equal(/less than a day: from .*\d:\d\d.* to .*\d:\d\d/.test(text), missing > 0)
         },
         { registrars: 3 },
       ))

@@ -8,8 +8,8 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/validator-sets.ts',
-        find: 'const keys = validatorsAt(this.#chain.state(), height)',
-        replace: 'const keys = validatorsAt(this.#chain.state(), height - 1)',
+        find: 'return setOf(validatorsAt(this.#chain.state(), height))',
+        replace: 'return setOf(validatorsAt(this.#chain.state(), height - 1))',
       },
     ],
     convictedBy: ['validity', 'single-signing', 'justification'],

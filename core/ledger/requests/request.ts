@@ -18,7 +18,7 @@
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { makePlanChange } from '../changes/effects.ts'
-import { maxActsOf, openRequestsError, reasonError } from '../changes/requests.ts'
+import { concurrentRequestsError, maxActsOf, reasonError } from '../changes/requests.ts'
 import { credentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
@@ -283,7 +283,7 @@ function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['ki
 function waitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
   const asked = requestsOf(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
   const openActs = asked.map((waiting) => waiting.act)
-  return openRequestsError(act, openActs)
+  return concurrentRequestsError(act, openActs)
 }
 
 // ---- effects ----------------------------------------------------------------------------------------------

@@ -65,7 +65,10 @@ export function chainDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'transaction',
-        covers: 'core/ledger/transactions/transaction-ssz.ts decodeTransaction',
+        covers: [
+          'core/ledger/transactions/transaction-ssz.ts decodeTransaction',
+          'core/ledger/record/changes-ssz.ts decodePlanChange',
+        ],
         samples: transactions,
       },
       ledger.decodeTransaction,
@@ -425,7 +428,9 @@ export function paperDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'genesis file',
-        covers: 'core/ledger/genesis.ts parseGenesis',
+        covers: ['parseGenesis', 'parseParty', 'parsePublicKey'].map(
+          (name) => `core/ledger/genesis.ts ${name}`,
+        ),
         form: 'json',
         samples: [genesis, withAddresses].map(ledger.genesisFile),
       },

@@ -10,14 +10,16 @@ const PRESENCES = { up: 'ok', down: 'fail', unknown: 'unknown' } as const
 export function drawFacts(status: NodeStatus): HTMLElement {
   const { validators, quorum, height, now, blockTime, statuses = {}, peers, clients } = status
   const up = validators.filter(({ isSilent }) => !isSilent).length
-  const elections = Object.entries<number>(statuses).filter(([name, count]) => name !== 'open' && count > 0)
+  const others = Object.entries<number>(statuses)
+    .filter(([name, count]) => name !== 'open' && count > 0)
+    .map(([name, count]) => `${countText(count)} ${name}`)
   const facts = [
     ['Validators up', `${status.isCatchingUp ? '?' : up} of ${validators.length}`, `${quorum} needed`],
     ['Last block', countText(height), height === 0 ? 'none yet' : `${durationText(now - blockTime)} ago`],
     [
       'Open elections',
       countText(status.statuses?.open ?? 0),
-      elections.map(([name, count]) => `${countText(count)} ${name}`).join(', ') || 'no others',
+      others.length === 0 ? 'no others' : `and ${others.join(', ')}`,
     ],
     [
       'Connected nodes',

@@ -22,10 +22,11 @@ export function verdictOf({
   isResting,
 }: NodeStatus): Verdict {
   const reasons = [...new Set([waiting ?? [], situations.map(({ text }) => text)].flat())].map(asSentence)
-  if (situations.some(({ isWaiting }) => isWaiting))
+  const advice = checks.flatMap(({ ok, advice }) => (ok || advice === undefined ? [] : [asSentence(advice)]))
+  // Each turn of an absent proposer is a short stall. It is a failure only if it lasts until a check fails.
+  if (situations.some(({ code, isWaiting }) => isWaiting && (code !== 'stalled' || advice.length > 0)))
     return { state: 'fail', title: 'Not working: this node waits.', reasons }
 
-  const advice = checks.flatMap(({ ok, advice }) => (ok || advice === undefined ? [] : [asSentence(advice)]))
   if (advice.length > 0)
     return { state: 'fail', title: 'This node is not ready.', reasons: reasons.length > 0 ? reasons : advice }
 

@@ -1,7 +1,7 @@
 /** What the operator's dashboard concludes from the answers of a node's port. */
 import assert from 'node:assert/strict'
-import { fetchSnapshot } from '../../../apps/pages/operator/snapshot.ts'
-import { noAnswer } from '../../../apps/pages/operator/verdict.ts'
+import { fetchSnapshot, type NodeStatus } from '../../../apps/pages/operator/snapshot.ts'
+import { noAnswer, verdictOf } from '../../../apps/pages/operator/verdict.ts'
 
 describe('the dashboard', () => {
   const { fetch } = globalThis
@@ -22,4 +22,15 @@ describe('the dashboard', () => {
       const error = await fetchSnapshot(undefined).catch((caught: unknown) => caught)
       assert.equal(noAnswer(error, undefined).title, title)
     })
+
+  it('calls a stall a failure only if a check fails, and a missing quorum at once', () => {
+    const stateOf = (code: string, ok: boolean): string => {
+      const situations = [{ code, isWaiting: true, text: 'nothing was finalised' }]
+      const checks = [{ name: 'progress', ok, advice: 'call the others' }]
+      return verdictOf({ situations, checks, tasks: [], validators: [] } as unknown as NodeStatus).state
+    }
+    assert.equal(stateOf('stalled', true), 'warn')
+    assert.equal(stateOf('stalled', false), 'fail')
+    assert.equal(stateOf('no-quorum', true), 'fail')
+  })
 })

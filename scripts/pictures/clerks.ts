@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core'
 import { TEXTS } from '../../apps/locales/compiled/desk.ts'
 import { openTab } from '../../test/support/browser/clerk.ts'
-import { atADesk } from '../../test/support/desk/desk.ts'
+import { atADesk, type DeskScene } from '../../test/support/desk/desk.ts'
 import { aCouncilVote, castCouncilBallots } from '../../test/support/desk/short-paper.ts'
 import { extend } from '../../test/support/ledger/ledger-builders.ts'
 import { findAddress, press, runScene, type Studio, takeScreenshot, WINDOW } from './studio.ts'
@@ -26,7 +26,7 @@ async function showPractice(studio: Studio): Promise<void> {
 }
 
 function showShortPaper(studio: Studio): Promise<void> {
-  return atADesk(async ({ browser, chain }) => {
+  const show = async ({ browser, chain }: DeskScene): Promise<void> => {
     const vote = aCouncilVote(chain)
     castCouncilBallots(chain, vote)
     extend(chain, [], vote.closesAt)
@@ -42,7 +42,9 @@ function showShortPaper(studio: Studio): Promise<void> {
       await takeScreenshot(await open('count-others')),
     ]
     await studio.save('clerks-short-paper', screens, WINDOW)
-  })
+  }
+  // The first registrar's desk would ask for the voting codes, which this scene makes without a desk.
+  return atADesk(show, { registrar: 'registrar 2' })
 }
 
 await runScene(async (studio) => {

@@ -14,7 +14,9 @@ export function drawTracker(
 
     // The clipboard has only one number, so only one button says so.
     document.getElementById('copied')?.remove()
-    control.after(element('span', { id: 'copied', class: 'place unprinted' }, outcome))
+    const note = element('span', { id: 'copied', class: 'place unprinted' }, outcome)
+    control.after(note)
+    note.scrollIntoView({ block: 'nearest' })
     frame.say(outcome)
   }
   const control = button(texts().copy, copy, attributes)

@@ -23,7 +23,7 @@
  * A list of all executed transactions could not replace the steps, because an attacker could withhold a
  * transaction and send it much later.
  */
-import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
+import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
@@ -44,8 +44,8 @@ interface StepState extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
 /** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
 export function expectedStepOf(record: StepState, body: SteppedTransaction): number {
   if (!applies('steps', record)) return 0
-  const { draft, rolls, safeguards } = record
-  assert(safeguards !== undefined, 'the safeguards hold the steps')
+  const { draft, rolls } = record
+  const safeguards = record.safeguards!
 
   // The first piece of a roll, shuffle or decryption has advanced the step that its later pieces carry [S1].
   if (body.kind === 'mixingPart') {

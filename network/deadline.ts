@@ -67,7 +67,7 @@ function startDeadline(
   }
   const onParentAbort = (): void => {
     const aborted = parents.find((parent) => parent?.aborted)
-    end(abortErrorOf(aborted, what))
+    end(toAbortError(aborted, what))
   }
   const stop = (): void => {
     pause()
@@ -83,7 +83,7 @@ function startDeadline(
 }
 
 /** Returns the error for an aborted signal: its reason if that is a NetworkError, otherwise `aborted`. */
-export function abortErrorOf(signal: AbortSignal | undefined, what: string): NetworkError {
+export function toAbortError(signal: AbortSignal | undefined, what: string): NetworkError {
   const reason: unknown = signal?.reason
   return reason instanceof NetworkError ? reason : new NetworkError('aborted', `${what}: given up`, reason)
 }

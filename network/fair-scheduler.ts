@@ -16,7 +16,7 @@
  * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
 import { assert, LruMap } from '../core/base/index.ts'
-import { abortErrorOf } from './deadline.ts'
+import { toAbortError } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SCHEDULER_QUEUES, MAX_SLICE_MS, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'
 import type { FairScheduler, IsPersistentPeer } from './types.ts'
@@ -145,7 +145,7 @@ export function createFairScheduler(
 
   return (peer, work, signal) =>
     new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(abortErrorOf(signal, work))
+      if (signal?.aborted) return reject(toAbortError(signal, work))
       const group = isPersistent(peer) ? persistent : others
       const key = `${work} ${peer}`
       const begin = (): void => {
@@ -154,7 +154,7 @@ export function createFairScheduler(
       }
       const giveUp = (): void => {
         group.removeTurn(key, begin)
-        reject(abortErrorOf(signal, work))
+        reject(toAbortError(signal, work))
       }
 
       signal?.addEventListener('abort', giveUp, { once: true })

@@ -5,7 +5,7 @@
  */
 import { stat } from 'node:fs/promises'
 import { shell, unicodeText } from '../../core/base/index.ts'
-import { type KeyProtection, normalisePassphrase, passphraseError } from '../../node/home/index.ts'
+import { findPassphraseError, type KeyProtection, normalisePassphrase } from '../../node/home/index.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { readAtMost, readInput } from '../office/files/read-write.ts'
 import type { CommandContext } from './context.ts'
@@ -50,7 +50,7 @@ export async function newPassphrase(
       : await readPassphrase(file, context)
   if (file === undefined && (await typed('The same again: ', context, of, option)) !== passphrase)
     throw new OfficeError('passphrase-invalid', 'the two passphrases differ; nothing was written')
-  const fault = passphraseError(passphrase)
+  const fault = findPassphraseError(passphrase)
   if (fault !== undefined)
     throw new OfficeError('passphrase-invalid', `${file ?? 'what was typed'}: ${fault}; nothing was written`)
   return { passphrase, ...(scryptN === undefined ? {} : { scryptN }) }

@@ -8,7 +8,7 @@ import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX } from '../limits.ts'
-import { noResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
+import { createNoResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { TrustRoot } from '../types.ts'
 import { trustedStart } from './checkpoint.ts'
 import type { SignedHead } from './light-block.ts'
@@ -63,5 +63,5 @@ export async function fetchHeaderProof(
 
   const found = await peers.query(query, 1)
   const [first] = found.answers
-  return first === undefined ? { ok: false, error: noResponseError(found) } : ok(first.value)
+  return first === undefined ? { ok: false, error: createNoResponseError(found) } : ok(first.value)
 }

@@ -38,7 +38,7 @@ import {
 import { NetworkClock } from './network-clock.ts'
 import { ReachedHeights } from './reached-heights.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
-import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
+import { createForkError, type ForkEvidence, type LightStore, memoryLightStore } from './trusted-store.ts'
 import { isExpired } from './verify-header.ts'
 import { buildStoredHeaderProof, type HeaderProof } from './verify-sequential.ts'
 import { decodeLightTrace, lastBlockOf, lightBlockQuery } from './verify-skipping.ts'
@@ -195,9 +195,9 @@ export class HeaderClient {
   }
 
   /** The error with which calls fail after a fork, including one that has no proof at a single height. */
-  forkError(): ClientError | undefined {
+  createForkError(): ClientError | undefined {
     const fork = this.fork()
-    return fork === undefined ? this.#reached.fork : forkError(fork)
+    return fork === undefined ? this.#reached.fork : createForkError(fork)
   }
 
   /**
@@ -340,7 +340,7 @@ export class HeaderClient {
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
   #blockingError(): ClientError | undefined {
-    const fork = this.forkError()
+    const fork = this.createForkError()
     if (fork !== undefined) return fork
 
     const [newest, timing] = [this.head(), this.#ancestry.timing()]

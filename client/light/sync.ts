@@ -4,7 +4,12 @@ import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
-import { noResponseError, type PeerQuery, type PeerResponse, type PeerResponses } from '../rpc/peer-set.ts'
+import {
+  createNoResponseError,
+  type PeerQuery,
+  type PeerResponse,
+  type PeerResponses,
+} from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import type { TrustRoot } from '../types.ts'
 import type { AncestryVerifier } from './ancestry.ts'
@@ -92,12 +97,12 @@ export async function syncToLatest(
     found = await askPeers(LIGHT_PEERS_MAX)
 
   signal?.throwIfAborted()
-  const fork = asker.light.forkError()
+  const fork = asker.light.createForkError()
   if (fork !== undefined) return { ok: false, error: fork }
 
   const shown = sortHighestFirst(found)
   const best = shown[0]?.value
-  if (best === undefined) return { ok: false, error: noResponseError(found) }
+  if (best === undefined) return { ok: false, error: createNoResponseError(found) }
   if (!ancestry.leadsToHead(best.target))
     return refuse(
       'untrusted-answer',

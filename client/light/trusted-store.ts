@@ -65,7 +65,7 @@ export interface ForkEvidence {
 }
 
 /** Returns the error with which every call fails once a fork is known. */
-export function forkError({ first, second, shownBy }: ForkEvidence): ClientError {
+export function createForkError({ first, second, shownBy }: ForkEvidence): ClientError {
   const [firstSource, secondSource] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
   return {
     code: 'fork',

@@ -70,7 +70,7 @@ import {
   READ_PEERS,
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
-import { noResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
+import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { CertifiedElection, ElectionWithCeremony, TrustRoot } from '../types.ts'
 import { backOffMs } from '../voting/schedule.ts'
 
@@ -204,10 +204,10 @@ export async function queryNewest<T extends ProvedValue<unknown>>(
  * because then nothing that it verified earlier can be trusted.
  */
 export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
-  const fork = light.forkError()
+  const fork = light.createForkError()
   if (fork !== undefined) throw errorOf(fork)
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
-  const error = errorOf(noResponseError(found))
+  const error = errorOf(createNoResponseError(found))
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
   else if (found.silent.some(({ isAway }) => isAway)) awayErrors.add(error)
   if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)

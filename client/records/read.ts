@@ -28,7 +28,7 @@ import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { type ChainReader, oneChunk, readElection } from '../queries/certified-reads.ts'
 import { readGenesis, readValidators } from '../queries/offices.ts'
-import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
+import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ActAuthors, actOf } from './acts.ts'
 import { readDays } from './days.ts'
@@ -212,7 +212,7 @@ export async function readHeights(
     },
   }
   const found = await reader.peers.query(query, peers)
-  if (found.answers.length === 0) throw errorOf(noResponseError(found))
+  if (found.answers.length === 0) throw errorOf(createNoResponseError(found))
   const ends = found.answers.map(({ value }) =>
     value.length < MAX_ACT_HEIGHTS ? Number.MAX_SAFE_INTEGER - 1 : value.at(-1)!,
   )

@@ -429,7 +429,7 @@ function groupOutcomes<T>(
 }
 
 /** Explains why no peer gave a response that passed its check. */
-export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<unknown>): ClientError {
+export function createNoResponseError({ lies, silent, unknownVersion }: PeerResponses<unknown>): ClientError {
   if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
   if (lies.length > 0)
     return {

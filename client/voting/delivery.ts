@@ -35,7 +35,7 @@ import {
   queryBallot,
   queryPeer,
 } from '../queries/certified-reads.ts'
-import { noResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
+import { createNoResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
 import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, withOwnMessage } from './rejections.ts'
@@ -192,7 +192,7 @@ class Delivery {
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
-      const fork = light.forkError()
+      const fork = light.createForkError()
       if (fork !== undefined) throw errorOf(fork)
       if (this.#cast !== undefined) return this.#cast
       if (this.#failure !== undefined) throw this.#failure
@@ -405,7 +405,8 @@ class Delivery {
   /** Throws if no peer has the ballot, and all peers have lied or most give one reason that has no proof. */
   #requireHope(): void {
     if (this.#takenBy.size > 0 || this.#search !== 'done') return
-    if (this.#asked.size === 0) throw errorOf(noResponseError({ answers: [], lies: this.#lies, silent: [] }))
+    if (this.#asked.size === 0)
+      throw errorOf(createNoResponseError({ answers: [], lies: this.#lies, silent: [] }))
     if (!this.#schedule.hasHeardAll(this.#reader.now())) return
     const asked = [...this.#asked.values()]
     const silent = asked.filter(({ outcome }) => outcome === undefined).length

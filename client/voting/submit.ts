@@ -21,7 +21,7 @@ import {
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
 import { type ChainReader, oneChunk } from '../queries/certified-reads.ts'
-import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
+import { createNoResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { SubmitResponse } from '../types.ts'
 
 /**
@@ -53,7 +53,7 @@ export async function submit(
     // If no peer gave a valid response, report `no-peer` as long as at least one was silent, even if another
     // lied. The silent peer might answer next time.
     if (found.answers.length === 0)
-      throw errorOf(noResponseError(found.silent.length > 0 ? { ...found, lies: [] } : found))
+      throw errorOf(createNoResponseError(found.silent.length > 0 ? { ...found, lies: [] } : found))
     silent = Math.max(silent, found.silent.length)
     for (const { peer, value } of found.answers) {
       const outcomes = byPeer.get(peer) ?? transactions.map(() => NO_ANSWER)

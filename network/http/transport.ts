@@ -4,7 +4,7 @@
  * serves no requests and takes no part in gossip.
  */
 
-import { abortErrorOf, createDeadline, type RestartableDeadline } from '../deadline.ts'
+import { createDeadline, type RestartableDeadline, toAbortError } from '../deadline.ts'
 import { webPath } from '../protocol-ids.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
@@ -156,7 +156,7 @@ async function* receiveChunks(
     await reader.read()
   } catch (error) {
     if (error instanceof NetworkError) throw error
-    if (signal.aborted) throw abortErrorOf(signal, protocol)
+    if (signal.aborted) throw toAbortError(signal, protocol)
     throw new NetworkError('unreachable', `${protocol}: no connection to the server`, error)
   }
 }

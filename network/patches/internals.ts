@@ -32,12 +32,12 @@ export function internalsOf<T extends object>(object: unknown, what: string, mem
 }
 
 function checkMembers(object: unknown, path: string, members: AnyMembers): void {
-  if (kindOf(object) !== 'object') throw missingMemberError(path, 'object')
+  if (kindOf(object) !== 'object') throw createLibp2pChangedError(path, 'object')
   for (const [name, expected] of Object.entries(members)) {
     const value = (object as Record<string, unknown>)[name]
     if (typeof expected === 'object') checkMembers(value, `${path}.${name}`, expected)
     else if (expected === 'declared' ? !(name in (object as object)) : kindOf(value) !== expected)
-      throw missingMemberError(`${path}.${name}`, expected)
+      throw createLibp2pChangedError(`${path}.${name}`, expected)
   }
 }
 
@@ -47,6 +47,6 @@ function kindOf(value: unknown): string {
   return value === null ? 'null' : typeof value
 }
 
-function missingMemberError(path: string, kind: Kind): AssertionFailure {
+function createLibp2pChangedError(path: string, kind: Kind): AssertionFailure {
   return new AssertionFailure(`libp2p has changed: a patch needs ${path} (${kind}); update network/patches`)
 }

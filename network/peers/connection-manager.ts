@@ -10,7 +10,7 @@
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { abortErrorOf, createDeadline, orAborted, sleep } from '../deadline.ts'
+import { createDeadline, orAborted, sleep, toAbortError } from '../deadline.ts'
 import { explainDialError } from '../errors.ts'
 import type { Libp2pOptions } from '../hosts/host.ts'
 import type { Libp2pNode } from '../hosts/libp2p-node.ts'
@@ -223,7 +223,7 @@ export class ConnectionManager {
     try {
       await orAborted(this.#identify(connection), signal)
     } catch (error) {
-      if (signal.aborted) throw abortErrorOf(signal, what)
+      if (signal.aborted) throw toAbortError(signal, what)
       throw new NetworkError(
         'refused',
         `${what}: the peer does not belong to this network, or it refuses this host`,

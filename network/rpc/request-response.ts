@@ -9,7 +9,7 @@ import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
 import { pipe } from 'it-pipe'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { abortErrorOf, createDeadlineFactory } from '../deadline.ts'
+import { createDeadlineFactory, toAbortError } from '../deadline.ts'
 import type { TunedLimits } from '../tuning.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
 import { coalesce } from './coalesce.ts'
@@ -150,7 +150,7 @@ function asFramingError(error: unknown, what: string): NetworkError | undefined 
 
 function asNetworkError(error: unknown, what: string, signal?: AbortSignal): NetworkError {
   if (error instanceof NetworkError) return error
-  if (signal?.aborted) return abortErrorOf(signal, what)
+  if (signal?.aborted) return toAbortError(signal, what)
   switch (error instanceof Error ? error.name : '') {
     case 'UnsupportedProtocolError':
       return new NetworkError(

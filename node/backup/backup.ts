@@ -158,7 +158,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
 
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listDamageOfCopy(checked)
-    if (damage !== undefined) throw damagedCopyError(withHomePaths(damage), options)
+    if (damage !== undefined) throw createDamagedCopyError(withHomePaths(damage), options)
     const { isLocked, faults, trust } = checked.files
     if (isLocked && options.keep !== undefined)
       throw new NodeError(
@@ -195,7 +195,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
   })
 }
 
-function damagedCopyError(what: string, { home, out }: BackupOptions): NodeError {
+function createDamagedCopyError(what: string, { home, out }: BackupOptions): NodeError {
   return new NodeError(
     'storage-damaged',
     `no backup was made, because the copy is damaged: ${what}. Keep your older backups. ` +
@@ -222,7 +222,7 @@ async function copyChain(draft: string, options: BackupOptions): Promise<void> {
   }).catch((error: unknown) => {
     const isHeadless = error instanceof StorageError && error.code === 'missing'
     const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : damageOf(error)
-    throw what === undefined ? error : damagedCopyError(what, options)
+    throw what === undefined ? error : createDamagedCopyError(what, options)
   })
 }
 

@@ -102,21 +102,24 @@ export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, CodedE
 export async function loadManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
   const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
-    throw invalidBackup(`there is no ${path}: a backup is the directory that psephos backup made`, error)
+    throw createInvalidBackupError(
+      `there is no ${path}: a backup is the directory that psephos backup made`,
+      error,
+    )
   })
 
   try {
     if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
-      throw invalidBackup(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
+      throw createInvalidBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
     const manifest = decodeManifest(new Uint8Array(await file.readFile()))
-    if (!manifest.ok) throw invalidBackup(manifest.error.detail)
+    if (!manifest.ok) throw createInvalidBackupError(manifest.error.detail)
     return manifest.value
   } finally {
     await file.close()
   }
 }
 
-export function invalidBackup(what: string, cause?: unknown): NodeError {
+export function createInvalidBackupError(what: string, cause?: unknown): NodeError {
   return new NodeError('backup-invalid', `${what}; use an older backup`, cause)
 }
 

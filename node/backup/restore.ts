@@ -23,7 +23,7 @@ import { throwNodeError } from '../system/process/lifetime.ts'
 import {
   type BackupManifest,
   copyInto,
-  invalidBackup,
+  createInvalidBackupError,
   loadManifest,
   requireRoom,
   syncAndHashFiles,
@@ -116,7 +116,7 @@ export async function unpackBackup(
   const first = wrong.find((path) => !isOfChain(path)) ?? wrong[0]
   if (first !== undefined) {
     const what = hashes.has(first) ? 'was changed after the backup' : 'is missing or cannot be read'
-    throw restoreError(`${join(backup, first)} ${what}`, isOfChain(first))
+    throw createRestoreError(`${join(backup, first)} ${what}`, isOfChain(first))
   }
 
   const checked = await checkHome(draft, { onHeight })
@@ -124,11 +124,11 @@ export async function unpackBackup(
   const what = damage?.replaceAll(draft, backup) ?? findContradiction(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
-  throw restoreError(what, checked.chain.count > 0 && more.length === 0)
+  throw createRestoreError(what, checked.chain.count > 0 && more.length === 0)
 }
 
-function restoreError(what: string, isOnlyChain: boolean): NodeError {
-  const { code, message } = invalidBackup(what)
+function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
+  const { code, message } = createInvalidBackupError(what)
   const keys = '. If there is none, psephos restore --without-chain saves the keys and settings'
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }

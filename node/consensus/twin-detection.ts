@@ -152,12 +152,12 @@ export class TwinDetector {
     logger.error('another process signs with the key of this validator', fields)
 
     const heard = `the key of this validator has signed ${describeSlot(slot)}`
-    onFailure(keyInUse(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
+    onFailure(createKeyInUseError(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
   }
 }
 
 /** Creates the error that stops a validator with a twin. `nodeError` adds the command that comes next. */
-export function keyInUse(finding: string): NodeError {
+export function createKeyInUseError(finding: string): NodeError {
   const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
   return new NodeError('key-in-use', `${finding}. ${advice}`)
 }

@@ -232,7 +232,7 @@ export async function readHome(directory: string): Promise<PublicHome> {
 
 export async function readAnyHome(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
   await stat(directory).catch((error: unknown) => {
-    throw unreadableError(directory, `there is no home directory at ${directory}`, error)
+    throw createUnreadableError(directory, `there is no home directory at ${directory}`, error)
   })
 
   await refuseBackup(directory)
@@ -315,12 +315,12 @@ export async function exists(path: string): Promise<boolean> {
 
 async function readHomeFile(path: string): Promise<Uint8Array> {
   const file = await readFile(path).catch((error: unknown) => {
-    throw unreadableError(path, `${path} cannot be read; is this a psephos home?`, error)
+    throw createUnreadableError(path, `${path} cannot be read; is this a psephos home?`, error)
   })
   return new Uint8Array(file)
 }
 
-function unreadableError(path: string, messageIfMissing: string, cause: unknown): NodeError {
+function createUnreadableError(path: string, messageIfMissing: string, cause: unknown): NodeError {
   if (!(cause instanceof Error && 'code' in cause && cause.code === 'EACCES'))
     return new NodeError('home-missing', messageIfMissing, cause)
   return new NodeError(

@@ -12,10 +12,10 @@ export {
 } from '../keys/keys.ts'
 export {
   decodeKeystore,
+  findPassphraseError,
   isKeystore,
   type KeyProtection,
   normalisePassphrase,
-  passphraseError,
 } from '../keys/keystore.ts'
 export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
 export { createPracticeKey, refusePracticeKey } from '../keys/practice.ts'

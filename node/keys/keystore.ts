@@ -218,7 +218,7 @@ export function normalisePassphrase(text: string): string {
   return text.replace(/\r?\n$/, '').normalize('NFKC')
 }
 
-export function passphraseError(passphrase: string): string | undefined {
+export function findPassphraseError(passphrase: string): string | undefined {
   const { length } = [...passphrase]
   if (length < MIN_PASSPHRASE_LENGTH || length > MAX_PASSPHRASE_LENGTH)
     return `a passphrase has ${MIN_PASSPHRASE_LENGTH} to ${MAX_PASSPHRASE_LENGTH} characters, this one has ${length}`

@@ -93,7 +93,7 @@ export async function checkChain(
   const sets = await tryCheck(async () => {
     const stored = await loadStoredSets(store, trust)
     if (stored === undefined)
-      throw damageError('its blocks do not announce the validators that its state names')
+      throw createDamageError('its blocks do not announce the validators that its state names')
     return stored
   })
 
@@ -115,7 +115,7 @@ export async function checkChain(
           header.height !== current ||
           (expectedParent !== undefined && !equalBytes(header.parent, expectedParent))
         )
-          throw damageError(`block ${current} does not follow block ${current - 1}`)
+          throw createDamageError(`block ${current} does not follow block ${current - 1}`)
       })
       await checkCertificateAndIndexes(store, current, sets?.rules, tryCheck)
     }
@@ -138,7 +138,7 @@ async function checkEndedLists(
     if (coversLists(unchanged, index) || !isEvicted(state, uuid)) continue
     await tryCheck(async () => {
       const lists = await loadLists(state, uuid, (range) => store.stateEntries(range))
-      if (!lists.ok) throw damageError(`the stored state: ${lists.error.detail}`)
+      if (!lists.ok) throw createDamageError(`the stored state: ${lists.error.detail}`)
     })
   }
 }
@@ -147,7 +147,7 @@ async function loadWholeBlock(store: ChainStore, height: number): Promise<Block>
   const stored = await store.loadBlock(height)
   const block = stored === undefined ? undefined : decodeBlock(stored.block)
   if (block === undefined || !block.ok || !matchesTransactionsRoot(block.value))
-    throw damageError(`block ${height} cannot be read`)
+    throw createDamageError(`block ${height} cannot be read`)
   return block.value
 }
 
@@ -162,12 +162,12 @@ async function checkCertificateAndIndexes(
     // Skip the signature check if the validator sets could not be loaded. `checkChain` has already reported
     // that fault.
     if (stored === undefined || (rules !== undefined && !verifyCertifiedBlock(stored, rules).ok))
-      throw unsignedError(height)
+      throw createUnsignedBlockError(height)
   })
 
   const block = stored && decodeWholeBlock(stored.block)
   await tryCheck(async () => {
-    if (!block?.ok) throw damageError(`block ${height} cannot be read`)
+    if (!block?.ok) throw createDamageError(`block ${height} cannot be read`)
   })
   if (!block?.ok) return
 
@@ -179,13 +179,13 @@ async function checkCertificateAndIndexes(
     await tryCheck(async () => {
       const locations = await store.findLocations(hash)
       if (!locations.some((location) => location.height === height && location.index === index))
-        throw damageError(`the index does not have transaction ${toHex(hash)} of block ${height}`)
+        throw createDamageError(`the index does not have transaction ${toHex(hash)} of block ${height}`)
     })
 
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
     await tryCheck(async () => {
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
-        throw damageError(`the index of elections does not have block ${height}`)
+        throw createDamageError(`the index of elections does not have block ${height}`)
     })
 }
 
@@ -202,7 +202,7 @@ export async function loadCheckedState(
     undefined,
     cache,
   )
-  if (!state.ok) throw damageError(`the stored state: ${state.error.detail}`)
+  if (!state.ok) throw createDamageError(`the stored state: ${state.error.detail}`)
 
   const height = store.height()
   const header = height === 0 ? undefined : (await loadWholeBlock(store, height)).header
@@ -210,9 +210,9 @@ export async function loadCheckedState(
     state.value.head.height !== height ||
     !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
   )
-    throw damageError(`the stored state is not that of block ${height}`)
+    throw createDamageError(`the stored state is not that of block ${height}`)
   if (header !== undefined && !equalBytes(header.stateRoot, stateRoot(state.value)))
-    throw damageError(`the stored state has not the root of block ${height}`)
+    throw createDamageError(`the stored state has not the root of block ${height}`)
   return state.value
 }
 
@@ -222,12 +222,12 @@ export async function loadCheckedState(
  */
 const PREFIX = 'the database does not add up: '
 
-function damageError(what: string): NodeError {
+function createDamageError(what: string): NodeError {
   return new NodeError('storage-damaged', `${PREFIX}${what}`)
 }
 
-function unsignedError(height: number): NodeError {
-  return damageError(`no quorum signed block ${height} as it is stored`)
+function createUnsignedBlockError(height: number): NodeError {
+  return createDamageError(`no quorum signed block ${height} as it is stored`)
 }
 
 export interface StoredSets {

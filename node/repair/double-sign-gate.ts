@@ -36,7 +36,7 @@ import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { slotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
-import { keyInUse } from '../consensus/twin-detection.ts'
+import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import { isBarred } from '../consensus/wal-record.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
@@ -120,7 +120,7 @@ export class DoubleSignGate {
 
     if (twin === undefined) return
     await guards.markKeyInUse()
-    throw keyInUse(`another process answers as this validator at ${twin}`)
+    throw createKeyInUseError(`another process answers as this validator at ${twin}`)
   }
 
   async stop(): Promise<void> {
@@ -445,7 +445,9 @@ export class DoubleSignGate {
     if (this.#standstill?.height !== height)
       this.#standstill = { height, since: now, growths: (this.#standstill?.growths ?? -1) + 1 }
     if (this.#standstill.growths > MAX_UNEXPLAINED_GROWTHS) {
-      onFailure(keyInUse('blocks become final without this node, although each of them needs its key'))
+      onFailure(
+        createKeyInUseError('blocks become final without this node, although each of them needs its key'),
+      )
       return false
     }
 

@@ -1,7 +1,7 @@
 /** Reads the files with which `psephos repair --backup` replaces damaged ones, and checks that they fit. */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type BackupManifest, hashIn, invalidBackup, loadManifest } from '../backup/manifest.ts'
+import { type BackupManifest, createInvalidBackupError, hashIn, loadManifest } from '../backup/manifest.ts'
 import { asCaller } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
@@ -26,12 +26,13 @@ export async function loadReplacementFiles(
   const comparisons = ['peer-id', 'card.json', 'keys/network.key'].map((path) =>
     isAsInBackup(home, manifest, path),
   )
-  if (!(await Promise.all(comparisons)).includes(true)) throw invalidBackup(`${backup} is of another home`)
+  if (!(await Promise.all(comparisons)).includes(true))
+    throw createInvalidBackupError(`${backup} is of another home`)
 
   const files = new Map<string, Uint8Array>()
   for (const path of paths) {
     if (!(await isAsInBackup(backup, manifest, path)))
-      throw invalidBackup(`${join(backup, path)} is missing, or was changed after the backup`)
+      throw createInvalidBackupError(`${join(backup, path)} is missing, or was changed after the backup`)
     files.set(path, await asCaller(backup, () => readFile(join(backup, path))))
   }
 
@@ -40,7 +41,7 @@ export async function loadReplacementFiles(
     const { faults } = await checkFiles(home, { ask, replaced: { backup, paths: keys } })
     // If another file is taken as well, that one may be the cause. The next repair shows it.
     const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
-    if (fault !== undefined) throw invalidBackup(fault.what)
+    if (fault !== undefined) throw createInvalidBackupError(fault.what)
   }
   if (paths.includes(SEED)) await refuseForgottenMonths(home, manifest)
 
@@ -55,5 +56,7 @@ export async function loadReplacementFiles(
 async function refuseForgottenMonths(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
     if (/^\d+-\d+\.json$/.test(name) && hashIn(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined)
-      throw invalidBackup('this backup has month keys that the trustee has forgotten since, so destroy it')
+      throw createInvalidBackupError(
+        'this backup has month keys that the trustee has forgotten since, so destroy it',
+      )
 }

@@ -22,7 +22,7 @@ import {
   systemFiles,
   type WriteAheadLog,
 } from '../../storage/index.ts'
-import { keyInUse } from '../consensus/twin-detection.ts'
+import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
 import { type DataPaths, dataPaths, exists } from '../home/home.ts'
 import { type CleanStop, loadCleanStop, saveCleanStop } from './clean-stop.ts'
@@ -75,7 +75,7 @@ export class HomeGuards implements Guards {
     const hasMark = async (path: string): Promise<boolean> =>
       (await files.read(path, MAX_MARK_BYTES)) !== undefined
     if (await hasMark(paths.keyInUse))
-      throw keyInUse('an earlier run has found another process with this key')
+      throw createKeyInUseError('an earlier run has found another process with this key')
 
     guards.#isLocked = await hasMark(paths.restored)
     if (guards.#isLocked) {

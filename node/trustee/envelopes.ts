@@ -134,17 +134,18 @@ export class EnvelopeHandler {
     const { chain, ballots, sealer } = this.#dependencies
     let state = chain.state()
     const record = electionRecord(state, uuid)
-    if (record?.returnKey === undefined) throw refusalError('this node knows no key of return codes for it')
-    if (isVoid(record)) throw refusalError('the election is cancelled or abandoned')
+    if (record?.returnKey === undefined)
+      throw createRefusalError('this node knows no key of return codes for it')
+    if (isVoid(record)) throw createRefusalError('the election is cancelled or abandoned')
 
     const member = this.#members.get(uuid) ?? this.#openMemberShare(record) ?? 'none'
     this.#members.set(uuid, member)
-    if (member === 'none') throw refusalError('this node has no share of the key of the return codes')
+    if (member === 'none') throw createRefusalError('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
 
     if (isEvicted(state, uuid)) state = (await chain.loadSnapshot(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
-    if (id === undefined) throw refusalError('no ballot of this credential counts')
+    if (id === undefined) throw createRefusalError('no ballot of this credential counts')
 
     const seal: Seal = async () => {
       const { networkId } = this.#options
@@ -168,7 +169,7 @@ export class EnvelopeHandler {
     signal: AbortSignal,
   ): Promise<Uint8Array> {
     const leave = await this.#sealing.enter(administrator, signal)
-    if (leave === undefined) throw busyError()
+    if (leave === undefined) throw createBusyError()
 
     try {
       if (latest.answer !== undefined) return latest.answer
@@ -185,11 +186,13 @@ export class EnvelopeHandler {
     const hosts = this.#olderHosts
     const waitingOfHost = hosts.filter((other) => other === host).length
     if (hosts.length >= limits.MAX_OLDER_REQUESTS || waitingOfHost >= limits.MAX_OLDER_HOST_REQUESTS)
-      throw busyError()
+      throw createBusyError()
 
     hosts.push(host)
     try {
-      return await this.#older.runExclusive(() => (signal.aborted ? Promise.reject(busyError()) : seal()))
+      return await this.#older.runExclusive(() =>
+        signal.aborted ? Promise.reject(createBusyError()) : seal(),
+      )
     } finally {
       hosts.splice(hosts.indexOf(host), 1)
     }
@@ -222,10 +225,10 @@ export class EnvelopeHandler {
   }
 }
 
-function refusalError(reason: string): NetworkError {
+function createRefusalError(reason: string): NetworkError {
   return new NetworkError('refused', reason)
 }
 
-function busyError(): NetworkError {
-  return refusalError('busy: too many requests for envelopes, try again later')
+function createBusyError(): NetworkError {
+  return createRefusalError('busy: too many requests for envelopes, try again later')
 }

@@ -65,7 +65,7 @@ const STATUS_ERRORS: Readonly<Record<ElectionStatus, string>> = {
  * Describes why an election's status allows no such act at `time`; undefined if it does. Past its closing, an
  * election counts as closed even if no block has closed it yet.
  */
-export function statusError(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
+export function findStatusError(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
   const recorded = statusOf(record)
   const isPastClosing = recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record))
   const status = isPastClosing ? 'closed' : recorded
@@ -73,7 +73,7 @@ export function statusError(record: ElectionRecord, kind: Act['kind'], time: num
 }
 
 /** Describes why an election of protocol version 4 is past the time for a change. */
-function olderPhaseError(record: ElectionRecord, { kind }: PlanChange): string | undefined {
+function findOlderPhaseError(record: ElectionRecord, { kind }: PlanChange): string | undefined {
   const { phase } = record
   if (phase === 'abandoned') return 'the election is cancelled or abandoned'
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
@@ -101,8 +101,8 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (change.kind === 'cancel' && canBeVoided(record)) return undefined
 
   const phaseError = applies('endings', record)
-    ? statusError(record, change.kind, time)
-    : olderPhaseError(record, change)
+    ? findStatusError(record, change.kind, time)
+    : findOlderPhaseError(record, change)
   if (phaseError !== undefined) return phaseError
 
   if (change.kind === 'cancel')
@@ -115,18 +115,18 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
 
   switch (change.kind) {
     case 'open':
-      return openingError(record, time)
+      return findOpeningError(record, time)
     case 'close':
-      return closingError(record, time)
+      return findClosingError(record, time)
     case 'move':
-      return moveError(record, change, time)
+      return findMoveError(record, change, time)
     case 'withdraw':
-      return withdrawalError(record, change)
+      return findWithdrawalError(record, change)
     case 'replace':
     case 'proxy':
     case 'add':
     case 'remove':
-      return voterChangeError(record, change, time)
+      return findVoterChangeError(record, change, time)
     default:
       return unreachable(change)
   }
@@ -156,7 +156,7 @@ export function countChanges(record: ElectionRecord, kind: PlanChange['kind']): 
   return course.madeChanges(record).filter(({ request }) => request.change.kind === kind).length
 }
 
-function openingError(record: ElectionRecord, time: number): string | undefined {
+function findOpeningError(record: ElectionRecord, time: number): string | undefined {
   if (record.course?.awaitsOpening !== true) return 'the election does not wait to be opened by hand'
   if (isRoster(record)) return 'this election only holds the roll of a meeting; open a motion'
   if (record.phase !== 'frozen') return 'the election lacks its key or its roll'
@@ -165,7 +165,7 @@ function openingError(record: ElectionRecord, time: number): string | undefined 
 
 const FIXED_CLOSING = 'the draft does not allow another closing'
 
-function closingError(record: ElectionRecord, time: number): string | undefined {
+function findClosingError(record: ElectionRecord, time: number): string | undefined {
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
   if (record.phase !== 'open') return 'the election has not opened'
@@ -175,11 +175,11 @@ function closingError(record: ElectionRecord, time: number): string | undefined 
 
   const closesAt = time + limits.CLOSING_NOTICE_MS
   return closesAt < course.closingOf(record)
-    ? newClosingError(record, closing, closesAt)
+    ? findNewClosingError(record, closing, closesAt)
     : 'the voting has ended'
 }
 
-function moveError(
+function findMoveError(
   record: ElectionRecord,
   { from, to }: Extract<PlanChange, { kind: 'move' }>,
   time: number,
@@ -193,10 +193,10 @@ function moveError(
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
   if (countChanges(record, 'move') >= limits.MAX_MOVES)
     return `the closing has moved ${limits.MAX_MOVES} times`
-  return newClosingError(record, closing, to)
+  return findNewClosingError(record, closing, to)
 }
 
-function newClosingError(record: ElectionRecord, range: ClosingRange, to: number): string | undefined {
+function findNewClosingError(record: ElectionRecord, range: ClosingRange, to: number): string | undefined {
   if (to < range.earliest) return 'that is before the earliest closing that the draft states'
   if (to > range.latest) return 'that is after the latest closing that the draft states'
 
@@ -206,7 +206,7 @@ function newClosingError(record: ElectionRecord, range: ClosingRange, to: number
     : undefined
 }
 
-function withdrawalError(
+function findWithdrawalError(
   record: ElectionRecord,
   { question, answer, candidate }: Withdrawal,
 ): string | undefined {
@@ -242,7 +242,7 @@ export function maxRemovals(record: ElectionRecord): number {
   return applies('removals', record) ? limits.MAX_REMOVALS : (course.provisionsOf(record).spares ?? 0)
 }
 
-function voterChangeError(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
+function findVoterChangeError(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
   const max = maxRemovals(record)
   if (course.provisionsOf(record).spares === undefined && ('spare' in change || max === 0))
     return 'the draft allows no spare codes, so its voters cannot change'

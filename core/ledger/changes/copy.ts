@@ -29,7 +29,7 @@ export function canBeCopied(record: ElectionRecord): boolean {
 }
 
 /** Describes why a draft cannot be the copy that it claims to be; undefined if it can, or claims nothing. */
-export function copyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   if (corrects === undefined) return undefined
 
@@ -51,7 +51,7 @@ export function copyError(copy: WithCompanion, find: FindElection): string | und
  * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
  * original's place, so a poll or series would not find the new copy.
  */
-export function copyOfCopyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findCopyOfCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined || original.roll !== undefined) return undefined
@@ -63,7 +63,7 @@ export function copyOfCopyError(copy: WithCompanion, find: FindElection): string
 }
 
 /** Describes why a draft cannot be the copy of an electorate, from protocol version 6 on. */
-export function pollCopyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findPollCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined

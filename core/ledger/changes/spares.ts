@@ -100,7 +100,7 @@ export function setSparesAside(
 }
 
 /** Describes why the credentials of a change do not fit the roll; undefined if they do. */
-export function credentialsError(election: ElectionState, change: VoterChange): string | undefined {
+export function findCredentialsError(election: ElectionState, change: VoterChange): string | undefined {
   const { record } = election
   const { roll, voter, spare } = findRollIndexes(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))

@@ -28,12 +28,12 @@ import { leaveOutTrustees, memberNumber, recordCeremonyPart, sharesRoot } from '
 import { startGracePeriodIfDue } from './grace-period.ts'
 import {
   authorPlaceOf,
-  certificateError,
-  complaintError,
-  dealingError,
+  findCertificateError,
+  findComplaintError,
+  findDealingError,
+  findMandatoryKeyError,
+  findMemberKeyError,
   findProvenFault,
-  mandatoryKeyError,
-  memberKeyError,
 } from './verify-proofs.ts'
 
 export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
@@ -46,7 +46,7 @@ export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
       part: 'certificate',
       name: 'certificate',
     }),
-  proofs: defineProofs('ceremony-invalid', certificateError),
+  proofs: defineProofs('ceremony-invalid', findCertificateError),
   apply: applyCertificate,
   cost: 'none',
 }
@@ -70,7 +70,7 @@ export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
   since: 1,
   phases: ['draft'],
   check: checkDealing,
-  proofs: defineProofs('ceremony-invalid', dealingError),
+  proofs: defineProofs('ceremony-invalid', findDealingError),
   apply: applyDealing,
   cost: ({ shares, polynomial }) => 2 * shares.length + Math.floor(polynomial.length / POINT_BYTES),
 }
@@ -80,7 +80,7 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   phases: ['draft'],
   check: (election, act) =>
     checkTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
-  proofs: defineProofs('key-invalid', mandatoryKeyError),
+  proofs: defineProofs('key-invalid', findMandatoryKeyError),
   apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
   cost: 'none',
 }
@@ -90,7 +90,7 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   phases: ['draft'],
   check: (election, act) =>
     checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
-  proofs: defineProofs('ceremony-invalid', memberKeyError),
+  proofs: defineProofs('ceremony-invalid', findMemberKeyError),
   apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
@@ -104,7 +104,7 @@ export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   since: 1,
   phases: ['draft'],
   check: checkComplaint,
-  proofs: defineProofs('ceremony-invalid', complaintError),
+  proofs: defineProofs('ceremony-invalid', findComplaintError),
   apply: applyComplaint,
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)

@@ -38,7 +38,7 @@ function memberAt({ members }: Ceremony, number: number): CeremonyMember {
 }
 
 /** Verifies that a certificate is signed with its own key. */
-export function certificateError(
+export function findCertificateError(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
 ): string | undefined {
@@ -52,7 +52,7 @@ export function certificateError(
 }
 
 /** Verifies that a dealing opens its commitment, has a valid polynomial, and has well-formed shares. */
-export function dealingError(
+export function findDealingError(
   election: ElectionState,
   act: TransactionOf<'ceremonyDealing'>,
   networkId: Uint8Array,
@@ -81,7 +81,7 @@ export function dealingError(
 }
 
 /** Verifies that a mandatory trustee knows its private key, and has committed to the public one. */
-export function mandatoryKeyError(
+export function findMandatoryKeyError(
   election: ElectionState,
   act: TransactionOf<'trusteeKey'>,
   networkId: Uint8Array,
@@ -99,7 +99,7 @@ export function mandatoryKeyError(
 }
 
 /** Verifies that a member's public key share follows from all dealings. */
-export function memberKeyError(
+export function findMemberKeyError(
   election: ElectionState,
   act: TransactionOf<'ceremonyKey'>,
 ): string | undefined {
@@ -115,7 +115,7 @@ export function memberKeyError(
 }
 
 /** Verifies a complaint. It is valid even if it proves that the accuser, not the dealer, is at fault. */
-export function complaintError(
+export function findComplaintError(
   election: ElectionState,
   act: TransactionOf<'ceremonyComplaint'>,
 ): string | undefined {

@@ -17,7 +17,7 @@ const DAY_MS = 86_400_000
  * Describes which of the administrator's limits this draft would exceed in a block at `time`; undefined if
  * none.
  */
-export function quotaError(
+export function findQuotaError(
   state: State,
   administrator: Uint8Array,
   drafted: SizedRecord,

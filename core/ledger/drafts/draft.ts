@@ -79,29 +79,29 @@ function hasTooDeepExtra(question: AnyQuestion): boolean {
 
 function checkForm(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
   const error =
-    textsError(draft) ??
-    questionsError(questions) ??
-    keysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
-    thresholdError(draft) ??
-    trusteesError(draft) ??
-    timesError(draft) ??
-    sizeError(draft)
+    findTextsError(draft) ??
+    findQuestionsError(questions) ??
+    findKeysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
+    findThresholdError(draft) ??
+    findTrusteesError(draft) ??
+    findTimesError(draft) ??
+    findSizeError(draft)
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
-function textsError(draft: ElectionDraft): string | undefined {
+function findTextsError(draft: ElectionDraft): string | undefined {
   if (draft.uuid.length > limits.MAX_UUID_LENGTH || !isUuid(draft.uuid))
     return `the uuid must be 14 to ${limits.MAX_UUID_LENGTH} base58 characters`
   if (draft.name.length === 0) return 'the name is empty'
   return (
-    textError('the name', draft.name) ??
-    textError('the description', draft.description, limits.MAX_DESCRIPTION_BYTES) ??
-    textError("the administrator's name", draft.administratorName ?? '') ??
-    textError("the credential authority's name", draft.credentialAuthorityName ?? '')
+    findTextError('the name', draft.name) ??
+    findTextError('the description', draft.description, limits.MAX_DESCRIPTION_BYTES) ??
+    findTextError("the administrator's name", draft.administratorName ?? '') ??
+    findTextError("the credential authority's name", draft.credentialAuthorityName ?? '')
   )
 }
 
-function textError(label: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
+function findTextError(label: string, text: string, maxBytes = limits.MAX_TEXT_BYTES): string | undefined {
   if (!fitsInUtf8(text, maxBytes)) return `${label} must be a text of at most ${maxBytes} bytes in UTF-8`
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them
   if (/[\u0000-\u0008\u000b-\u001f\u007f]/.test(text)) return `${label} has control characters`
@@ -115,11 +115,11 @@ function fitsInUtf8(text: string, maxBytes: number): boolean {
   return bytes.length <= maxBytes && fromUtf8(bytes) === text
 }
 
-function questionsError(questions: readonly AnyQuestion[]): string | undefined {
+function findQuestionsError(questions: readonly AnyQuestion[]): string | undefined {
   if (questions.length === 0 || questions.length > limits.MAX_QUESTIONS)
     return `${questions.length} questions, allowed are 1 to ${limits.MAX_QUESTIONS}`
   for (const [i, question] of questions.entries()) {
-    const error = questionError(question, `question ${i + 1}`)
+    const error = findQuestionError(question, `question ${i + 1}`)
     if (error !== undefined) return error
   }
 
@@ -138,16 +138,16 @@ function questionsError(questions: readonly AnyQuestion[]): string | undefined {
  * Finds a fault that Belenios allows in a question, but that would keep voters from reading or answering the
  * question.
  */
-function questionError(question: AnyQuestion, label: string): string | undefined {
+function findQuestionError(question: AnyQuestion, label: string): string | undefined {
   const answers = question.answers.flat()
   const maxAnswers = isNumbers(question) ? limits.MAX_NUMBERS : limits.MAX_ANSWERS
   if (answers.length === 0 || answers.length > maxAnswers)
     return `${label} has ${answers.length} answers, allowed are 1 to ${maxAnswers}`
 
   const error =
-    textError(label, question.question) ??
+    findTextError(label, question.question) ??
     answers
-      .map((answer, k) => textError(`${label}, answer ${k + 1}`, answer))
+      .map((answer, k) => findTextError(`${label}, answer ${k + 1}`, answer))
       .find((found) => found !== undefined)
   if (error !== undefined) return error
 
@@ -173,14 +173,14 @@ function estimateBallotBytes(questions: readonly AnyQuestion[]): number {
   return 1024 + 560 * ciphertexts + 400 * proofs
 }
 
-function keysError(office: string, keys: readonly Uint8Array[], max: number): string | undefined {
+function findKeysError(office: string, keys: readonly Uint8Array[], max: number): string | undefined {
   if (keys.length === 0 || keys.length > max) return `${keys.length} ${office}s, allowed are 1 to ${max}`
   if (keys.some((key) => key.length !== PUBLIC_KEY_BYTES))
     return `a ${office}'s key must have ${PUBLIC_KEY_BYTES} bytes`
   return new Set(keys.map(toHex)).size < keys.length ? `a ${office} is named twice` : undefined
 }
 
-function thresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
+function findThresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
   const isInRange =
     Number.isSafeInteger(registrarThreshold) &&
     registrarThreshold >= 1 &&
@@ -188,7 +188,7 @@ function thresholdError({ registrars, registrarThreshold }: ElectionDraft): stri
   return isInRange ? undefined : `registrarThreshold must be a whole number from 1 to ${registrars.length}`
 }
 
-function trusteesError(draft: ElectionDraft): string | undefined {
+function findTrusteesError(draft: ElectionDraft): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold: threshold } = draft
   const names = allTrustees(draft).map(({ name }) => name)
   const isValidName = (name: string): boolean =>
@@ -197,7 +197,7 @@ function trusteesError(draft: ElectionDraft): string | undefined {
   if (new Set(names).size < names.length) return 'two trustees have the same name'
 
   const keys = allTrustees(draft).map(({ publicKey }) => publicKey)
-  const error = keysError('trustee', keys, limits.MAX_TRUSTEES)
+  const error = findKeysError('trustee', keys, limits.MAX_TRUSTEES)
   if (error !== undefined) return error
 
   if (trustees.length === 0)
@@ -214,13 +214,13 @@ function trusteesError(draft: ElectionDraft): string | undefined {
     : undefined
 }
 
-function timesError({ opensAt, closesAt }: ElectionDraft): string | undefined {
+function findTimesError({ opensAt, closesAt }: ElectionDraft): string | undefined {
   if (!Number.isSafeInteger(opensAt) || !Number.isSafeInteger(closesAt) || opensAt < 0)
     return 'opensAt and closesAt must be milliseconds since 1970'
   return closesAt > opensAt ? undefined : 'closesAt must be after opensAt'
 }
 
-function sizeError(draft: ElectionDraft): string | undefined {
+function findSizeError(draft: ElectionDraft): string | undefined {
   const bytes = draftCodec.encode(draft).length
   return bytes > limits.MAX_DRAFT_BYTES
     ? `${bytes} bytes altogether, at most ${limits.MAX_DRAFT_BYTES}`

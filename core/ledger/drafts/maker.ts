@@ -9,7 +9,7 @@ import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 
 /** Describes why a draft cannot name its maker, or must name one; undefined if it fits. */
-export function makerError(
+export function findMakerError(
   drafted: TransactionOf<'draft'>,
   { find, state }: CheckContext,
 ): string | undefined {

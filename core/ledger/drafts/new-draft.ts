@@ -4,7 +4,7 @@ import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../bas
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { copyError, copyOfCopyError, pollCopyError } from '../changes/copy.ts'
+import { findCopyError, findCopyOfCopyError, findPollCopyError } from '../changes/copy.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -24,17 +24,17 @@ import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
 import { markCompletedPoll } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
-import { quotaError } from './draft-quota.ts'
-import { makerError } from './maker.ts'
+import { findQuotaError } from './draft-quota.ts'
+import { findMakerError } from './maker.ts'
 import {
   checkRegistrars,
   chosenTrustees,
-  copyOfficersError,
-  membershipError,
-  removedTrusteesError,
+  findCopyOfficersError,
+  findMembershipError,
+  findRemovedTrusteesError,
 } from './officers.ts'
 import { findSharedPieces } from './pieces.ts'
-import { returnCodesError } from './return-key.ts'
+import { findReturnCodesError } from './return-key.ts'
 import { newSafeguards } from './safeguards.ts'
 
 export const NEW_DRAFT: KindRules<'draft'> = {
@@ -52,7 +52,7 @@ const cachedCheckExtraDepth = memoize(checkExtraDepth)
 const cachedCheckDraftForm = memoize(checkDraftForm)
 const cachedCheckDraft = memoize(checkDraft)
 const cachedExchangeIn = memoize(exchangeIn)
-const cachedQuestionsError = memoize(questionsError)
+const cachedQuestionsError = memoize(findExchangeQuestionError)
 
 function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: CheckContext): Checked {
   const { find, time } = at
@@ -68,7 +68,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   if (!applies('allQuestions', at) && draft.questions.some(isListsOrNumbers))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
   if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
-  const tooNew = companionVersionError(transaction, at)
+  const tooNew = findCompanionVersionError(transaction, at)
   if (tooNew !== undefined) return refuse('wrong-version', tooNew)
 
   const seated = checkRegistrars(transaction, at)
@@ -80,30 +80,30 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
 
   const pieces = findSharedPieces(state, find, transaction)
   const error =
-    closingError(draft) ??
+    findClosingError(draft) ??
     cachedQuestionsError(draft) ??
-    removedTrusteesError(transaction, at) ??
-    namesError(chosenTrustees(transaction, at), genesis) ??
-    quotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
-    accompaniedExchangeError(transaction) ??
+    findRemovedTrusteesError(transaction, at) ??
+    findTrusteeNameError(chosenTrustees(transaction, at), genesis) ??
+    findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
+    findAccompaniedExchangeError(transaction) ??
     findCompanionError(transaction) ??
-    closingRangeError(transaction) ??
-    returnCodesError(transaction) ??
-    membershipError(transaction, at) ??
-    motionOrderError(transaction, find) ??
-    paperTimesError(transaction, find) ??
-    makerError(transaction, at) ??
-    copyError(transaction, find) ??
-    (applies('endings', at) ? copyOfCopyError(transaction, find) : undefined) ??
-    (applies('pollCopies', at) ? pollCopyError(transaction, find) : undefined) ??
-    copyOfficersError(transaction, at) ??
-    exchangesError(draft, administrator, find) ??
-    pollIdError(draft, find)
+    findClosingRangeError(transaction) ??
+    findReturnCodesError(transaction) ??
+    findMembershipError(transaction, at) ??
+    findMotionOrderError(transaction, find) ??
+    findPaperTimesError(transaction, find) ??
+    findMakerError(transaction, at) ??
+    findCopyError(transaction, find) ??
+    (applies('endings', at) ? findCopyOfCopyError(transaction, find) : undefined) ??
+    (applies('pollCopies', at) ? findPollCopyError(transaction, find) : undefined) ??
+    findCopyOfficersError(transaction, at) ??
+    findExchangeUuidError(draft, administrator, find) ??
+    findPollIdError(draft, find)
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
 /** Describes which provision or rule of a draft needs a later protocol version; undefined if none does. */
-function companionVersionError(drafted: WithCompanion, at: CheckContext): string | undefined {
+function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): string | undefined {
   if (!applies('endings', at) && ENDING_PROVISIONS.some((name) => name in provisionsOf(drafted)))
     return 'provisions for paper ballots, for the count and for a maker need protocol version 5'
   if (!applies('reconciliation', at) && provisionsOf(drafted).reconcile)
@@ -140,11 +140,11 @@ function isListsOrNumbers(question: AnyQuestion): boolean {
   return isLists(question) || isNumbers(question)
 }
 
-function closingError({ closesAt }: ElectionDraft): string | undefined {
+function findClosingError({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
 
-function closingRangeError(drafted: WithCompanion): string | undefined {
+function findClosingRangeError(drafted: WithCompanion): string | undefined {
   const { closing, opensByHand } = provisionsOf(drafted)
   if (closing === undefined) return undefined
 
@@ -160,7 +160,7 @@ function closingRangeError(drafted: WithCompanion): string | undefined {
 /**
  * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
  */
-function paperTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findPaperTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
@@ -174,7 +174,7 @@ function paperTimesError(drafted: WithCompanion, find: FindElection): string | u
 }
 
 /** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
-function motionOrderError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findMotionOrderError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const previous = find(memberUuid(member.id, member.number - 1))?.record
@@ -182,7 +182,7 @@ function motionOrderError(drafted: WithCompanion, find: FindElection): string | 
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
-function accompaniedExchangeError({ draft, companion }: WithCompanion): string | undefined {
+function findAccompaniedExchangeError({ draft, companion }: WithCompanion): string | undefined {
   const isAccompanied = companion !== undefined && cachedExchangeIn(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
@@ -191,7 +191,7 @@ function accompaniedExchangeError({ draft, companion }: WithCompanion): string |
  * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
  * terms and results would omit the exchange's question.
  */
-function questionsError({ questions }: ElectionDraft): string | undefined {
+function findExchangeQuestionError({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((question) => exchangeIn([question]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
@@ -202,7 +202,7 @@ function questionsError({ questions }: ElectionDraft): string | undefined {
  * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
  * block another's draft.
  */
-function exchangesError(
+function findExchangeUuidError(
   draft: ElectionDraft,
   administrator: Uint8Array,
   find: FindElection,
@@ -220,7 +220,7 @@ function exchangesError(
  * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
  * under that id, and never this election's result.
  */
-function pollIdError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
+function findPollIdError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
   if (first === undefined) return undefined
   return (
@@ -243,7 +243,7 @@ const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
  * key.
  */
-function namesError(trustees: readonly Party[], genesis: Genesis): string | undefined {
+function findTrusteeNameError(trustees: readonly Party[], genesis: Genesis): string | undefined {
   const institutions = groupInstitutionsByName(genesis)
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"

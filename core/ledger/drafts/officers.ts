@@ -61,7 +61,7 @@ export function chosenTrustees(drafted: Drafted, at: CheckContext): readonly Par
 }
 
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
-export function removedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findRemovedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
   const hasRemovedKey = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
   const areEnough = trustees.filter((trustee) => !hasRemovedKey(trustee)).length >= trusteeThreshold
@@ -76,7 +76,7 @@ export function removedTrusteesError(drafted: Drafted, at: CheckContext): string
 }
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
-export function membershipError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findMembershipError(drafted: Drafted, at: CheckContext): string | undefined {
   const roster = findRoster(drafted, at)
   if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
   // The series' id covers the officers of the roster's draft.
@@ -89,7 +89,7 @@ export function membershipError(drafted: Drafted, at: CheckContext): string | un
 }
 
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
-export function copyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findCopyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
   const original = findOriginal(drafted, at)
   if (original === undefined || keepsOfficers(drafted, original, at)) return undefined
   const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'

@@ -64,7 +64,7 @@ type WithCeremony = Pick<ElectionState, 'record' | 'ceremony'>
 /**
  * Describes why a draft cannot have the return codes that it provides for; undefined if it can, or has none.
  */
-export function returnCodesError(drafted: WithCompanion): string | undefined {
+export function findReturnCodesError(drafted: WithCompanion): string | undefined {
   const { returnCodes, oneBallot, opensByHand } = provisionsOf(drafted)
   if (!returnCodes) return undefined
   // Otherwise a device could cast an honest ballot, show its digits, and replace it.

@@ -38,7 +38,7 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
   const { validators, parameters } = genesisAt(state, height)
   const validator = validators.find(({ publicKey }) => equalBytes(publicKey, author))
   assert(validator !== undefined, 'the author of a checked motion is a validator')
-  const error = addressesError(validator.addresses[0], measure)
+  const error = findAddressesError(validator.addresses[0], measure)
   if (error !== undefined) return refuseMeasure(error)
 
   const last = findLastPublication(state, author)?.measure.from
@@ -60,7 +60,7 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
     : ok(undefined)
 }
 
-function addressesError(currentAddress: string | undefined, measure: Publication): string | undefined {
+function findAddressesError(currentAddress: string | undefined, measure: Publication): string | undefined {
   if (currentAddress === undefined)
     return 'this validator has no address, and so no known peer id; it needs new keys'
 

@@ -83,7 +83,7 @@ export function findOvertakenAmendments(network: Amended, measure: Measure): rea
     const { measure: later, isAccepted } = amendment
     if (later.kind !== 'offices' || later.from <= measure.from) continue
     const isRival = changesValidators(measure) && changesValidators(later)
-    if (isRival || officesError(genesis, later, () => false) !== undefined) dropped.push(amendment)
+    if (isRival || findOfficesError(genesis, later, () => false) !== undefined) dropped.push(amendment)
     else if (isAccepted) genesis = withMeasure(genesis, later)
   }
   return dropped
@@ -143,7 +143,7 @@ function checkOffices(state: State, measure: Offices): Checked {
       `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
     )
 
-  const error = officesError(
+  const error = findOfficesError(
     genesisAt(state, until),
     measure,
     (key) => convictionOf(state, key) !== undefined,
@@ -151,17 +151,17 @@ function checkOffices(state: State, measure: Offices): Checked {
   return error === undefined ? ok(undefined) : refuseMeasure(error)
 }
 
-function officesError(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
+function findOfficesError(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
   let genesis = decided
   for (const change of measure.changes) {
-    const error = officeChangeError(genesis, change, isConvicted)
+    const error = findOfficeChangeError(genesis, change, isConvicted)
     if (error !== undefined) return error
     genesis = withMeasure(genesis, { ...measure, changes: [change] })
   }
   return undefined
 }
 
-function officeChangeError(
+function findOfficeChangeError(
   decided: Genesis,
   { office, leaving, joining }: OfficeChange,
   isConvicted: IsConvicted,
@@ -183,7 +183,7 @@ function officeChangeError(
     return `some ${office} is called "${joining.name}" already`
   if (office === 'validator' && isConvicted(joining.publicKey))
     return 'the key was convicted of contradicting itself'
-  return holderError(office === 'validator', joining)
+  return findHolderError(office === 'validator', joining)
 }
 
 /** Control characters, invisible characters, and characters that change the direction of a text. */
@@ -198,7 +198,7 @@ export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }
 
-function holderError(
+function findHolderError(
   isValidator: boolean,
   { name, publicKey, addresses }: GenesisValidator,
 ): string | undefined {

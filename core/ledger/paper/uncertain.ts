@@ -45,7 +45,7 @@ export function hasUncertainBallots(record: ElectionRecord): boolean {
   return surplus + missing + sealed > 0 || weightDifference !== 0n
 }
 
-/** Whether a record allows voiding its result. For an electorate, `scopeError` looks at the whole poll. */
+/** Whether a record allows voiding its result. For an electorate, `findScopeError` looks at the whole poll. */
 export function canBeVoided(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record) || statusOf(record) !== 'tallied') return false
   return record.ending?.electorates !== undefined || hasUncertainBallots(record)

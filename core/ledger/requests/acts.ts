@@ -4,7 +4,7 @@
  */
 import { equalBytes, unreachable } from '../../base/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
-import { faultOfChange, statusError } from '../changes/allowed.ts'
+import { faultOfChange, findStatusError } from '../changes/allowed.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
 import { hasUncertainBallots } from '../paper/uncertain.ts'
@@ -28,18 +28,18 @@ import type {
   SuccessionAct,
 } from '../types.ts'
 import { releaseFigures, resultFigures } from './figures.ts'
-import { unstrikeError } from './unstrike.ts'
+import { findUnstrikeError } from './unstrike.ts'
 
 const NO_PAPER = 'the draft says that there are no paper ballots'
 const NO_TOTALS = 'the registrars must first agree on the paper totals'
 
 /** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
-export function actError(record: ElectionRecord, act: Act, time: number): string | undefined {
+export function findActError(record: ElectionRecord, act: Act, time: number): string | undefined {
   if (act.kind !== 'succeed' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
 
-  const wrongStatus = statusError(record, act.kind, time)
+  const wrongStatus = findStatusError(record, act.kind, time)
   if (wrongStatus !== undefined) return wrongStatus
 
   switch (act.kind) {
@@ -49,21 +49,21 @@ export function actError(record: ElectionRecord, act: Act, time: number): string
     case 'ticketStrike':
       return provisionsOf(record).paper === false ? NO_PAPER : undefined
     case 'unstrike':
-      return unstrikeError(record, act)
+      return findUnstrikeError(record, act)
     case 'totals':
-      return newTotalsError(record, act.totals, time)
+      return findNewTotalsError(record, act.totals, time)
     case 'release':
-      return releaseError(record, act.figures)
+      return findReleaseError(record, act.figures)
     case 'declare':
-      return declarationError(record, act)
+      return findDeclarationError(record, act)
     case 'succeed':
-      return seatChangeError(record, act)
+      return findSeatChangeError(record, act)
     default:
       return unreachable(act)
   }
 }
 
-function newTotalsError(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
+function findNewTotalsError(record: ElectionRecord, totals: PaperTotals, time: number): string | undefined {
   if (provisionsOf(record).paper === false) return NO_PAPER
 
   const { awaits, count } = record.ending!
@@ -77,7 +77,7 @@ function newTotalsError(record: ElectionRecord, totals: PaperTotals, time: numbe
   return faultOfTotals(record, totals)
 }
 
-function releaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
+function findReleaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
   if (findFatalBallotShortage(record) !== undefined)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
@@ -93,7 +93,7 @@ export function lacksTotals(record: ElectionRecord): boolean {
   return hasPaper && agreedTotals(record) === undefined
 }
 
-function declarationError(record: ElectionRecord, act: DeclarationAct): string | undefined {
+function findDeclarationError(record: ElectionRecord, act: DeclarationAct): string | undefined {
   const { figures, lots } = act
   if (act.acceptsDifference && !applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its declaration cannot name a difference'
@@ -116,7 +116,7 @@ export function seatHolders(record: ElectionRecord, office: ElectionOffice): rea
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
 }
 
-function seatChangeError(
+function findSeatChangeError(
   record: ElectionRecord,
   { office, leaving, joining }: SuccessionAct,
 ): string | undefined {
@@ -139,7 +139,7 @@ function seatChangeError(
  * Describes why one request cannot name exactly these elections; undefined if it can. `find` must know all of
  * them, and the other members of their poll or series.
  */
-export function scopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
+export function findScopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
   const [first] = parts
   if (first === undefined) return 'the request names no election'
 
@@ -167,10 +167,12 @@ export function scopeError(parts: readonly RequestPart[], find: FindRecord): str
     act.kind === 'cancel' && records.some((record) => hasResult(record) && record.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
   const electorates = electoratesOf(firstRecord, find)
-  return wholePollError(parts, electorates, find) ?? (isVoiding ? voidedPollError(electorates) : undefined)
+  return (
+    findWholePollError(parts, electorates, find) ?? (isVoiding ? findVoidedPollError(electorates) : undefined)
+  )
 }
 
-function voidedPollError(electorates: readonly ElectionRecord[]): string | undefined {
+function findVoidedPollError(electorates: readonly ElectionRecord[]): string | undefined {
   const remaining = electorates.filter((electorate) => !isVoid(electorate))
   if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
   return remaining.length === 0 || remaining.some(hasUncertainBallots)
@@ -179,7 +181,7 @@ function voidedPollError(electorates: readonly ElectionRecord[]): string | undef
 }
 
 /** A poll's verdict needs the same candidates and lots in all its electorates. */
-function wholePollError(
+function findWholePollError(
   parts: readonly RequestPart[],
   electorates: readonly ElectionRecord[],
   find: FindRecord,

@@ -18,8 +18,8 @@
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { makePlanChange } from '../changes/effects.ts'
-import { concurrentRequestsError, maxActsOf, reasonError } from '../changes/requests.ts'
-import { credentialsError } from '../changes/spares.ts'
+import { findConcurrentRequestsError, findReasonError, maxActsOf } from '../changes/requests.ts'
+import { findCredentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
 import { findStruckBallots, withdrawnBallotOf } from '../paper/paper.ts'
@@ -56,10 +56,10 @@ import {
 import { checkStep } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
-import { actError, scopeError } from './acts.ts'
+import { findActError, findScopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { isStandIn, successorError, withSuccessor } from './succession.ts'
-import { applyUnstrike, unstrikeListError } from './unstrike.ts'
+import { findSuccessorError, isStandIn, withSuccessor } from './succession.ts'
+import { applyUnstrike, findUnstrikeListError } from './unstrike.ts'
 import {
   countMissingSignatures,
   dropExpiredRequests,
@@ -156,7 +156,7 @@ function checkRequest(state: State, signature: Signature, at: CheckContext): Che
   const inOffice = checkNotRemoved(state, office, registrar)
   if (!inOffice.ok) return inOffice
 
-  const error = expiryOrReasonError(request, at.time)
+  const error = findExpiryOrReasonError(request, at.time)
   if (error !== undefined) return refuse('change-invalid', error)
 
   const parts = resolveParts(signature, at)
@@ -180,10 +180,10 @@ function isByAdministrator(signature: Signature, at: CheckContext): boolean {
   return isNamed && isStandInForAll(resolveParts(signature, at), signature)
 }
 
-function expiryOrReasonError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
+function findExpiryOrReasonError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
-  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : reasonError(reason)
+  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : findReasonError(reason)
 }
 
 /** The code with which each act is refused, if it is not `change-invalid`. */
@@ -196,17 +196,17 @@ const REJECTION_CODES: Partial<Record<Act['kind'], RejectionCode>> = {
 
 /** Checks that the act can be made in every named election [R2]. */
 function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
-  const scopeFault = scopeError(request.parts, createRecordFinder(at.find))
+  const scopeFault = findScopeError(request.parts, createRecordFinder(at.find))
   if (scopeFault !== undefined) return refuse('change-invalid', scopeFault)
 
   for (const { election, act } of parts) {
     const { record } = election
     const error =
       (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
-      actError(record, act, at.time) ??
-      (isVoterChange(act) ? credentialsError(asLive(election), act) : undefined) ??
-      (act.kind === 'unstrike' ? unstrikeListError(asLive(election), act) : undefined) ??
-      (act.kind === 'succeed' ? successorError(at.state, record, act) : undefined)
+      findActError(record, act, at.time) ??
+      (isVoterChange(act) ? findCredentialsError(asLive(election), act) : undefined) ??
+      (act.kind === 'unstrike' ? findUnstrikeListError(asLive(election), act) : undefined) ??
+      (act.kind === 'succeed' ? findSuccessorError(at.state, record, act) : undefined)
     if (error !== undefined)
       return refuse(
         REJECTION_CODES[act.kind] ?? 'change-invalid',
@@ -229,7 +229,7 @@ function checkRollRetraction(
   )
   if (!hasSigned) return refuse('roll-invalid', 'this registrar has no signature to retract')
 
-  const error = signatureLimitError(election.record, seat, 'roll')
+  const error = findSignatureLimitError(election.record, seat, 'roll')
   if (error !== undefined) return refuse('roll-invalid', error)
   return checkStep(act, election.record.safeguards!.signatureSteps[seat]!)
 }
@@ -257,8 +257,8 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
     if (waiting?.signers.includes(seat))
       return refuse('already-signed', 'this registrar has signed this request before')
     const error =
-      (seat < 0 ? undefined : signatureLimitError(record, seat, act.kind)) ??
-      (waiting === undefined ? waitingLimitError(record, act, registrar) : undefined)
+      (seat < 0 ? undefined : findSignatureLimitError(record, seat, act.kind)) ??
+      (waiting === undefined ? findWaitingLimitError(record, act, registrar) : undefined)
     if (error !== undefined) return refuse('change-invalid', error)
   }
   return ok(undefined)
@@ -267,7 +267,11 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
 const ENDING_ACTS: readonly Act['kind'][] = ['cancel', 'unstrike', 'totals', 'release', 'declare', 'succeed']
 
 /** Limits the signatures of each seat's holder. Room is kept for the acts that end an election. */
-function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['kind']): string | undefined {
+function findSignatureLimitError(
+  record: ElectionRecord,
+  seat: number,
+  kind: Act['kind'],
+): string | undefined {
   const formerHolders = successionsOf(record).filter(
     (succession) =>
       succession.office === 'registrar' && currentOrFormerSeatOf(record, succession.leaving) === seat,
@@ -280,10 +284,10 @@ function signatureLimitError(record: ElectionRecord, seat: number, kind: Act['ki
 }
 
 /** Applies the limit on open requests to the registrar that asks first. */
-function waitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
+function findWaitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
   const asked = requestsOf(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
   const openActs = asked.map((waiting) => waiting.act)
-  return concurrentRequestsError(act, openActs)
+  return findConcurrentRequestsError(act, openActs)
 }
 
 // ---- effects ----------------------------------------------------------------------------------------------

@@ -35,7 +35,7 @@ function findSuccessor(network: Amended, { office, leaving, joining }: Successio
 }
 
 /** Describes why the validators' decisions do not allow a succession; undefined if they do. */
-export function successorError(
+export function findSuccessorError(
   network: Amended,
   record: ElectionRecord,
   act: SuccessionAct,

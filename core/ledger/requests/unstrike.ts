@@ -10,13 +10,13 @@
 import { toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
-import { unstrikeVoter, unstruckVoterError } from '../paper/paper.ts'
+import { findUnstruckVoterError, unstrikeVoter } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'
 import { firstCredential } from '../record/course.ts'
 import { isSameAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { requestsOf, withNewRevision, withRequests, withRequestsSpent } from '../state/update.ts'
-import { unstrikeTickets, unstruckTicketError } from '../tickets/tickets.ts'
+import { findUnstruckTicketError, unstrikeTickets } from '../tickets/tickets.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
@@ -45,7 +45,7 @@ function identifyVoters(record: ElectionRecord, { voters, tickets }: Unstrike): 
 }
 
 /** Describes why an election's record does not allow the act; undefined if it does. */
-export function unstrikeError(record: ElectionRecord, act: Unstrike): string | undefined {
+export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string | undefined {
   if (!applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its strikes are final'
 
@@ -62,13 +62,13 @@ export function unstrikeError(record: ElectionRecord, act: Unstrike): string | u
 }
 
 /** Describes why one of the act's strikes cannot be taken back [U1]; undefined if all can. */
-export function unstrikeListError(
+export function findUnstrikeListError(
   election: ElectionState,
   { voters, tickets }: Unstrike,
 ): string | undefined {
   return [
-    ...voters.map((credential) => unstruckVoterError(election, credential)),
-    ...tickets.map((ticket) => unstruckTicketError(election, ticket)),
+    ...voters.map((credential) => findUnstruckVoterError(election, credential)),
+    ...tickets.map((ticket) => findUnstruckTicketError(election, ticket)),
   ].find((error) => error !== undefined)
 }
 

@@ -7,7 +7,7 @@ import { isSameAct, requestId } from '../record/requests-ssz.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
 import { requestsOf, withRequests } from '../state/update.ts'
 import type { ElectionRecord, Request, RequestPart, Requests, WaitingRequest } from '../types.ts'
-import { actError } from './acts.ts'
+import { findActError } from './acts.ts'
 
 export function findWaitingRequest({ requests }: ElectionRecord, id: Uint8Array): WaitingRequest | undefined {
   return requests?.waiting.find((waiting) => equalBytes(waiting.id, id))
@@ -24,7 +24,7 @@ export function isSpent({ requests }: ElectionRecord, id: Uint8Array): boolean {
  */
 export function waitingRequestsOf(record: ElectionRecord, time: number): readonly WaitingRequest[] {
   return (record.requests?.waiting ?? []).filter(
-    ({ act, expiresAt }) => time < expiresAt && actError(record, act, time) === undefined,
+    ({ act, expiresAt }) => time < expiresAt && findActError(record, act, time) === undefined,
   )
 }
 

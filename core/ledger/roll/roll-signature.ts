@@ -1,7 +1,7 @@
 /** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { copyError, replaceOriginal } from '../changes/copy.ts'
+import { findCopyError, replaceOriginal } from '../changes/copy.ts'
 import { checkSpares, hasSignedSpares, setSparesAside, withSignedSpares } from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
@@ -56,7 +56,7 @@ function checkRollSignature(
   if (!checkedSpares.ok) return checkedSpares
   const checkedFingerprint = checkFingerprint(election.record, signature, at)
   if (!checkedFingerprint.ok) return checkedFingerprint
-  const error = copyError(election.record, at.find)
+  const error = findCopyError(election.record, at.find)
   if (error !== undefined) return refuse('roll-invalid', error)
 
   const isSigner = pending.signers.some((key) => equalBytes(key, registrar))

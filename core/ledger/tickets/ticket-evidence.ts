@@ -54,7 +54,7 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   if (error !== undefined || belenios === undefined)
     return refuseUnproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
 
-  const evidenceError = listError(place, evidence) ?? ballotError(belenios, evidence)
+  const evidenceError = findListError(place, evidence) ?? findBallotError(belenios, evidence)
   if (evidenceError !== undefined) return refuseUnproven(evidenceError)
 
   const row = evidence.ballots.flatMap(({ answers }) =>
@@ -63,7 +63,7 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   return verifyShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
 }
 
-function listError(
+function findListError(
   { networkId, election }: BatchPlace,
   { tickets, lists }: BatchEvidence,
 ): string | undefined {
@@ -99,7 +99,7 @@ export function ticketsNamedBy(
   return act?.kind === 'ticketStrike' ? act.voters : undefined
 }
 
-function ballotError(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
+function findBallotError(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
   const belongsToTicket = (ballot: AnyBallot, i: number): boolean =>
     ballot.uuid === belenios.uuid &&
     equalBytes(ballot.electionHash, belenios.hash) &&

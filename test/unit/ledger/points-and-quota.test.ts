@@ -3,7 +3,7 @@
  * docs/specification.
  */
 import { strict as assert } from 'node:assert'
-import { quotaError } from '../../../core/ledger/drafts/draft-quota.ts'
+import { findQuotaError } from '../../../core/ledger/drafts/draft-quota.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
@@ -106,7 +106,7 @@ describe('the places of an election', () => {
     ] as const) {
       const state = withElection(chain.state, withRecord(live, sized(taken)))
       const faultOf = (places: number) =>
-        quotaError(state, keyOf(name), sized(places), GENESIS_TIME + 86_400_000)
+        findQuotaError(state, keyOf(name), sized(places), GENESIS_TIME + 86_400_000)
       assert.equal(faultOf(most), undefined)
       assert.match(faultOf(most + 1) ?? '', /its share of the network/)
     }

@@ -3,12 +3,12 @@
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import {
+  findPassphraseError,
   isPartyName,
   MAX_CARD_BYTES,
   MAX_NAME_LENGTH,
   normalisePassphrase,
   openKey,
-  passphraseError,
 } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { cardFileOf } from '../../../office/signing/keys.ts'
@@ -204,7 +204,7 @@ export async function takeNew(
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   const errors = {
     ...(!isPartyName(name) && { name: t.noName }),
-    ...(passphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
+    ...(findPassphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
     ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
   }
   if (Object.keys(errors).length === 0) await createKey(folder, { office, name }, { passphrase })
@@ -224,7 +224,7 @@ async function takeFile(
   const file = await form.file('file')
   if (file === undefined) return { file: texts.noFile }
   const passphrase = normalisePassphrase(form.exact('file-passphrase'))
-  if (passphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
+  if (findPassphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
   let key: Uint8Array
   try {
     key = await openKey(file.name, file.bytes, office, async () => passphrase)

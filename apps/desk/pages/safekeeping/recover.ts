@@ -5,7 +5,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { normalisePassphrase, openKey, passphraseError } from '../../../../node/home/index.ts'
+import { findPassphraseError, normalisePassphrase, openKey } from '../../../../node/home/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
@@ -117,7 +117,8 @@ async function keysIn(
   form: SubmittedForm,
   passphrase: string,
 ): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
-  if (passphraseError(passphrase) !== undefined) return { errors: { passphrase: texts.keys.shortPassphrase } }
+  if (findPassphraseError(passphrase) !== undefined)
+    return { errors: { passphrase: texts.keys.shortPassphrase } }
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
   for (const { name, bytes } of files.slice(0, OFFICES.length)) {

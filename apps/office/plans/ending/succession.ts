@@ -3,11 +3,13 @@
 import { equalBytes, groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Amended,
-  actError,
   administratorOf,
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
+  findActError,
+  findStatusError,
+  findSuccessorError,
   findVacantSeatsAt,
   hasLeftOffice,
   holdersOf,
@@ -19,8 +21,6 @@ import {
   type Party,
   type SuccessionAct,
   seatHolders,
-  statusError,
-  successorError,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
@@ -128,7 +128,7 @@ export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | u
 /** An election without a result needs its officers only for a copy. */
 function needsOfficers(record: ElectionRecord): boolean {
   if (isVoid(record)) return !isMotion(record) && record.course?.successor === undefined
-  return statusError(record, 'succeed', 0) === undefined
+  return findStatusError(record, 'succeed', 0) === undefined
 }
 
 function faultOf(
@@ -136,7 +136,7 @@ function faultOf(
   act: SuccessionAct,
   decisions: ValidatorDecisions,
 ): string | undefined {
-  return actError(record, act, 0) ?? successorError(decisions, record, act)
+  return findActError(record, act, 0) ?? findSuccessorError(decisions, record, act)
 }
 
 /**

@@ -1,11 +1,11 @@
 /** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
 
 import {
-  actError,
   agreedTotals,
   areSameTotals,
   type ElectionRecord,
   faultOfTotals,
+  findActError,
   type PaperTotals,
   seatOf,
 } from '../../../../core/ledger/index.ts'
@@ -110,7 +110,7 @@ function nextSignature(
   if (totalsOutcome(record, { registrar: seat, totals }) === 'agreed')
     return own && { asked: own, isRetraction: true }
   const change = { kind: 'totals', totals } as const
-  const fault = actError(record, change, time)
+  const fault = findActError(record, change, time)
   if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
   return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }

@@ -5,7 +5,6 @@
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
 import {
-  actError,
   agreedTotals,
   applies,
   type ChangeRequest,
@@ -13,6 +12,7 @@ import {
   countMissingSignatures,
   type ElectionRecord,
   faultOfChange,
+  findActError,
   isBeforeCount,
   isPlanChange,
   isSameAct,
@@ -76,7 +76,7 @@ export function isChange<T extends AnyRequested>(one: T): one is T & RequestedCh
 
 /** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
 export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): string | undefined {
-  return isPlanChange(act) ? faultOfChange(record, act, now) : actError(record, act, now)
+  return isPlanChange(act) ? faultOfChange(record, act, now) : findActError(record, act, now)
 }
 
 interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retracted'> {

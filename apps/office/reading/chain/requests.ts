@@ -4,7 +4,6 @@
  */
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  actError,
   applies,
   type ChangeRequest,
   closingOf,
@@ -13,6 +12,8 @@ import {
   draftWithSuccessors,
   type ElectionRecord,
   faultOfChange,
+  findActError,
+  findStatusError,
   hasCountBegun,
   hasEnded,
   isBeforeCount,
@@ -31,7 +32,6 @@ import {
   releaseFigures,
   resultFigures,
   revocationOf,
-  statusError,
   takesStrikes,
   undecidedStrikes,
   votersOnPaper,
@@ -247,11 +247,11 @@ function endingActs(
 function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: number): readonly EndingKind[] {
   if (!applies('endings', record)) return []
   const { awaits } = record.ending!
-  const isPossible = (act: WholeAct): boolean => actError(record, act, now) === undefined
+  const isPossible = (act: WholeAct): boolean => findActError(record, act, now) === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
   const isPollCounted = all.every((one) => !poll || pollIdIn(one.draft.uuid) !== poll || hasEnded(one))
   const isDue = {
-    totals: lacksTotals(record) && awaits !== 'voting' && statusError(record, 'totals', 0) === undefined,
+    totals: lacksTotals(record) && awaits !== 'voting' && findStatusError(record, 'totals', 0) === undefined,
     release:
       awaits !== undefined &&
       !['voting', 'others'].includes(awaits) &&

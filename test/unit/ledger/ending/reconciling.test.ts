@@ -167,7 +167,7 @@ describe('taking back a strike', () => {
         unstrikes: Array(length).fill({ id: credentialOf(0), time: 0, signers: [] }),
       }
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
-      return ledger.actError(later, ledger.chooseUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
+      return ledger.findActError(later, ledger.chooseUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
     }
     assert.equal(faultWith(128, 1023), undefined)
     assert.match(faultWith(129, 0)!, /129 voters/)

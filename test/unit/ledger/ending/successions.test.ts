@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import {
   type AccompaniedDraft,
   type Act,
-  actError,
   draftBody,
   type ElectionDraft,
+  findActError,
   registrarsOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -195,7 +195,7 @@ describe("a registrar's successor", () => {
     const faults = [MAX_SUCCESSIONS - 1, MAX_SUCCESSIONS].map((length) => {
       const successions = new Array(length).fill(record.requests!.successions[0])
       const next = end.succeeding('registrar', 'registrar 4', 'registrar 5')
-      return actError({ ...record, requests: { ...record.requests!, successions } }, next, atSecond(11))
+      return findActError({ ...record, requests: { ...record.requests!, successions } }, next, atSecond(11))
     })
     assert.deepEqual(faults, [undefined, '64 seats have got successors already'])
   })

@@ -4,10 +4,10 @@ import {
   decodeKeystore,
   decryptKey,
   encryptKey,
+  findPassphraseError,
   isKeystore,
   type Keystore,
   normalisePassphrase,
-  passphraseError,
 } from '../../../../node/keys/keystore.ts'
 import {
   MAX_KEY_FILE_BYTES,
@@ -145,10 +145,10 @@ describe('a passphrase', () => {
   })
 
   it('has at least 8 characters and at most 1024 when it is set, on one line', () => {
-    assert.equal(passphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH)), undefined)
-    assert.match(passphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH - 1)) ?? '', /this one has 7/)
-    assert.equal(passphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH)), undefined)
-    assert.match(passphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH + 1)) ?? '', /8 to 1024/)
-    assert.match(passphraseError('first line\nsecond line') ?? '', /one line/)
+    assert.equal(findPassphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH)), undefined)
+    assert.match(findPassphraseError('\u{1f5f3}'.repeat(MIN_PASSPHRASE_LENGTH - 1)) ?? '', /this one has 7/)
+    assert.equal(findPassphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH)), undefined)
+    assert.match(findPassphraseError('x'.repeat(MAX_PASSPHRASE_LENGTH + 1)) ?? '', /8 to 1024/)
+    assert.match(findPassphraseError('first line\nsecond line') ?? '', /one line/)
   })
 })

@@ -82,7 +82,9 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
 
 function isPossible(world: ElectionWorld, parts: Parts): boolean {
   const now = world.clock.now()
-  return parts.length > 0 && parts.every(({ uuid, act }) => !ledger.actError(world.record(uuid)!, act, now))
+  return (
+    parts.length > 0 && parts.every(({ uuid, act }) => !ledger.findActError(world.record(uuid)!, act, now))
+  )
 }
 
 /** Counts the voters who are struck off, also by tickets that are not opened yet. */

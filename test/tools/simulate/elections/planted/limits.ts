@@ -36,7 +36,7 @@ export const LIMITS: readonly PlantedBug[] = [
     name: 'time-beyond-the-calendar',
     rule: 'a draft closes before the year 10000, and later times of older drafts are written as that year',
     edits: [
-      { file: 'core/ledger/drafts/new-draft.ts', find: 'closingError(draft) ??', replace: '' },
+      { file: 'core/ledger/drafts/new-draft.ts', find: 'findClosingError(draft) ??', replace: '' },
       { file: 'core/base/text.ts', find: 'return Math.min(ms, LAST_CALENDAR_MS)', replace: 'return ms' },
     ],
     convictedBy: ['answers'],

@@ -25,7 +25,7 @@ const TOKEN = new RegExp(
   'gm',
 )
 /** Calls whose sentences are invariants, or only name a field or a part. */
-const SILENT = new Set(['assert', 'Error', 'oneOf', 'findTextError', 'findQuestionError', 'checkStepContext'])
+const SILENT = new Set(['assert', 'Error', 'oneOf', 'findTextError', 'findQuestionError', 'checkTurn'])
 
 interface Call {
   readonly callee: string

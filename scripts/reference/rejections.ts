@@ -14,7 +14,7 @@ import { rejectionSites } from './rejection-sites.ts'
 
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
-  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#draftOf$/,
+  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#readDraftFields$/,
   /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$/,
 ]
 
@@ -45,13 +45,14 @@ const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/-ssz#|^state\/measure|#decodePiles|^blocks\/block#/, 'malformed'],
   [/#checkNotRemoved/, 'unknown-administrator unknown-registrar unknown-trustee'],
   [/#findCopyError$/, 'draft-invalid roll-invalid'],
+  [/#findCompanionVersionError$/, 'wrong-version'],
   [/^drafts\/|^record\/(companion|series)|^changes\/copy/, 'draft-invalid'],
   [/#findMandatoryKeyError/, 'key-invalid'],
-  [/#proofsOf/, 'ceremony-invalid key-invalid'],
+  [/#defineProofs/, 'ceremony-invalid key-invalid'],
   [/^dkg\//, 'ceremony-invalid'],
   [/^roll\//, 'roll-invalid'],
   [/#INCOMPLETE_POLL/, `draft-invalid ${BY_ACT}`],
-  [/#(STATUS_ERRORS|findActError|checkPossible)$/, BY_ACT],
+  [/#(STATUS_ERRORS|findActError|checkActIsPossible)$/, BY_ACT],
   [/#findSignatureLimitError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
   [/#findNewTotalsError|paper-totals|paper-details|piles#/, 'totals-invalid'],

@@ -195,7 +195,7 @@ export class HeaderClient {
   }
 
   /** The error with which calls fail after a fork, including one that has no proof at a single height. */
-  createForkError(): ClientError | undefined {
+  forkError(): ClientError | undefined {
     const fork = this.fork()
     return fork === undefined ? this.#reached.fork : createForkError(fork)
   }
@@ -340,7 +340,7 @@ export class HeaderClient {
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
   #blockingError(): ClientError | undefined {
-    const fork = this.createForkError()
+    const fork = this.forkError()
     if (fork !== undefined) return fork
 
     const [newest, timing] = [this.head(), this.#ancestry.timing()]

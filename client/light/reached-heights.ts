@@ -56,7 +56,7 @@ export function contradicts(header: BlockHeader, known: BlockHeader): boolean {
 /** The parts of a client that {@link queryCurrent} needs. */
 export interface CurrentAsker {
   readonly peers: PeerSet
-  readonly light: { reachedHeights(): ReachedHeights; createForkError(): ClientError | undefined }
+  readonly light: { reachedHeights(): ReachedHeights; forkError(): ClientError | undefined }
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<void>
   /** A further height that a response must reach, only in this call. */
@@ -68,7 +68,7 @@ export interface CurrentAsker {
 /**
  * Asks peers until `enough` have answered, and one of them has reached the height that the client requires.
  * The others may be lower, so a peer that is a block late causes no further request. If all are lower, asks
- * again for a few seconds, and then reports them as behind. The caller must check `createForkError` afterwards.
+ * again for a few seconds, and then reports them as behind. The caller must check `forkError` afterwards.
  */
 export async function queryCurrent<T>(
   { peers, light, now, sleep, minHeight = 0, minTime = Infinity }: CurrentAsker,
@@ -108,7 +108,7 @@ export async function queryCurrent<T>(
   const until = now() + BEHIND_WAIT_MS
   for (let repeats = 1, isLast = false; !isLast; repeats++) {
     const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
-    if (!isBehind || light.createForkError() !== undefined) break
+    if (!isBehind || light.forkError() !== undefined) break
 
     await sleep(POLL_INTERVAL_MS)
     isLast = repeats >= BEHIND_REPEATS_MAX || now() >= until

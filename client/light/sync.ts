@@ -97,7 +97,7 @@ export async function syncToLatest(
     found = await askPeers(LIGHT_PEERS_MAX)
 
   signal?.throwIfAborted()
-  const fork = asker.light.createForkError()
+  const fork = asker.light.forkError()
   if (fork !== undefined) return { ok: false, error: fork }
 
   const shown = sortHighestFirst(found)

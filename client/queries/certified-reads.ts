@@ -204,7 +204,7 @@ export async function queryNewest<T extends ProvedValue<unknown>>(
  * because then nothing that it verified earlier can be trusted.
  */
 export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
-  const fork = light.createForkError()
+  const fork = light.forkError()
   if (fork !== undefined) throw errorOf(fork)
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
   const error = errorOf(createNoResponseError(found))

@@ -18,8 +18,7 @@ import type { ChainReader } from './certified-reads.ts'
 export async function fetchNewerCheckpoint(reader: ChainReader): Promise<Checkpoint | undefined> {
   const { answers } = await reader.peers.query(changesQuery(reader), READ_PEERS)
   const [one, other] = answers.map(({ value }) => value)
-  if (one === undefined || other === undefined || reader.light.createForkError() !== undefined)
-    return undefined
+  if (one === undefined || other === undefined || reader.light.forkError() !== undefined) return undefined
   const shared = countSharedChanges(one, other)
   const known = reader.trust.checkpoint ?? NO_CHANGES
   return shared > known.changes.length ? upTo(one, shared) : undefined

@@ -192,7 +192,7 @@ class Delivery {
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
-      const fork = light.createForkError()
+      const fork = light.forkError()
       if (fork !== undefined) throw errorOf(fork)
       if (this.#cast !== undefined) return this.#cast
       if (this.#failure !== undefined) throw this.#failure

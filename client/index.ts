@@ -44,7 +44,7 @@ export {
 } from './error.ts'
 export {
   compareCheckpoints,
-  floorOf,
+  lastValidatorChangeOf,
   NO_CHANGES,
   trustedStart,
   verifyAgainstCheckpoint,

@@ -55,7 +55,7 @@ export function findProposalError(message: Message & { kind: 'proposal' }, n: nu
   const count = countDistinct(roundChanges, n)
   if (count < quorum(n)) return `${count} round changes, ${quorum(n)} needed`
 
-  const highest = highestPrepared(roundChanges)
+  const highest = findHighestPrepared(roundChanges)
   if (highest === undefined) {
     return prepares.length === 0 ? undefined : 'prepares although no round change was prepared'
   }
@@ -86,7 +86,7 @@ export function buildJustification(state: State, round: number): Justification |
   const known = sortByValidator(votesOf(state, round).roundChanges.values())
   if (known.length < needed) return undefined
 
-  const highest = highestPrepared(known)
+  const highest = findHighestPrepared(known)
   if (highest === undefined) return { roundChanges: known.slice(0, needed), prepares: [] }
 
   const witness = known.find(({ statement }) => statement.prepared?.round === highest.round)
@@ -103,7 +103,7 @@ export function buildJustification(state: State, round: number): Justification |
  * Returns the block that was prepared in the highest round, according to these round changes. In a tie, the
  * first one wins.
  */
-function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
+function findHighestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {
     const claim = statement.prepared
@@ -116,7 +116,7 @@ function highestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim 
  * Returns the highest round that at least f + 1 validators have asked to enter or go beyond, if it is above
  * our round. At most f validators are faulty, so at least one of them is honest [R15].
  */
-export function roundToFollow(state: State): number | undefined {
+export function findRoundToFollow(state: State): number | undefined {
   const descending = [...state.askedRounds].sort((a, b) => b - a)
   const round = descending[maxFaulty(state.n)]
   return round !== undefined && round > state.round ? round : undefined

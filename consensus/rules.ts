@@ -3,7 +3,7 @@
  * input. The state records which effects the rules have already requested, so that none is requested twice
  * [R17].
  */
-import { buildJustification, hasSupport, roundToFollow } from './justification.ts'
+import { buildJustification, findRoundToFollow, hasSupport } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import {
   enterRound,
@@ -31,7 +31,7 @@ export function applyRules(context: StepContext): void {
  * validators is honest.
  */
 function followToLaterRound(context: StepContext): void {
-  const round = roundToFollow(context.state)
+  const round = findRoundToFollow(context.state)
   if (round === undefined) return
   fire(context, 'R1', 'R15')
   enterRound(context, round)

@@ -4,7 +4,7 @@
  */
 
 export { PROGRESS_INTERVAL_MS } from './chain/limits.ts'
-export { intervalAfter } from './consensus/block-pacing.ts'
+export { computeBlockIntervalMs } from './consensus/block-pacing.ts'
 export { MAX_CLOCK_LEAD_MS } from './consensus/limits.ts'
 export { type Daemon, startDaemon } from './daemon.ts'
 export { NodeError, type NodeErrorCode } from './error.ts'

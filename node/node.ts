@@ -483,7 +483,7 @@ async function stopParts(parts: Parts): Promise<void> {
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
-  await parts.homeGuards?.saveStop(parts.copies.describeCleanStop())
+  await parts.homeGuards?.saveStop(parts.copies.buildCleanStopRecord())
   await parts.lastSigned.close()
   await parts.wal.close()
   await mergeStoredTurnouts(parts.store).catch((error: unknown) =>

@@ -128,7 +128,7 @@ class IndexedDatabase implements Database {
     this.#assertOpen()
     try {
       const transaction = this.#indexed.transaction(STORE, mode, { durability: 'strict' })
-      const complete = completionOf(transaction)
+      const complete = waitForCompletion(transaction)
       const working = work(transaction.objectStore(STORE)).catch((error: unknown) => {
         if (transaction.error === null) transaction.abort()
         throw error
@@ -152,7 +152,7 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
   })
 }
 
-function completionOf(transaction: IDBTransaction): Promise<void> {
+function waitForCompletion(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve()
     transaction.onabort = () => reject(transaction.error)

@@ -12,14 +12,14 @@ import type { PeerName } from '../../network/index.ts'
 import type { ClientOptions } from '../connection/options.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
-import { anySignal } from '../rpc/query.ts'
+import { combineSignals } from '../rpc/query.ts'
 import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   type LightBlock,
   type SignedHead,
   type SignedHeader,
   type TrustedHead,
-  trustedFrom,
+  toTrustedHead,
 } from './light-block.ts'
 import type { ForkEvidence, LightStore } from './trusted-store.ts'
 import {
@@ -30,11 +30,11 @@ import {
   verifyHeaderCommit,
 } from './verify-header.ts'
 import {
+  createLightBlockQuery,
   decodeLightTrace,
+  headOfTrace,
   type LightBlockProvider,
   type LightTrace,
-  lastBlockOf,
-  lightBlockQuery,
   verifySkipping,
 } from './verify-skipping.ts'
 
@@ -102,7 +102,7 @@ export class AncestryVerifier {
     const path = from.ok ? await this.#fetchPathTo(signed, from.value, peer) : from
     if (!path.ok) return path
 
-    const whole = { ...signed, validators: lastBlockOf(path.value).validators }
+    const whole = { ...signed, validators: headOfTrace(path.value).validators }
     const commit = verifyHeaderCommit(whole, trust.networkId)
     if (!commit.ok) return commit
 
@@ -174,7 +174,7 @@ export class AncestryVerifier {
       const second = await this.#fetchBlockAt(peer, first.header.height, signal)
       if (!second.ok) return second
       if (second.value.id === first.id) {
-        shared = trustedFrom(first)
+        shared = toTrustedHead(first)
         low = at + 1
       } else {
         fork = { first, second: second.value, shownBy: ['the store', peer] }
@@ -185,7 +185,7 @@ export class AncestryVerifier {
     if (fork === undefined) return ok(shared)
     const path = await this.#fetchPathTo(fork.second, shared, peer, signal)
     if (!path.ok) return path
-    await this.#store.addFork({ ...fork, second: lastBlockOf(path.value) })
+    await this.#store.addFork({ ...fork, second: headOfTrace(path.value) })
     return refuse('not-adjacent', `is on the other side of a fork at height ${fork.first.header.height}`)
   }
 
@@ -202,7 +202,7 @@ export class AncestryVerifier {
     if (!response.ok) return response
 
     const path = await verifySkipping(from, response.value, provider, this.#pastTiming(), this.#overlap)
-    return !path.ok || lastBlockOf(path.value).id === id ? path : TWO_HEADS
+    return !path.ok || headOfTrace(path.value).id === id ? path : TWO_HEADS
   }
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
@@ -222,7 +222,7 @@ export class AncestryVerifier {
   ): Promise<Result<LightTrace, CodedError>> {
     const from = await this.#fetchBlockAt(peer, lower.header.height)
     if (!from.ok) return from
-    return from.value.id === lower.id ? this.#fetchPathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
+    return from.value.id === lower.id ? this.#fetchPathTo(higher, toTrustedHead(from.value), peer) : TWO_HEADS
   }
 
   /** Asks a peer for its light block at a height. Verifies nothing. */
@@ -233,7 +233,7 @@ export class AncestryVerifier {
   ): Promise<Result<LightBlock, LightRejection>> {
     const request = { from: to - 1, to }
     const response = decodeLightTrace(await this.providerFor(peer, signal)(request), request)
-    return response.ok ? ok(lastBlockOf(response.value)) : response
+    return response.ok ? ok(headOfTrace(response.value)) : response
   }
 
   /**
@@ -245,8 +245,8 @@ export class AncestryVerifier {
     return async (request) => {
       // Ending the request removes its listener from the caller's signal, which can last for days.
       const ended = new AbortController()
-      const limited = anySignal(anySignal(ended.signal, deadline), signal)
-      const query = { ...lightBlockQuery(request, limited), timeoutMs: undefined }
+      const limited = combineSignals(combineSignals(ended.signal, deadline), signal)
+      const query = { ...createLightBlockQuery(request, limited), timeoutMs: undefined }
       const chunks = await this.#peers.collect(peer, query).finally(() => ended.abort())
       this.addCost(chunks)
       return chunks
@@ -278,7 +278,7 @@ export class AncestryVerifier {
     let from = lower
     for (const block of this.#store.blocks()) {
       if (block.header.height <= lower.header.height) continue
-      if (verifyHeader(trustedFrom(from), block).ok) from = block
+      if (verifyHeader(toTrustedHead(from), block).ok) from = block
       else unlinked.push(block)
     }
     return unlinked

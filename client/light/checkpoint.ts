@@ -25,7 +25,7 @@ import {
   matchesValidatorsRoot,
   type SignedHead,
   type TrustedHead,
-  trustedFrom,
+  toTrustedHead,
   trustedGenesis,
 } from './light-block.ts'
 import { verifyHeader } from './verify-header.ts'
@@ -36,14 +36,14 @@ export type CheckpointRejection = CodedError<'checkpoint-invalid'>
 export const NO_CHANGES: Checkpoint = { changes: [], addresses: [] }
 
 /** Returns the last change of validators in a checkpoint, or undefined if there is none. */
-export function floorOf({ checkpoint }: Pick<TrustRoot, 'checkpoint'>): LightBlock | undefined {
+export function lastValidatorChangeOf({ checkpoint }: Pick<TrustRoot, 'checkpoint'>): LightBlock | undefined {
   return checkpoint?.changes.at(-1)
 }
 
 /** Returns the head from which a client verifies all new heads: the floor, or else the genesis. */
 export function trustedStart(trust: TrustRoot): TrustedHead {
-  const floor = floorOf(trust)
-  return floor === undefined ? trustedGenesis(trust) : trustedFrom(floor)
+  const floor = lastValidatorChangeOf(trust)
+  return floor === undefined ? trustedGenesis(trust) : toTrustedHead(floor)
 }
 
 /**
@@ -69,7 +69,7 @@ export function verifyChanges(
 
     const step = verifyHeader(from, block, undefined, 'quorum')
     if (!step.ok) return refuse('checkpoint-invalid', `block ${height}: ${step.error.detail}`)
-    from = trustedFrom(block)
+    from = toTrustedHead(block)
   }
   return ok(changes)
 }

@@ -14,10 +14,10 @@ import { trustedStart } from './checkpoint.ts'
 import type { SignedHead } from './light-block.ts'
 import { buildHeaderProof, type HeaderProof, trimToQuorum, verifySequential } from './verify-sequential.ts'
 import {
+  createLightBlockQuery,
   decodeLightTrace,
+  headOfTrace,
   type LightBlockProvider,
-  lastBlockOf,
-  lightBlockQuery,
   verifySkipping,
 } from './verify-skipping.ts'
 
@@ -41,7 +41,7 @@ export async function fetchHeaderProof(
   const given = trust.checkpoint?.changes ?? []
   const request = { from: start.height, to: head.header.height }
   const query: PeerQuery<HeaderProof> = {
-    ...lightBlockQuery(request),
+    ...createLightBlockQuery(request),
     check: async (chunks, peer) => {
       const response = decodeLightTrace(chunks, request)
       const path = response.ok ? await verifySkipping(start, response.value, providerFor(peer)) : response
@@ -50,7 +50,7 @@ export async function fetchHeaderProof(
       const headerProof = buildHeaderProof(
         [...given, ...path.value.slice(0, -1)],
         head,
-        lastBlockOf(path.value).validators,
+        headOfTrace(path.value).validators,
         trust,
       )
       // The peer has not lied, so throw instead of returning a refusal. The peer is then treated as if it had

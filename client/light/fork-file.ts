@@ -86,12 +86,12 @@ export function verifyForkFile(
       return refuse('no-fork', `block ${signed.id} is not shown to be the network's: ${step.error.detail}`)
   }
 
-  const others = new Set(signersOf(second).map(toHex))
-  const signedBoth = signersOf(first).filter((key) => others.has(toHex(key)))
+  const others = new Set(listSignerKeys(second).map(toHex))
+  const signedBoth = listSignerKeys(first).filter((key) => others.has(toHex(key)))
   return ok({ height, blocks: [first.id, second.id], signedBoth })
 }
 
-function signersOf({ certificate, validators }: SignedHeader): ValidatorKeys {
+function listSignerKeys({ certificate, validators }: SignedHeader): ValidatorKeys {
   return certificate.signatures.flatMap(({ validator }) => validators[validator] ?? [])
 }
 

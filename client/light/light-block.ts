@@ -77,7 +77,7 @@ export function trustedGenesis(network: {
 }
 
 /** Returns a verified light block as a trusted head. */
-export function trustedFrom({ header, id, nextValidators }: LightBlock): TrustedHead {
+export function toTrustedHead({ header, id, nextValidators }: LightBlock): TrustedHead {
   const { networkId, height, time } = header
   return { networkId, height, time, blockId: id, validators: nextValidators }
 }

@@ -39,9 +39,9 @@ import { NetworkClock } from './network-clock.ts'
 import { ReachedHeights } from './reached-heights.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
 import { createForkError, type ForkEvidence, type LightStore, memoryLightStore } from './trusted-store.ts'
-import { isExpired } from './verify-header.ts'
+import { isPastTrustingPeriod } from './verify-header.ts'
 import { buildStoredHeaderProof, type HeaderProof } from './verify-sequential.ts'
-import { decodeLightTrace, lastBlockOf, lightBlockQuery } from './verify-skipping.ts'
+import { createLightBlockQuery, decodeLightTrace, headOfTrace } from './verify-skipping.ts'
 
 /** Follows the block headers of one network. This object must be the only writer to its store. */
 export class HeaderClient {
@@ -283,11 +283,11 @@ export class HeaderClient {
   headerQuery(height: number): PeerQuery<LightBlock> {
     const request = { from: height - 1, to: height }
     return {
-      ...lightBlockQuery(request),
+      ...createLightBlockQuery(request),
       check: async (chunks, peer) => {
         const path = decodeLightTrace(chunks, request)
         if (!path.ok) return path
-        const block = lastBlockOf(path.value)
+        const block = headOfTrace(path.value)
         const verified = await this.verifyPast(encodeSignedHead(block), peer)
         return verified.ok ? ok(block) : verified
       },
@@ -344,7 +344,7 @@ export class HeaderClient {
     if (fork !== undefined) return fork
 
     const [newest, timing] = [this.head(), this.#ancestry.timing()]
-    if (timing === undefined || !isExpired(newest, timing)) return undefined
+    if (timing === undefined || !isPastTrustingPeriod(newest, timing)) return undefined
     return {
       code: 'expired',
       detail: `the newest trusted head, of height ${newest.height}, is older than the trusting period; begin again with a new store, and a genesis file that you trust today`,

@@ -4,7 +4,7 @@
  */
 import type { TrustRoot } from '../types.ts'
 import { trustedStart } from './checkpoint.ts'
-import { type LightBlock, type SignedHeader, type TrustedHead, trustedFrom } from './light-block.ts'
+import { type LightBlock, type SignedHeader, type TrustedHead, toTrustedHead } from './light-block.ts'
 import { verifyLink } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */
@@ -15,7 +15,7 @@ export function selectFollowingBlocks(
   let from = trustedStart(trust)
   return stored.filter((block) => {
     if (!follows(from, block)) return false
-    from = trustedFrom(block)
+    from = toTrustedHead(block)
     return true
   })
 }
@@ -28,7 +28,7 @@ export function isAboveFloor(
 ): boolean {
   return sides.every((side) => {
     const below = kept.findLast(({ header }) => header.height < side.header.height)
-    return follows(below === undefined ? trustedStart(trust) : trustedFrom(below), side)
+    return follows(below === undefined ? trustedStart(trust) : toTrustedHead(below), side)
   })
 }
 

@@ -18,7 +18,7 @@ import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
 import { type CurrentAsker, contradicts, queryCurrent } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
-import { decodeLightTrace, type LightTrace, lastBlockOf, lightBlockQuery } from './verify-skipping.ts'
+import { createLightBlockQuery, decodeLightTrace, headOfTrace, type LightTrace } from './verify-skipping.ts'
 
 /** The outcome of following the chain. */
 export interface LightSyncResult {
@@ -64,7 +64,7 @@ export async function syncToLatest(
 
   const request = { from: trusted.height, to: 0 }
   const query: PeerQuery<ShownHead> = {
-    ...lightBlockQuery(request, signal),
+    ...createLightBlockQuery(request, signal),
     awaitsLate: parts.waitRules.awaitsLate,
     settles: (responses) =>
       parts.waitRules.settles(
@@ -134,7 +134,7 @@ async function verifyResponse(
   peer: PeerName,
   signal: AbortSignal | undefined,
 ): Promise<Result<ShownHead, CodedError>> {
-  const target = lastBlockOf(response)
+  const target = headOfTrace(response)
   const floor = trustedStart(trust).height
   if (target.header.height < floor) return refuseOutdated(target)
 

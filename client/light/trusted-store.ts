@@ -46,7 +46,7 @@ import {
   type TrustedHead,
   toSentHeader,
   toSentLightBlock,
-  trustedFrom,
+  toTrustedHead,
   trustedGenesis,
   type ValidatorKeys,
 } from './light-block.ts'
@@ -133,10 +133,10 @@ export async function openLightStore(
   const found = await database.get(ABOUT)
   if (found === undefined) {
     for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
-      return refuseDamaged('it is no store of a light client')
+      return refuseDamagedStore('it is no store of a light client')
     await database.write([{ type: 'put', key: ABOUT, value: about }])
   } else if (found.length !== about.length || found[0] !== VERSION) {
-    return refuseDamaged('it has another version')
+    return refuseDamagedStore('it has another version')
   } else if (!equalBytes(found, about)) {
     const network = toHex(found.subarray(1))
     const text = `the store is of network ${network}; name another store, or its genesis file`
@@ -144,11 +144,12 @@ export async function openLightStore(
   }
 
   const blocks: LightBlock[] = []
-  for await (const [key, value] of database.entries({ from: keyAt(0), to: Uint8Array.of(2) })) {
-    if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX) return refuseDamaged('it has too many blocks')
+  for await (const [key, value] of database.entries({ from: encodeBlockKey(0), to: Uint8Array.of(2) })) {
+    if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX)
+      return refuseDamagedStore('it has too many blocks')
     const block = decodeVerified(value, decodeSentLightBlock, trust)
-    if (block === undefined || !equalBytes(key, keyAt(block.header.height)))
-      return refuseDamaged(
+    if (block === undefined || !equalBytes(key, encodeBlockKey(block.header.height)))
+      return refuseDamagedStore(
         `the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`,
       )
     blocks.push(block)
@@ -159,7 +160,7 @@ export async function openLightStore(
     await loadFork(SETTLED_FORK, database, trust),
   ]
   if (fork === 'damaged' || settled === 'damaged')
-    return refuseDamaged('the proof of a fork is not what was stored')
+    return refuseDamagedStore('the proof of a fork is not what was stored')
   return ok(
     createStore(trust, database, await applyCheckpoint({ blocks, fork, settled }, trust, database, warn)),
   )
@@ -202,11 +203,11 @@ async function applyCheckpoint(
 
   const moves: readonly BatchOperation[] = isSettled
     ? [
-        ...forkWritesOf(SETTLED_FORK, fork),
+        ...buildForkWrites(SETTLED_FORK, fork),
         ...[...FORK, FORK_START].map((key) => ({ type: 'remove' as const, key })),
       ]
     : []
-  if (removed.length > 0 || isSettled) await database.write([...removed.map(removalOf), ...moves])
+  if (removed.length > 0 || isSettled) await database.write([...removed.map(buildBlockRemoval), ...moves])
 
   // An old block that is true is removed, too, and needs no warning.
   const doubtful = removed.find(
@@ -222,21 +223,24 @@ async function applyCheckpoint(
   return { blocks, settled: fork }
 }
 
-function forkWritesOf(
+function buildForkWrites(
   [firstKey, secondKey]: ForkKeys,
   { first, second }: ForkEvidence,
 ): readonly BatchOperation[] {
-  return [blockWriteOf(firstKey, toSentHeader(first)), blockWriteOf(secondKey, toSentHeader(second))]
+  return [buildBlockWrite(firstKey, toSentHeader(first)), buildBlockWrite(secondKey, toSentHeader(second))]
 }
 
-function refuseDamaged(what: string): { readonly ok: false; readonly error: CodedError<'store-damaged'> } {
+function refuseDamagedStore(what: string): {
+  readonly ok: false
+  readonly error: CodedError<'store-damaged'>
+} {
   const text =
     `the store of the light client is damaged: ${what}; move it away, then the client begins again ` +
     'from the genesis file and any checkpoint'
   return refuse('store-damaged', text)
 }
 
-function keyAt(height: number): Uint8Array {
+function encodeBlockKey(height: number): Uint8Array {
   return concat(Uint8Array.of(1), toBigEndian(BigInt(height), 8))
 }
 
@@ -274,7 +278,7 @@ function createStore(trust: TrustRoot, database: Database | undefined, content: 
   const at = (height: number): LightBlock | undefined => blocks.find(({ header }) => header.height === height)
   const below = (height: number): TrustedHead => {
     const block = blocks.findLast(({ header }) => header.height < height)
-    return block === undefined ? genesis : trustedFrom(block)
+    return block === undefined ? genesis : toTrustedHead(block)
   }
 
   return {
@@ -303,14 +307,14 @@ function createStore(trust: TrustRoot, database: Database | undefined, content: 
       return write([
         ...fresh
           .filter((block) => blocks.includes(block))
-          .map((block) => blockWriteOf(keyAt(block.header.height), toSentLightBlock(block))),
-        ...before.filter((block) => !blocks.includes(block)).map(removalOf),
+          .map((block) => buildBlockWrite(encodeBlockKey(block.header.height), toSentLightBlock(block))),
+        ...before.filter((block) => !blocks.includes(block)).map(buildBlockRemoval),
       ])
     },
     remove: (removed) => {
       storedBlocks = storedBlocks.filter((block) => !removed.includes(block))
       blocks = [...checkpointBlocks, ...storedBlocks]
-      return write(removed.map(removalOf))
+      return write(removed.map(buildBlockRemoval))
     },
     fork: () => fork,
     settledFork: () => content.settled,
@@ -319,18 +323,18 @@ function createStore(trust: TrustRoot, database: Database | undefined, content: 
       if (fork !== undefined) return
       fork = found
       await write([
-        ...forkWritesOf(FORK, found),
+        ...buildForkWrites(FORK, found),
         { type: 'put', key: FORK_START, value: utf8(start.blockId) },
       ])
     },
   }
 }
 
-function removalOf({ header }: LightBlock): BatchOperation {
-  return { type: 'remove', key: keyAt(header.height) }
+function buildBlockRemoval({ header }: LightBlock): BatchOperation {
+  return { type: 'remove', key: encodeBlockKey(header.height) }
 }
 
-function blockWriteOf(key: Uint8Array, sent: SentLightBlock): BatchOperation {
+function buildBlockWrite(key: Uint8Array, sent: SentLightBlock): BatchOperation {
   return { type: 'put', key, value: encodeLightBlock(sent) }
 }
 

@@ -154,7 +154,7 @@ function verifyTiming(
   timing: TrustTiming,
 ): Result<void, LightRejection> {
   const { now } = timing
-  if (isExpired(trusted, timing))
+  if (isPastTrustingPeriod(trusted, timing))
     return refuse(
       'expired',
       `the trusted block of height ${trusted.height} is of ${formatTime(trusted.time)}, longer ` +
@@ -170,7 +170,7 @@ function verifyTiming(
 }
 
 /** Whether a trusted block is older than the trusting period (rule L2). */
-export function isExpired({ time }: TrustedHead, { now, trustingPeriodMs }: TrustTiming): boolean {
+export function isPastTrustingPeriod({ time }: TrustedHead, { now, trustingPeriodMs }: TrustTiming): boolean {
   return trustingPeriodMs !== undefined && time + trustingPeriodMs <= now
 }
 

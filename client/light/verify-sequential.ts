@@ -22,7 +22,7 @@ import {
   type SignedHeader,
   type TrustedHead,
   toSentLightBlock,
-  trustedFrom,
+  toTrustedHead,
   trustedGenesis,
   type ValidatorKeys,
 } from './light-block.ts'
@@ -58,7 +58,7 @@ export function buildHeaderProof(
   trust: TrustRoot,
 ): HeaderProof {
   const last = blocks.at(-1)
-  const announced = (last === undefined ? trustedGenesis(trust) : trustedFrom(last)).validators
+  const announced = (last === undefined ? trustedGenesis(trust) : toTrustedHead(last)).validators
   return { path: blocks.map(toSentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
 }
 
@@ -78,7 +78,7 @@ export function verifySequential(
     if (!block.ok) return block
     const step = verifySequentialStep(trusted, block.value, trust)
     if (!step.ok) return step
-    trusted = trustedFrom(block.value)
+    trusted = toTrustedHead(block.value)
   }
 
   const signed = decodeSignedHead(head)

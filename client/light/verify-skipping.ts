@@ -24,14 +24,14 @@ import {
   LIGHT_TIMEOUT_MS,
 } from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
-import { decodeSentLightBlock, type LightBlock, type TrustedHead, trustedFrom } from './light-block.ts'
+import { decodeSentLightBlock, type LightBlock, type TrustedHead, toTrustedHead } from './light-block.ts'
 import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify-header.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
 export type LightBlockProvider = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
 /** Wraps a request for light blocks as a `PeerQuery`. The caller adds the `check` function. */
-export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): BufferedQuery {
+export function createLightBlockQuery(request: LightRequest, signal?: AbortSignal): BufferedQuery {
   return {
     protocol: 'light',
     request: encodeLightRequest(request),
@@ -46,7 +46,7 @@ export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): Bu
 export type LightTrace = readonly LightBlock[]
 
 /** Returns the head of a trace, which is never empty. */
-export function lastBlockOf(trace: LightTrace): LightBlock {
+export function headOfTrace(trace: LightTrace): LightBlock {
   const block = trace.at(-1)
   assert(block !== undefined, 'a trace has a head')
   return block
@@ -104,7 +104,7 @@ export async function verifySkipping(
     const step = verifyHeader(from, block, timing, overlap)
     if (!step.ok) return step.error.code === 'not-enough-trust' ? ok(false) : step
     path.push(block)
-    from = trustedFrom(block)
+    from = toTrustedHead(block)
     return ok(true)
   }
 

@@ -6,7 +6,7 @@ import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
 import { countSharedChanges, NO_CHANGES, trustedStart, verifyChanges } from '../light/checkpoint.ts'
 import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
-import { decodeLightTrace, lightBlockQuery } from '../light/verify-skipping.ts'
+import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
 import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { TrustRoot } from '../types.ts'
@@ -66,7 +66,10 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
     if (!changes.ok) return changes
     const next = { ...known, checkpoint: { changes: changes.value, addresses: [] } }
     if (added.length < MAX_LIGHT_BLOCKS - 1 || !isFull) return ok(next.checkpoint)
-    return check(next, await peers.collect(peer, lightBlockQuery(requestAfter(next))), peer)
+    return check(next, await peers.collect(peer, createLightBlockQuery(requestAfter(next))), peer)
   }
-  return { ...lightBlockQuery(requestAfter(trust)), check: (chunks, peer) => check(trust, chunks, peer) }
+  return {
+    ...createLightBlockQuery(requestAfter(trust)),
+    check: (chunks, peer) => check(trust, chunks, peer),
+  }
 }

@@ -10,7 +10,7 @@ import { encodeRecord, isVoid, transactionsRoot } from '../../core/ledger/index.
 import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
 import { orThrow, PsephosError, type PsephosErrorCode } from '../error.ts'
-import { type TrustedHead, trustedFrom } from '../light/light-block.ts'
+import { type TrustedHead, toTrustedHead } from '../light/light-block.ts'
 import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'
 import { recordFigures } from '../records/figures.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -132,7 +132,7 @@ async function readHeaders(
 ): Promise<readonly TrustedHead[]> {
   const query = { ...reader.light.headerQuery(range.from), signal }
   const block = credibleResponses(reader, await reader.peers.query(query, 1))[0]!
-  const first = trustedFrom(block)
+  const first = toTrustedHead(block)
   // A batch has whole blocks, which are far larger than their headers while people vote.
   const isEmpty = equalBytes(block.header.transactionsRoot, transactionsRoot([]))
   if (!isEmpty || range.count < HEADER_BATCH_MIN) return [first]

@@ -13,12 +13,12 @@ import {
   hasResult,
   isStrike,
   isVoid,
+  listStruckTickets,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
   type Transaction,
   type TransactionOf,
-  ticketsNamedBy,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../queries/ballots.ts'
@@ -72,7 +72,9 @@ export async function readOpened(
     const isNamed = new Set(named.map(toHex))
     const proven = provenCiphertexts(place, {
       tickets: named,
-      lists: lists.filter((list) => ticketsNamedBy(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket)))),
+      lists: lists.filter((list) =>
+        listStruckTickets(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
+      ),
       ballots,
       shuffles,
     })

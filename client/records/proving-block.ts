@@ -2,7 +2,7 @@
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
 import { encodeSignedHead, type SignedHead } from '../light/light-block.ts'
-import { decodeLightTrace, lightBlockQuery } from '../light/verify-skipping.ts'
+import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
 import { type ChainReader, credibleResponses } from '../queries/certified-reads.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedGenesis } from '../types.ts'
@@ -50,7 +50,7 @@ async function readHeader(
 ): Promise<ProvingBlock> {
   const request = { from: height - 1, to: height }
   const query: PeerQuery<ProvingBlock> = {
-    ...lightBlockQuery(request),
+    ...createLightBlockQuery(request),
     check: async (chunks, peer) => {
       const shown = decodeLightTrace(chunks, request)
       if (!shown.ok) return shown

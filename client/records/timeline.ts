@@ -9,10 +9,10 @@ import { assert, equalBytes, toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import {
   allTrustees,
+  buildFaultCause,
   type CeremonyFault,
   closingOf,
   type ElectionRecord,
-  faultCause,
   hasCountBegun,
   hasFinalTally,
   isRoster,
@@ -277,7 +277,7 @@ function leftOut(
   // The ceremony cannot continue without a mandatory trustee.
   const isMandatory = fault.place < record.draft.mandatoryTrustees.length
   const outcome = isMandatory ? 'endedCeremony' : 'leftOut'
-  const told = inAttempt(phrase(outcome, { fault: faultCause(record.draft, fault) }), attempt)
+  const told = inAttempt(phrase(outcome, { fault: buildFaultCause(record.draft, fault) }), attempt)
   const last = acts.findLastIndex((act) => act.kind === 'draft' || (act.attempt ?? attempt + 1) <= attempt)
   const next = acts.findIndex((act) => act.attempt === attempt + 1)
   if (accuserOf(fault) !== undefined) return after(acts, last, 'leftOut', told)

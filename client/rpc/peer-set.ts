@@ -19,9 +19,9 @@ import type { ClientError } from '../error.ts'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
 import { sendHedged } from './hedged-request.ts'
 import {
-  anySignal,
   type BufferedQuery,
   collectResponse,
+  combineSignals,
   type PeerQuery,
   type StreamingQuery,
   streamResponse,
@@ -336,7 +336,7 @@ export function createPeerSet(
         const since = now()
         askedAt.set(entry, since)
         outcomes.set(entry, undefined)
-        const signal = anySignal(stop, query.signal)
+        const signal = combineSignals(stop, query.signal)
         const outcome = await askPeer(entry, { ...query, signal }, asked, onArrival)
         if (stop.aborted) return
         outcomes.set(entry, outcome)

@@ -102,7 +102,12 @@ export async function collectResponse(
   const chunks: Uint8Array[] = []
   const since = now()
   let bytes = 0
-  for await (const chunk of transport.request(peer, protocol, request, timeoutSignal(timeoutMs, signal))) {
+  for await (const chunk of transport.request(
+    peer,
+    protocol,
+    request,
+    createTimeoutSignal(timeoutMs, signal),
+  )) {
     chunks.push(chunk)
     bytes += chunk.length
     if (chunks.length > chunksMax || bytes > bytesMax)
@@ -131,12 +136,12 @@ export async function streamResponse<T>(
 }
 
 /** Returns a signal that aborts when `signal` does, or after `timeoutMs`. */
-function timeoutSignal(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
-  return timeoutMs === undefined ? signal : anySignal(AbortSignal.timeout(timeoutMs), signal)
+function createTimeoutSignal(timeoutMs: number | undefined, signal?: AbortSignal): AbortSignal | undefined {
+  return timeoutMs === undefined ? signal : combineSignals(AbortSignal.timeout(timeoutMs), signal)
 }
 
 /** Replaces `AbortSignal.any`, which is missing in Safari before 17.4 and Chrome before 116. */
-export function anySignal(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
+export function combineSignals(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
   if (second === undefined) return first
   const both = new AbortController()
   for (const signal of [second, first]) {

@@ -61,7 +61,7 @@ function messageKeyOf(id: Uint8Array): string {
 /** Caches the ids of large messages, because forwarding needs the id again for each peer. */
 const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
 
-function memoizedId(topic: string, payload: Uint8Array): Uint8Array {
+function computeIdOnce(topic: string, payload: Uint8Array): Uint8Array {
   const known = knownIds.get(payload)
   if (known?.topic === topic) return known.id
   const id = messageId(topic, payload)
@@ -124,7 +124,7 @@ function createGossipsubOptions(
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
   return {
     globalSignaturePolicy: 'StrictNoSign',
-    msgIdFn: ({ topic, data }) => memoizedId(topic, data),
+    msgIdFn: ({ topic, data }) => computeIdOnce(topic, data),
     msgIdToStrFn: messageKeyOf,
     allowedTopics: [...topics, topicName(networkId, 'direct')],
     asyncValidation: true,
@@ -291,7 +291,7 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
-      if (topic === 'consensus') duplicates.noteOwn(memoizedId(votesTopic, payload))
+      if (topic === 'consensus') duplicates.noteOwn(computeIdOnce(votesTopic, payload))
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

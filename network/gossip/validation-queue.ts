@@ -61,7 +61,7 @@ export function createValidationQueue(
   onOverflow: (from: PeerName) => void,
   startDeadline: CreateDeadline = createDeadline,
   isPersistent: IsPersistentPeer = () => false,
-  takeTurn: (from: PeerName) => Promise<void> = ownTurns(isPersistent),
+  takeTurn: (from: PeerName) => Promise<void> = createTurnTaker(isPersistent),
 ): ValidationQueue {
   const queues = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
     onOverflow(from)
@@ -93,7 +93,7 @@ export function createValidationQueue(
   }
 }
 
-function ownTurns(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
+function createTurnTaker(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
   const takeTurn = createFairScheduler(isPersistent)
   return (from) => takeTurn(from, 'consensus')
 }

@@ -142,12 +142,12 @@ export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.
  * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
  * their first 4 bytes with `id`.
  */
-export function idSubject(id: Uint8Array): string {
+export function encodeIdSubject(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }
 
-/** Reads the id prefix from a text made by {@link idSubject}. Undefined if the text is a uuid. */
-export function idInSubject(subject: string): Uint8Array | undefined {
+/** Reads the id prefix from a text made by {@link encodeIdSubject}. Undefined if the text is a uuid. */
+export function decodeIdSubject(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }
 

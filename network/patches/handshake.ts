@@ -58,22 +58,24 @@ function withPayloadCheck(crypto: Crypto): Crypto {
  * occur only once, because a second key would replace the checked one.
  */
 function isPlainPayload(payload: Uint8Array): boolean {
-  const key = fieldAt(payload, 0, TAGS.key)
+  const key = decodeProtobufField(payload, 0, TAGS.key)
   if (key === undefined || !isEd25519Key(key)) return false
 
   const signatureAt = 2 + KEY_BYTES
-  if (fieldAt(payload, signatureAt, TAGS.signature)?.length !== SIGNATURE_BYTES) return false
+  if (decodeProtobufField(payload, signatureAt, TAGS.signature)?.length !== SIGNATURE_BYTES) return false
 
   const extensionsAt = signatureAt + 2 + SIGNATURE_BYTES
   if (payload.length === extensionsAt) return true
-  return fieldAt(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2
+  return (
+    decodeProtobufField(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2
+  )
 }
 
 /**
  * Returns the content of the protobuf field at offset `at`. Undefined if the field's tag is not `tag`, or if
  * the field is truncated or too long for a one-byte length.
  */
-function fieldAt(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
+function decodeProtobufField(payload: Uint8Array, at: number, tag: number): Uint8Array | undefined {
   const length = payload[at + 1] ?? ONE_BYTE_LENGTH
   const end = at + 2 + length
   const isWhole = payload[at] === tag && length < ONE_BYTE_LENGTH && end <= payload.length

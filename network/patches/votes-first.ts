@@ -60,7 +60,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
     const muxer = connection && muxerOf(connection)
     const ping = async (): Promise<unknown> => muxer && pingAnew(muxer)
-    return new GossipOutbox({ ping, now: monotonic, setTimer: backgroundTimer })
+    return new GossipOutbox({ ping, now: monotonic, setTimer: setBackgroundTimer })
   })
 
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
@@ -102,7 +102,7 @@ async function pingAnew(muxer: Muxer): Promise<void> {
 }
 
 /** Sets a timer that does not keep the process alive after the host has stopped. */
-function backgroundTimer(afterMs: number, callback: () => void): { cancel(): void } {
+function setBackgroundTimer(afterMs: number, callback: () => void): { cancel(): void } {
   const timer = setTimeout(callback, afterMs).unref()
   return { cancel: () => clearTimeout(timer) }
 }

@@ -20,7 +20,7 @@ import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import { appendPeerId, parseAddress, peerAt, peerOf, toPeerId, usablePeerAt } from './addresses.ts'
-import { connectionToPrune, hostOf, isOpen } from './connection-pruning.ts'
+import { hostOf, isOpen, pickConnectionToPrune } from './connection-pruning.ts'
 import { createDial, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
 import type { PeerScores } from './peer-scoring.ts'
@@ -194,7 +194,7 @@ export class ConnectionManager {
       const isProtected = isPersistent(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
       return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent: isProtected, usedAt }
     })
-    const pruned = connectionToPrune(
+    const pruned = pickConnectionToPrune(
       candidates,
       tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
     )
@@ -258,7 +258,7 @@ export class ConnectionManager {
 
   #onMember(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    this.#members.set(peer, { peer: describePeer(identity), identity })
+    this.#members.set(peer, { peer: buildPeer(identity), identity })
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
     if (this.#options.isPersistent(peer)) this.updatePriority(peer)
   }
@@ -277,7 +277,7 @@ export class ConnectionManager {
  * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
  * because the peer can report any text and these addresses are shown to operators.
  */
-function describePeer({ listenAddrs, connection }: IdentifyResult): Peer {
+function buildPeer({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs
     .slice(0, limits.MAX_ADDRESSES_PER_PEER)

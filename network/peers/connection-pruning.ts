@@ -21,7 +21,7 @@ export interface PruningCandidate {
  * Picks the connection to close, or returns undefined if all are marked `isPersistent`. A host with more than
  * `share` connections is the first to lose one.
  */
-export function connectionToPrune<T extends PruningCandidate>(
+export function pickConnectionToPrune<T extends PruningCandidate>(
   connections: readonly T[],
   share: number,
 ): T | undefined {

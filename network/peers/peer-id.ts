@@ -13,7 +13,7 @@ import type { PeerName } from '../types.ts'
 const PREFIX = Uint8Array.of(0x00, 0x24, 0x08, 0x01, 0x12, 0x20)
 const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 
-export function peerNameOf(privateKey: Uint8Array): PeerName {
+export function derivePeerName(privateKey: Uint8Array): PeerName {
   assert(privateKey.length === 32, 'the seed of a host key has 32 bytes')
   const id = concat(PREFIX, publicKeyOf(privateKey))
   let text = ''

@@ -16,10 +16,10 @@ import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/inde
 import { mergeStoredTurnouts } from '../chain/migration.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
-import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
+import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, requireNotBackup } from '../home/home.ts'
 import { type HomeNotes, loadNote, type NotedBackup, saveNote } from '../home/notes.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
-import { damageOf, type OnHeight } from '../repair/check-chain.ts'
+import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
 import { isEmptyDirectory } from '../repair/check-data.ts'
 import { checkHome, listDamageOfCopy } from '../repair/check-home.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
@@ -75,7 +75,7 @@ const DAMAGE: readonly NodeErrorCode[] = ['storage-damaged', 'settings-invalid',
  */
 export async function backupHome(options: BackupOptions): Promise<Backup> {
   const { home, out, now: at, keep } = options
-  await refuseBackup(home)
+  await requireNotBackup(home)
 
   try {
     const made = await copyHome(options)
@@ -221,7 +221,7 @@ async function copyChain(draft: string, options: BackupOptions): Promise<void> {
     onCopied: (bytes) => options.onProgress?.(bytes, total),
   }).catch((error: unknown) => {
     const isHeadless = error instanceof StorageError && error.code === 'missing'
-    const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : damageOf(error)
+    const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : findDamageMessage(error)
     throw what === undefined ? error : createDamagedCopyError(what, options)
   })
 }

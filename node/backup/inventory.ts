@@ -26,7 +26,7 @@ export interface BackupInventory {
 }
 
 /** Returns the files that the settings name, as they are written there. */
-export function namedFiles({ httpTokenFile, pages }: NodeSettings): readonly string[] {
+export function listFilesInSettings({ httpTokenFile, pages }: NodeSettings): readonly string[] {
   return [httpTokenFile, pages?.certificate, pages?.key, pages?.acme?.trust].filter(
     (file) => file !== undefined,
   )
@@ -38,7 +38,7 @@ export async function takeInventory(
   excluded: readonly string[],
 ): Promise<BackupInventory> {
   const relativeToHome = (path: string): string => relative(directory, resolve(path))
-  const named = namedFiles(settings).map((file) => relativeToHome(resolve(directory, file)))
+  const named = listFilesInSettings(settings).map((file) => relativeToHome(resolve(directory, file)))
   const omitted = new Set([...TRANSIENT, ...excluded.map(relativeToHome)])
   const owner = (await stat(directory)).uid
   const [paths, skipped] = [new Set<string>(), new Set<string>()]

@@ -9,7 +9,7 @@ import type { CertifiedBlock } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { verifyCertifiedBlock } from '../chain/block-import.ts'
 import { dataPaths } from '../home/home.ts'
-import { damageOf, type OnHeight } from '../repair/check-chain.ts'
+import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
 import type { CheckedDatabase } from '../repair/check-data.ts'
 import { checkHome } from '../repair/check-home.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
@@ -88,7 +88,7 @@ async function loadSavedBlock(store: ChainStore | undefined, height: number): Pr
 
 function loadUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {
   return store.loadBlock(height).catch((error: unknown) => {
-    if (damageOf(error) === undefined) throw error
+    if (findDamageMessage(error) === undefined) throw error
     return undefined
   })
 }

@@ -7,7 +7,7 @@ import { type BackupManifest, hashIn, loadManifest } from './manifest.ts'
 const DATED = /^\d{4}-\d\d-\d\dT\d{6}Z$/
 
 /** Returns a name such as `2027-01-31T030000Z`. Such names sort by time. */
-export function datedName(time: number): string {
+export function formatDatedName(time: number): string {
   return `${new Date(time).toISOString().slice(0, 19).replaceAll(':', '')}Z`
 }
 
@@ -46,7 +46,7 @@ export async function deleteOldBackups(
 ): Promise<readonly string[]> {
   const now = Date.parse(made.madeAt)
   const others = (await listBackups(folder, made)).filter(
-    ({ place }) => place !== join(folder, datedName(now)),
+    ({ place }) => place !== join(folder, formatDatedName(now)),
   )
   const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)
   for (const { place } of old) {
@@ -57,7 +57,7 @@ export async function deleteOldBackups(
 
   for (const name of await readdir(folder)) {
     const [date = '', rest] = name.split('.new-')
-    if (rest !== undefined && DATED.test(date) && date < datedName(now - MAX_BACKUP_MS))
+    if (rest !== undefined && DATED.test(date) && date < formatDatedName(now - MAX_BACKUP_MS))
       await rm(join(folder, name), { recursive: true, force: true })
   }
   return old.map(({ place }) => place)

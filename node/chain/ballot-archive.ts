@@ -77,9 +77,9 @@ export function createBallotArchive(
     for (const { height, index } of await store.findLocations(id)) {
       const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
       const isSound = block !== undefined && soundBlocks.has(block)
-      let found = matchTransactionAt(block, index, id)
+      let found = findTransactionAt(block, index, id)
       if (found === undefined && !isSound)
-        found = matchTransactionAt(await loadAndCacheBlock(height, checkedStore), index, id)
+        found = findTransactionAt(await loadAndCacheBlock(height, checkedStore), index, id)
       if (found !== undefined) return found
     }
     return undefined
@@ -120,7 +120,7 @@ export function createBallotArchive(
 }
 
 /** Returns the transaction at this index of a block, if it or its ballot has this id. */
-function matchTransactionAt(
+function findTransactionAt(
   block: Block | undefined,
   index: number,
   id: Uint8Array,

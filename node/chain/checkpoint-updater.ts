@@ -9,8 +9,8 @@ import {
   checkpointFile,
   compareCheckpoints,
   decodeSentLightBlock,
-  floorOf,
   type LightBlock,
+  lastValidatorChangeOf,
   NO_CHANGES,
   type TrustRoot,
   verifyAgainstCheckpoint,
@@ -68,7 +68,7 @@ export class CheckpointUpdater {
   pin(): CheckpointPin {
     const trust = { checkpoint: this.#checkpoint }
     return {
-      height: floorOf(trust)?.header.height ?? 0,
+      height: lastValidatorChangeOf(trust)?.header.height ?? 0,
       fits: (block) => verifyAgainstCheckpoint(trust, block).ok,
     }
   }

@@ -14,14 +14,14 @@ const ID_BYTES = 32
  * Whether `bytes` begin with the header of the block that the message names. If the message names no block,
  * `bytes` must be undefined.
  */
-export function isAttached(message: Message, bytes: Uint8Array | undefined): boolean {
+export function isNamedBlockAttached(message: Message, bytes: Uint8Array | undefined): boolean {
   const id = attachedBlockId(message)
   if (bytes === undefined) return id === undefined
   const header = decodeHeaderOf(bytes)
   return header.ok && toHex(blockId(header.value)) === id
 }
 
-export function hasOnlyIds(bytes: Uint8Array): boolean {
+export function hasOnlyTransactionIds(bytes: Uint8Array): boolean {
   const block = decodeBlock(bytes)
   return block.ok && block.value.transactions.every(({ length }) => length === ID_BYTES)
 }
@@ -31,7 +31,7 @@ export function hasOnlyIds(bytes: Uint8Array): boolean {
  * block. The peer that forwarded it is not to blame, because older releases forward such blocks. Returns
  * false if a quorum has already prepared the block, because this node must then follow the quorum.
  */
-export function isPadded(message: Message, { items }: ReferringBlock): boolean {
+export function hasDuplicateTransaction(message: Message, { items }: ReferringBlock): boolean {
   if (message.kind !== 'proposal' || message.prepares.length > 0) return false
   return new Set(items.map((item) => (typeof item === 'string' ? item : item.id))).size < items.length
 }

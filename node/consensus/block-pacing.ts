@@ -55,7 +55,7 @@ export interface BlockPacerDependencies {
 const electionsDueAt = memoize((state: State): number => {
   if (hasOutdatedWait(state)) return 0
   const active = listActiveElections(state).map(({ record }) => record)
-  return Math.min(agendaOf(state).turnAt, earliestTurnOf(active))
+  return Math.min(agendaOf(state).turnAt, findNextOpeningOrClosing(active))
 })
 
 export class BlockPacer {
@@ -105,7 +105,7 @@ export class BlockPacer {
       { at: now, ballots },
     ]
     const recentBallots = isFull ? 0 : this.#recentBlocks.reduce((sum, recent) => sum + recent.ballots, 0)
-    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), recentBallots)
+    this.#intervalMs = computeBlockIntervalMs(transactions.length, this.#parameters(), recentBallots)
   }
 
   awaitHeight(height: number): void {
@@ -185,7 +185,7 @@ export class BlockPacer {
  * Returns the milliseconds between the starts of two heights, after a block with this many transactions.
  * `ballots` counts the ballots of recent blocks. The result is never longer than `heartbeatMs`.
  */
-export function intervalAfter(
+export function computeBlockIntervalMs(
   transactions: number,
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
   ballots = 0,
@@ -203,7 +203,7 @@ export function intervalAfter(
  * phase, in which the ledger removes the electronic ballots of people who voted on paper. That phase needs
  * more blocks immediately.
  */
-export function earliestTurnOf(records: readonly ElectionRecord[]): number {
+export function findNextOpeningOrClosing(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
   for (const record of records) due = Math.min(due, statusOf(record) === 'sorting' ? 0 : nextTurnOf(record))
   return due

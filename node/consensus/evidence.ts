@@ -52,7 +52,7 @@ export class EvidenceSubmitter {
     const isAgainstUs = validatorSets.selfAt(height)?.index === validator
     if (publicKey === undefined || isAgainstUs || this.#waiting.has(publicKey)) return
 
-    const bytes = encodeTransaction(evidenceTransaction(evidence, validatorSets.at(height), networkId))
+    const bytes = encodeTransaction(buildEvidenceTransaction(evidence, validatorSets.at(height), networkId))
     this.#waiting.set(publicKey, { height, bytes })
     this.#addToMempool(publicKey)
   }
@@ -83,7 +83,7 @@ export class EvidenceSubmitter {
   }
 }
 
-export function evidenceTransaction(
+export function buildEvidenceTransaction(
   { first, second }: Evidence,
   validators: ValidatorSet,
   networkId: Uint8Array,

@@ -27,7 +27,7 @@ import type { CommittedBlock } from '../chain/chain.ts'
 import type { OwnTransactions } from '../gossip/own-transactions.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
-import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
+import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
 import { encodeWithBlock } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
@@ -39,7 +39,7 @@ import { PreparedFetches } from './prepared-fetches.ts'
 import { Proposer } from './proposer.ts'
 import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
 import { SeatAcceptance } from './seat-acceptance.ts'
-import { hasShortForms, isShort } from './short-round-change.ts'
+import { hasShortForms, isShortRoundChange } from './short-round-change.ts'
 import { SignerRateLimits } from './signer-rate-limits.ts'
 import { TwinDetector, type TwinDetectorDependencies } from './twin-detection.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
@@ -169,14 +169,14 @@ export class ConsensusReactor {
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
 
     const blockBytes = envelope.value.block
-    if (blockBytes === undefined && isShort(message.value) && hasShortForms(chain.state(), height))
+    if (blockBytes === undefined && isShortRoundChange(message.value) && hasShortForms(chain.state(), height))
       return this.#receiveShort(from, payload, message.value, hash)
 
     // Check the message for errors here, because the consensus core does not check it if the core already
     // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
     // reject.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
-    if (!isAttached(decoded.value, blockBytes)) return 'reject'
+    if (!isNamedBlockAttached(decoded.value, blockBytes)) return 'reject'
 
     const round = this.#runner.roundAt(height)
     if (!this.#signerLimits.admit(signed, round)) return 'ignore'
@@ -184,11 +184,15 @@ export class ConsensusReactor {
 
     // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
     // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
-    if (blockBytes !== undefined && this.#signerLimits.wasForwarded(signed) && !hasOnlyIds(blockBytes))
+    if (
+      blockBytes !== undefined &&
+      this.#signerLimits.wasForwarded(signed) &&
+      !hasOnlyTransactionIds(blockBytes)
+    )
       return 'ignore'
     const block = blockBytes === undefined ? ok(undefined) : decodeReferring(blockBytes)
     if (!block.ok) return 'reject'
-    if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
+    if (block.value !== undefined && hasDuplicateTransaction(decoded.value, block.value)) return 'ignore'
 
     // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
     // transaction ids, and that copy must not make the node ignore a correct copy.

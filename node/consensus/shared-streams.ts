@@ -58,15 +58,17 @@ export class SharedStreams {
   }
 
   #moveToEnd(peer: PeerName, sender: PeerName): void {
-    for (const request of requestsTo(peer, this.#waiting).filter((waiting) => waiting.sender === sender)) {
+    for (const request of listRequestsTo(peer, this.#waiting).filter(
+      (waiting) => waiting.sender === sender,
+    )) {
       this.#waiting.delete(request)
       this.#waiting.add(request)
     }
   }
 
   #startWaiting(peer: PeerName): void {
-    const senders = new Set(requestsTo(peer, this.#running).map(({ sender }) => sender))
-    for (const request of requestsTo(peer, this.#waiting)) {
+    const senders = new Set(listRequestsTo(peer, this.#running).map(({ sender }) => sender))
+    for (const request of listRequestsTo(peer, this.#waiting)) {
       if (senders.size >= SHARED_STREAMS || senders.has(request.sender)) continue
       senders.add(request.sender)
       this.#waiting.delete(request)
@@ -76,6 +78,6 @@ export class SharedStreams {
   }
 }
 
-function requestsTo(peer: PeerName, requests: ReadonlySet<Request>): readonly Request[] {
+function listRequestsTo(peer: PeerName, requests: ReadonlySet<Request>): readonly Request[] {
   return [...requests].filter((request) => request.peer === peer)
 }

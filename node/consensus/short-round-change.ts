@@ -16,7 +16,7 @@ export function hasShortForms(ledger: Ledger, height: number): boolean {
   return isLarge && applies('shortRoundChanges', protocolVersionAt(ledger, height))
 }
 
-export function isShort(message: Message): boolean {
+export function isShortRoundChange(message: Message): boolean {
   if (message.kind !== 'roundChange') return false
   return message.signed.statement.prepared !== undefined && message.prepares.length === 0
 }
@@ -28,7 +28,9 @@ export function shortenMessage<M extends Message>(message: M): M {
 
 /** Adds the prepares to a short form, if the state has them. Returns any other message unchanged. */
 function completeMessage<M extends Message>(message: M, state: State): M {
-  return isShort(message) ? { ...message, prepares: preparesFor(state, message.signed) ?? [] } : message
+  return isShortRoundChange(message)
+    ? { ...message, prepares: preparesFor(state, message.signed) ?? [] }
+    : message
 }
 
 /** Shortens an input for the WAL, if a replay gets the same input back from the state before it. */

@@ -64,7 +64,7 @@ export class SignerRateLimits {
       // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
       // use up the rate limit that the validator's latest round change needs.
       if (round < highestRound || !this.#farRoundLimiter.consume(signer, 1, now)) return false
-    } else if (countInSlot >= FREE_PER_SLOT || !isNear(signed, ourRound)) {
+    } else if (countInSlot >= FREE_PER_SLOT || !isNearOwnRound(signed, ourRound)) {
       if (!this.#unusualLimiter.consume(signer, 1, now)) return false
     }
 
@@ -90,7 +90,7 @@ export class SignerRateLimits {
     const isOutdated = signed.statement.round < (this.#highestRounds.get(signerKey(signed)) ?? 0) - 1
     if (outcome === 'known' && isOutdated) return false
 
-    const isFree = outcome === 'new' && isNear(signed, ourRound)
+    const isFree = outcome === 'new' && isNearOwnRound(signed, ourRound)
     if (!isFree && !this.#forwardingLimiter.consume(String(signed.validator), 1, now)) return false
     this.#forwardedAt.set(key, now)
     return true
@@ -98,7 +98,7 @@ export class SignerRateLimits {
 }
 
 /** Whether a statement is at most one round from this node's round, as is usual for a working validator. */
-function isNear({ statement }: Signed, ourRound: number): boolean {
+function isNearOwnRound({ statement }: Signed, ourRound: number): boolean {
   return Math.abs(statement.round - ourRound) <= 1
 }
 

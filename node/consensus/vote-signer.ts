@@ -20,7 +20,7 @@ import type { Publish } from '../gossip/publish.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import { attachedBlockId, encodeWithBlock, slotOf } from './consensus-message.ts'
-import { isShort, shortenMessage } from './short-round-change.ts'
+import { isShortRoundChange, shortenMessage } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 
 export interface VoteSignerOptions {
@@ -129,6 +129,9 @@ export class VoteSigner {
     }
 
     const sent = this.#options.hasShortForms ? shortenMessage(message) : message
-    this.#dependencies.publish('consensus', encodeWithBlock(sent, isShort(sent) ? undefined : block, repeat))
+    this.#dependencies.publish(
+      'consensus',
+      encodeWithBlock(sent, isShortRoundChange(sent) ? undefined : block, repeat),
+    )
   }
 }

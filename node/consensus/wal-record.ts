@@ -39,7 +39,7 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
 }
 
 /** Whether a WAL keeps its validator from voting on the block after this height. */
-export function isBarred(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
+export function isVotingBarred(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
   return wal.height() + (isSilent(wal.records()) ? 1 : 0) > height + 1
 }
 
@@ -79,13 +79,13 @@ export function decodeRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'m
   if (!decoded.ok) return decoded
 
   const { block } = decoded.value
-  const input = inputOf(decoded.value)
+  const input = toInput(decoded.value)
   const record = input && present({ input, block: block ?? undefined })
   const isCanonical = record !== undefined && equalBytes(encodeRecord(record), bytes)
   return isCanonical ? ok(record) : refuse('malformed', 'not the encoding of a journal record')
 }
 
-function inputOf(record: ValueOf<typeof RECORD>): Input | undefined {
+function toInput(record: ValueOf<typeof RECORD>): Input | undefined {
   const { round, isValid } = record
   const blockId = record.blockId.length === 32 ? toHex(record.blockId) : undefined
   const type = INPUTS[record.input]

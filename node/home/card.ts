@@ -38,7 +38,7 @@ import {
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { hexSchema } from '../keys/keystore.ts'
-import { refusePracticeKey } from '../keys/practice.ts'
+import { requireNonPracticeKey } from '../keys/practice.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
@@ -122,7 +122,7 @@ export function signCard<F extends ValidatorFields | OfficeFields>(
   privateKeys: readonly Uint8Array[],
 ): F & Signed {
   requirePartyName(fields.name)
-  for (const key of privateKeys) refusePracticeKey(key)
+  for (const key of privateKeys) requireNonPracticeKey(key)
   assert(
     keysOf(fields).join() === privateKeys.map((key) => toHex(publicKeyOf(key))).join(),
     'a card is signed by the keys in it',
@@ -174,7 +174,7 @@ export function keysOf(card: ValidatorFields | OfficeFields): readonly string[] 
   return card.office === 'validator' ? [card.publicKey, card.trustee] : [card.publicKey]
 }
 
-export function trusteeCard(name: string, seed: Uint8Array): TrusteeCard {
+export function createTrusteeCard(name: string, seed: Uint8Array): TrusteeCard {
   return { name, publicKey: toHex(trusteePublicKey(seed)) }
 }
 
@@ -182,7 +182,7 @@ export function trusteeCard(name: string, seed: Uint8Array): TrusteeCard {
  * Extracts the trustee's name and key from a validator's card, given as a JSON value. Returns undefined if
  * the value is not a validator's card or its signatures are invalid.
  */
-export function trusteeOf(value: unknown): TrusteeCard | undefined {
+export function extractTrustee(value: unknown): TrusteeCard | undefined {
   const card = verifyCard(value)
   return card.ok && card.value.office === 'validator'
     ? { name: card.value.name, publicKey: card.value.trustee }
@@ -192,7 +192,7 @@ export function trusteeOf(value: unknown): TrusteeCard | undefined {
 export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   const value = unicodeJson(file)
   const shortCard = TRUSTEE_CARD.safeParse(value)
-  return shortCard.success ? shortCard.data : trusteeOf(value)
+  return shortCard.success ? shortCard.data : extractTrustee(value)
 }
 
 /**

@@ -24,14 +24,14 @@ import type { TrustRoot } from '../../client/index.ts'
 import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
-import { peerNameOf } from '../../network/index.ts'
+import { derivePeerName } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from '../keys/keys.ts'
 import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
 import { createDirectory, createFile } from '../system/files/durable-writes.ts'
-import { encodeCard, trusteeCard } from './card.ts'
+import { createTrusteeCard, encodeCard } from './card.ts'
 import { formatSettings, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
@@ -182,7 +182,8 @@ export async function createHomeOfNoNetwork(
   }
 
   const peerId = await savePeerId(directory, keys.network)
-  const cardFile = card ?? (keys.trusteeSeed && encodeCard(trusteeCard(settings.name, keys.trusteeSeed)))
+  const cardFile =
+    card ?? (keys.trusteeSeed && encodeCard(createTrusteeCard(settings.name, keys.trusteeSeed)))
   if (cardFile !== undefined) await createFile(cardPath(directory), cardFile, 0o644)
   await createFile(settingsPath(directory), utf8(text), 0o644)
   return { settings, peerId }
@@ -210,7 +211,7 @@ export const peerIdPath = (directory: string): string => join(directory, 'peer-i
 export const cardPath = (directory: string): string => join(directory, 'card.json')
 
 export async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
-  const peerId = peerNameOf(networkKey)
+  const peerId = derivePeerName(networkKey)
   await createFile(peerIdPath(directory), utf8(`${peerId}\n`), 0o644)
   return peerId
 }
@@ -235,7 +236,7 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
     throw createUnreadableError(directory, `there is no home directory at ${directory}`, error)
   })
 
-  await refuseBackup(directory)
+  await requireNotBackup(directory)
   if (await isOfNoNetwork(directory)) return readSettingsAndPeerId(directory)
   const path = genesisPath(directory)
   return { ...requireGenesis(await readHomeFile(path), path), ...(await readSettingsAndPeerId(directory)) }
@@ -245,7 +246,7 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
  * Fails if the directory is a backup. Running a node in a backup would change its files, and `psephos
  * restore` would then refuse the backup.
  */
-export async function refuseBackup(directory: string): Promise<void> {
+export async function requireNotBackup(directory: string): Promise<void> {
   if (await exists(join(directory, BACKUP_MANIFEST)))
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)
 }
@@ -278,7 +279,7 @@ export async function openHome(
   const secret = await loadOptional(files.trusteeSeed)
   const { seed: trusteeSeed, months: trusteeMonths } = secret ? splitTrusteeKeys(secret) : {}
 
-  const peerId = peerNameOf(network)
+  const peerId = derivePeerName(network)
   if (home.peerId !== undefined && home.peerId !== peerId)
     throw new NodeError(
       'settings-invalid',

@@ -18,7 +18,7 @@ export {
   normalisePassphrase,
 } from '../keys/keystore.ts'
 export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
-export { createPracticeKey, refusePracticeKey } from '../keys/practice.ts'
+export { createPracticeKey, requireNonPracticeKey } from '../keys/practice.ts'
 export {
   deriveMonthKey,
   joinTrusteeKeys,
@@ -29,12 +29,14 @@ export {
   splitTrusteeKeys,
   type TrusteeKeys,
 } from '../keys/trustee-months.ts'
-export { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+export { deriveTrusteeSigningKey, trusteePublicKey } from '../keys/trustee-secrets.ts'
 export {
   type Card,
+  createTrusteeCard,
   decodeCard,
   decodeTrusteeCard,
   encodeCard,
+  extractTrustee,
   isPartyName,
   keysOf,
   type OfficeCard,
@@ -42,8 +44,6 @@ export {
   signCard,
   signedBytes,
   type TrusteeCard,
-  trusteeCard,
-  trusteeOf,
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
@@ -67,8 +67,8 @@ export {
   readAnyHome,
   readHome,
   readSettings,
-  refuseBackup,
   requireGenesis,
+  requireNotBackup,
   settingsPath,
 } from './home.ts'
 export { sweepKeyDrafts, withKeyLock } from './key-lock.ts'

@@ -287,7 +287,7 @@ interface YamlFile {
 function readYaml(text: string): YamlFile {
   const { document, fault, lineAt } = parseYaml(text)
   const lineOf = (path: readonly PropertyKey[]): number | undefined => {
-    const start = nodeAt(document.contents, path)?.range?.[0]
+    const start = findYamlNode(document.contents, path)?.range?.[0]
     return start === undefined ? undefined : lineAt(start)
   }
   if (fault !== undefined)
@@ -300,7 +300,7 @@ function readYaml(text: string): YamlFile {
   }
 }
 
-function nodeAt(contents: unknown, path: readonly PropertyKey[]): Node | undefined {
+function findYamlNode(contents: unknown, path: readonly PropertyKey[]): Node | undefined {
   let node = contents
   let found: unknown = contents
   for (const step of path) {

@@ -30,7 +30,7 @@ import {
   splitTrusteeKeys,
   type TrusteeKeys,
 } from '../keys/trustee-months.ts'
-import { isPartyName, trusteeCard } from './card.ts'
+import { createTrusteeCard, isPartyName } from './card.ts'
 
 const NETWORK_ID_BYTES = 32
 
@@ -70,7 +70,7 @@ export async function encodeBackup(
   random: Random,
 ): Promise<Uint8Array> {
   const { seed, months } = trustee
-  const { name, publicKey } = trusteeCard(trustee.name, seed)
+  const { name, publicKey } = createTrusteeCard(trustee.name, seed)
   const firstMonth = months && monthText(months.month)
   const fields = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
 
@@ -105,7 +105,7 @@ export async function openBackup(
     )
 
   const { seed, months } = splitTrusteeKeys(secret)
-  if (trusteeCard(backup.name, seed).publicKey !== backup.publicKey)
+  if (createTrusteeCard(backup.name, seed).publicKey !== backup.publicKey)
     return refuse('backup-invalid', 'the seed in it is not the one of the public key that it names')
   if ((months && monthText(months.month)) !== backup.firstMonth)
     return refuse('backup-invalid', 'the month key in it is not the one of the month that it names')

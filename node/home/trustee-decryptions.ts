@@ -234,7 +234,7 @@ export class DecryptionRecords {
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
-  async loadAnswers(file: number, subject: ElectionOf): Promise<CeremonyRecord | undefined> {
+  async loadCeremonyRecord(file: number, subject: ElectionOf): Promise<CeremonyRecord | undefined> {
     const content = await this.#read(ceremonyPath(file), CEREMONIES)
     return content?.elections.find((entry) => isSameElection(entry, subject))
   }
@@ -249,7 +249,7 @@ export class DecryptionRecords {
   }
 
   /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
-  async recordAnswers(file: number, answers: CeremonyRecord): Promise<void> {
+  async saveCeremonyRecord(file: number, answers: CeremonyRecord): Promise<void> {
     const path = ceremonyPath(file)
     const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }
     const others = content.elections.filter((entry) => !isSameElection(entry, answers))

@@ -19,7 +19,7 @@ import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
-import { isBarred } from '../consensus/wal-record.ts'
+import { isVotingBarred } from '../consensus/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { Timer } from '../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
@@ -152,7 +152,7 @@ export class RestScheduler {
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
 
     if (this.isResting && Number.isFinite(mempool.blockDueAt())) this.callForBlocks()
-    if ((this.isResting || this.#isSlow()) && isBarred(wal, chain.height())) this.callForBlocks()
+    if ((this.isResting || this.#isSlow()) && isVotingBarred(wal, chain.height())) this.callForBlocks()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepCheckingClocks()
   }
 

@@ -14,7 +14,7 @@ export function createPracticeKey(random: Random): Uint8Array {
 }
 
 /** Fails with `key-invalid` if a private key was made for a practice network. */
-export function refusePracticeKey(key: Uint8Array): void {
+export function requireNonPracticeKey(key: Uint8Array): void {
   if (equalBytes(key.subarray(0, MARK.length), MARK))
     throw new NodeError('key-invalid', 'this key is only for practice; make a new key for a real network')
 }

@@ -16,13 +16,13 @@ import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } fro
 import { trusteeSeedOf } from '../../core/election/index.ts'
 
 /** Derives the Ed25519 private key that signs the trustee's transactions. */
-export function trusteeSigningKey(seed: Uint8Array): Uint8Array {
+export function deriveTrusteeSigningKey(seed: Uint8Array): Uint8Array {
   return deriveBytes(seed, 'psephos/trustee/signing/1', PRIVATE_KEY_BYTES)
 }
 
 /** Derives the Ed25519 public key that identifies the trustee in drafts. */
 export function trusteePublicKey(seed: Uint8Array): Uint8Array {
-  return publicKeyOf(trusteeSigningKey(seed))
+  return publicKeyOf(deriveTrusteeSigningKey(seed))
 }
 
 /** The inputs from which older releases derived a trustee's secrets (derivation version 1). */

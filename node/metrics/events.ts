@@ -96,7 +96,7 @@ export function watchBlocks(chain: Chain, instruments: Instruments): void {
   })
 }
 
-export function meteredDatabase(database: Database, instruments: Instruments): Database {
+export function instrumentDatabase(database: Database, instruments: Instruments): Database {
   const reads = instruments.counter('storage_reads_total', 'Values read from the database.')
   const readBytes = instruments.counter('storage_read_bytes_total', 'Bytes of the values read.')
   const readSeconds = instruments.histogram(
@@ -142,7 +142,7 @@ export function meteredDatabase(database: Database, instruments: Instruments): D
   }
 }
 
-export function meteredTransport(transport: Transport, instruments: Instruments): Transport {
+export function instrumentTransport(transport: Transport, instruments: Instruments): Transport {
   const received = instruments.counter(
     'gossip_messages_total',
     'Gossiped messages that were judged here, by verdict. Bad: many reject mean that a peer sends what ' +

@@ -7,7 +7,7 @@ import { memoize, present } from '../../core/base/index.ts'
 import { listElectionBriefs, type State } from '../../core/ledger/index.ts'
 import type { RunningNode } from '../node.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../operator-api/limits.ts'
-import { jsonResponse, type OperatorEndpoint } from '../operator-api/server.ts'
+import { createJsonResponse, type OperatorEndpoint } from '../operator-api/server.ts'
 import type { HistorySample, MetricsHistory } from '../operator-api/types.ts'
 import { measureResidentBytes } from '../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
@@ -50,7 +50,7 @@ export function startHistory(sources: Sources): RunningHistory {
       uptimeMs: uptimeMs(),
       samples: samples.filter((sample) => sample.uptimeMs > lastKnownMs),
     }
-    return jsonResponse(history)
+    return createJsonResponse(history)
   }
   return { endpoint: { path: '/history', answer }, stop: () => timer.cancel() }
 }

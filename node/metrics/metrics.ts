@@ -13,7 +13,7 @@ import type { HomeFacts } from '../health/operator-tasks.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import type { OperatorEndpoint } from '../operator-api/server.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './events.ts'
+import { createMeter, instrumentDatabase, instrumentTransport, watchBlocks } from './events.ts'
 import { type RunningHistory, startHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { Meter } from './meter.ts'
@@ -61,8 +61,8 @@ export function createMetrics(): Metrics {
     },
     instrumentPorts: (ports) => ({
       meter,
-      database: meteredDatabase(ports.database, instruments),
-      transport: meteredTransport(ports.transport, instruments),
+      database: instrumentDatabase(ports.database, instruments),
+      transport: instrumentTransport(ports.transport, instruments),
     }),
     startHistory: (node, clock) => startHistory({ node, registry, hostRegistry, clock }),
     createEndpoint: (node, { lastSigned }, loadHome) => {

@@ -4,7 +4,7 @@ import { isReady, runHealthChecks } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks } from '../health/operator-tasks.ts'
 import type { Vitals } from '../health/vitals.ts'
-import { type EndpointResponse, jsonResponse, type OperatorEndpoint } from './server.ts'
+import { createJsonResponse, type EndpointResponse, type OperatorEndpoint } from './server.ts'
 import type { ConsensusStatus } from './types.ts'
 
 /** Creates the operator's routes. Without `loadHome`, `/status` has only the tasks of the node. */
@@ -21,7 +21,7 @@ export function createNodeEndpoints(
   const answerStatus = async (): Promise<EndpointResponse> => {
     const home = await loadHome?.()
     const report = diagnostics()
-    return jsonResponse({ ...report, tasks: listOperatorTasks(report, home, report.now) })
+    return createJsonResponse({ ...report, tasks: listOperatorTasks(report, home, report.now) })
   }
 
   return [
@@ -32,7 +32,7 @@ export function createNodeEndpoints(
     },
     { path: '/readyz', answer: (query) => answerReadiness(vitals(), 'verbose' in query) },
     { path: '/status', answer: answerStatus },
-    { path: '/consensus', answer: () => jsonResponse(describeConsensus(diagnostics())) },
+    { path: '/consensus', answer: () => createJsonResponse(buildConsensusReport(diagnostics())) },
   ]
 }
 
@@ -45,19 +45,19 @@ function answerReadiness(vitals: Vitals, isVerbose: boolean): EndpointResponse {
   const ready = isReady(checks)
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   const status = ready ? 200 : 503
-  if (!isVerbose) return jsonResponse({ ready, failing }, status)
+  if (!isVerbose) return createJsonResponse({ ready, failing }, status)
 
   // Put each check on its own line, so that the output of curl is readable.
   const lines = checks.map((check) => `  ${JSON.stringify(check)}`).join(',\n')
   const head = `"ready":${ready},"failing":${JSON.stringify(failing)}`
-  return { ...jsonResponse({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
+  return { ...createJsonResponse({}, status), body: `{${head},"checks":[\n${lines}\n]}\n` }
 }
 
 /**
  * Describes the consensus at the current height, for people and dashboards. It shows by name which validators
  * voted in which round, and what consensus is waiting for.
  */
-function describeConsensus({
+function buildConsensusReport({
   height,
   consensus,
   validators,

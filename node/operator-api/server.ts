@@ -50,7 +50,7 @@ export interface HttpServer {
   stop(graceMs?: number): Promise<void>
 }
 
-export function jsonResponse(value: object, status = 200): EndpointResponse {
+export function createJsonResponse(value: object, status = 200): EndpointResponse {
   return { status, contentType: 'application/json; charset=utf-8', body: `${JSON.stringify(value)}\n` }
 }
 

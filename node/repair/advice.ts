@@ -9,7 +9,7 @@ import {
   areCopiesEnough,
   finalHeight,
   findNodeAhead,
-  findRival,
+  findNodeOnOtherChain,
   type HomeState,
   heightOf,
   needsBackup,
@@ -157,7 +157,7 @@ function validatorsText({ validators }: RespondingNode): string {
 }
 
 function catchUpAdvice(context: RepairContext): RepairAdvice {
-  const rival = findRival(context)
+  const rival = findNodeOnOtherChain(context)
   const peer = rival ?? findNodeAhead(context)
   assert(peer !== undefined, 'a home catches up only with a node that has other blocks')
 
@@ -301,7 +301,7 @@ function obstacleAdvice(obstacle: RepairObstacle, context: RepairContext): Repai
       return { ...catchUpAdvice(context), error: { code: 'not-alone', detail } }
     }
     case 'fork': {
-      const rival = findRival(context)
+      const rival = findNodeOnOtherChain(context)
       assert(rival !== undefined, 'a fork has a node with another chain')
       return {
         ...refuseWith('fork', `${rival.address} has another chain than this home: keep this node stopped`),
@@ -338,7 +338,7 @@ const REFUSALS = {
 } as const
 
 /** Describes the steps of a plan. */
-export function stepTexts(
+export function describeSteps(
   { steps, isLoss }: Extract<RepairPlan, { ok: true }>,
   state: HomeState,
 ): readonly string[] {

@@ -19,9 +19,9 @@ import {
   type Genesis,
   genesisAt,
   genesisState,
-  innerBallotIds,
   isEvicted,
   listElectionBriefs,
+  listInnerBallotIds,
   loadLists,
   loadLiveState,
   type StartCacheItem,
@@ -59,7 +59,7 @@ export interface CheckedChain {
  * Returns an error's message if the error reports damaged data. Returns undefined for other errors, which a
  * repair cannot solve.
  */
-export function damageOf(error: unknown): string | undefined {
+export function findDamageMessage(error: unknown): string | undefined {
   const isDamage =
     (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
     (error instanceof NodeError && error.code === 'storage-damaged')
@@ -81,7 +81,7 @@ export async function checkChain(
   let count = 0
   const tryCheck: TryCheck = (check) =>
     check().catch((error: unknown) => {
-      const what = damageOf(error)
+      const what = findDamageMessage(error)
       if (what === undefined) throw error
       // Several checks read the same block, so they can find the same fault.
       if (!faults.has(what)) count++
@@ -174,7 +174,7 @@ async function checkCertificateAndIndexes(
   const { transactions } = block.value
   for (const [index, hash] of [
     ...transactions.map(({ hash }) => hash).entries(),
-    ...innerBallotIds(transactions),
+    ...listInnerBallotIds(transactions),
   ])
     await tryCheck(async () => {
       const locations = await store.findLocations(hash)
@@ -218,7 +218,7 @@ export async function loadCheckedState(
 
 /**
  * The prefix of error messages that report damage. The chain store's errors have the same prefix.
- * `damageOf` removes the prefix from the messages that it returns.
+ * `findDamageMessage` removes the prefix from the messages that it returns.
  */
 const PREFIX = 'the database does not add up: '
 

@@ -17,7 +17,7 @@ import {
 import { openStoredChain } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
-import { type CheckedChain, checkChain, damageOf, type OnHeight } from './check-chain.ts'
+import { type CheckedChain, checkChain, findDamageMessage, type OnHeight } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
 import { deriveLastSigned, type Signatory, slotText } from './signed-slots.ts'
 import { compareHistory } from './verified-history.ts'
@@ -100,7 +100,7 @@ export async function checkDatabase(
     return { ...(await checkChain(store, trust, onHeight, compare, since?.cache)), store, close }
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
-    const what = isForeign ? 'it names another network than the genesis file' : damageOf(error)
+    const what = isForeign ? 'it names another network than the genesis file' : findDamageMessage(error)
     if (what !== undefined)
       return { height: 0, faults: [what], count: 1, isForeign, isUnlocked: database === undefined, close }
     await close().catch(() => undefined)
@@ -158,7 +158,7 @@ async function catchDamage<T>(check: () => Promise<T>, onDamage: (what: string) 
   try {
     return await check()
   } catch (error) {
-    const what = damageOf(error)
+    const what = findDamageMessage(error)
     if (what === undefined) throw error
     return onDamage(what)
   }

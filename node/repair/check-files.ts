@@ -23,15 +23,15 @@ import {
   peerIdPath,
   readAnyHome,
   readSettings,
-  refuseBackup,
   requireGenesis,
+  requireNotBackup,
   settingsPath,
 } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
 import { FORGOTTEN_FOLDER, loadForgettingRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
-import { damageOf } from './check-chain.ts'
+import { findDamageMessage } from './check-chain.ts'
 import {
   type CheckedKeys,
   checkKeys,
@@ -70,7 +70,7 @@ type TryRead = <T>(path: string, read: () => Promise<T>) => Promise<T | undefine
 
 /** Checks a home's files, and returns their faults. Rejects if the directory is no home, or is unreadable. */
 export async function checkFiles(directory: string, options: FileCheckOptions = {}): Promise<CheckedFiles> {
-  await refuseBackup(directory)
+  await requireNotBackup(directory)
   if (!(await exists(join(directory, 'keys')))) await readAnyHome(directory)
 
   const faults: FileDamage[] = []
@@ -90,7 +90,7 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
 
   const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
   const card = await tryRead(cardPath(directory), () => loadCardClaims(directory))
-  const claims = { ...claimsWithoutCard(peerId, network), ...card }
+  const claims = { ...inferClaimsWithoutCard(peerId, network), ...card }
   const keys = await checkKeys(directory, claims, {
     ...options,
     ask: options.ask && askOnlyOnce(options.ask),
@@ -147,7 +147,7 @@ async function loadCardClaims(directory: string): Promise<Partial<KeyClaims>> {
 }
 
 /** Returns what the peer id and the genesis file say about the keys of a home without a validator's card. */
-function claimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
+function inferClaimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
   const seat = network?.genesis.validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${peerId}`))
   return {
     network: peerId ? { name: peerId, file: 'peer-id', isSigned: false } : undefined,
@@ -178,7 +178,7 @@ async function checkTrusteeRecords(directory: string): Promise<readonly FileDama
         ? loadForgettingRecord(directory, basename(path, '.json'))
         : decryptions.check(path))
     } catch (error) {
-      if (damageOf(error) === undefined) throw error
+      if (findDamageMessage(error) === undefined) throw error
       const what = `${join(directory, path)} is damaged or of a later release`
       faults.push({ path, kind: isLastingRecord(path) ? 'trustee-record' : 'trustee-note', what })
     }

@@ -2,7 +2,7 @@
  * The one check of a home, behind `backup`, `restore`, `repair`, `db check` and `doctor`. It reads the files,
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
-import { floorOf, type TrustRoot, trustedStart } from '../../client/index.ts'
+import { lastValidatorChangeOf, type TrustRoot, trustedStart } from '../../client/index.ts'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { usableAddresses } from '../../network/multiaddrs.ts'
@@ -118,7 +118,8 @@ function findKnownValidators(
   if (trust === undefined) return { count: 0, isLone: false, isJoinDecided: false, addresses: [] }
 
   const { validators } = chain.sets?.genesisAt(chain.height + 1) ?? trust.genesis
-  const isCheckpointNewer = (floorOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
+  const isCheckpointNewer =
+    (lastValidatorChangeOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
   const keys = isCheckpointNewer
     ? trustedStart(trust).validators
     : validators.map(({ publicKey }) => publicKey)

@@ -5,7 +5,7 @@
 import { join, relative } from 'node:path'
 import { fromHex, toHex } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
-import { peerNameOf } from '../../network/index.ts'
+import { derivePeerName } from '../../network/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
@@ -15,7 +15,7 @@ import { isKeystore } from '../keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
 import { splitTrusteeKeys } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
-import { damageOf } from './check-chain.ts'
+import { findDamageMessage } from './check-chain.ts'
 
 /**
  * A damaged or missing file. `path` is relative to the home, and `what` is a sentence that names the file.
@@ -58,7 +58,7 @@ export interface CheckedKeys {
 }
 
 const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => string>> = {
-  network: peerNameOf,
+  network: derivePeerName,
   validator: (secret) => toHex(publicKeyOf(secret)),
   trusteeSeed: (secret) => toHex(trusteePublicKey(splitTrusteeKeys(secret).seed)),
 }
@@ -124,7 +124,7 @@ async function inspectKey(
     if (code === 'passphrase-missing') return { is: 'locked' }
     if (code === 'passphrase-wrong')
       return { is: 'refused', what: `${path} does not open with the passphrase of the other keys` }
-    const what = code === 'key-invalid' ? (error as NodeError).message : damageOf(error)
+    const what = code === 'key-invalid' ? (error as NodeError).message : findDamageMessage(error)
     if (what === undefined) throw error
     return { is: 'damaged', what }
   }

@@ -38,7 +38,7 @@ import { slotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import { isBarred } from '../consensus/wal-record.ts'
+import { isVotingBarred } from '../consensus/wal-record.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { DecryptionRecords, MarkCause } from '../home/trustee-decryptions.ts'
 import { blockName, type ConsentWait, listLiveElections } from './consent.ts'
@@ -180,7 +180,7 @@ export class DoubleSignGate {
   get #isStalled(): boolean {
     const { guards, chain, clock, copies } = this.#dependencies
     const { validatorSets } = this.#options
-    if (guards === undefined || !this.#isCaughtUp || !isBarred(guards.wal, chain.height())) return false
+    if (guards === undefined || !this.#isCaughtUp || !isVotingBarred(guards.wal, chain.height())) return false
     if (validatorSets.selfAt(chain.height() + 1) === undefined) return false
     if (copies.isLone ? guards.isLocked && this.copies().length > 0 : this.#firstAnswerAt > clock.monotonic())
       return false
@@ -246,7 +246,7 @@ export class DoubleSignGate {
     this.#updateMayAct()
 
     if (guards === undefined) return
-    if (!copies.isLone && this.#wait === undefined && !isBarred(guards.wal, chain.height())) return
+    if (!copies.isLone && this.#wait === undefined && !isVotingBarred(guards.wal, chain.height())) return
 
     this.#enqueue(async () => {
       if (await copies.compareHeads()) onCopied()
@@ -328,7 +328,7 @@ export class DoubleSignGate {
     if (awaitsCopies && !(await this.#acceptCopies(guards, hasConsent))) return
 
     // The new recovery has no answers yet. Those of validators that make no blocks would only bar it again.
-    if (hasConsent && !guards.isLocked && isBarred(guards.wal, chain.height())) {
+    if (hasConsent && !guards.isLocked && isVotingBarred(guards.wal, chain.height())) {
       this.#lockGuards(guards)
       await this.#markRestored(guards, 'restored')
     }

@@ -142,7 +142,7 @@ export class LiveCopies {
   }
 
   /** Returns the record for a shutdown at this moment, or undefined if no copy has confirmed a block. */
-  describeCleanStop(): CleanStop | undefined {
+  buildCleanStopRecord(): CleanStop | undefined {
     const heights = this.list().flatMap(({ peer, height }) => (height === undefined ? [] : [[peer, height]]))
     if (heights.length === 0) return undefined
     return { height: this.#dependencies.chain.height(), copies: Object.fromEntries(heights) }

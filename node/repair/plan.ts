@@ -30,7 +30,7 @@ import type { DatabaseCondition, DataConditions, GuardConditions } from './check
 import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
-import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
+import { COMMIT_STEP, createSigningBarrier } from './signed-slots.ts'
 import { canOthersGoOn } from './signing-recovery.ts'
 
 export interface KnownBackup {
@@ -171,7 +171,7 @@ function planData(state: HomeState, choices: RepairChoices): RepairPlan {
     return canGoFirst ? planSteps([{ act: 'go-first' }]) : refusePlan('cannot-go-first')
   }
 
-  if (findRival(state) !== undefined) {
+  if (findNodeOnOtherChain(state) !== undefined) {
     const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
     return choices.fetch ? planSteps([...mark, { act: 'leave-chain' }], 'catch-up') : refusePlan('fork')
   }
@@ -234,7 +234,7 @@ function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoi
   if (!hasConsent) return refusePlan('loss')
 
   // A record of the lost blocks would keep the validator from ever signing again.
-  const step = barUpTo(height, isRecordAhead ? undefined : recordOf(guards))
+  const step = planVotingBarUpTo(height, isRecordAhead ? undefined : recordOf(guards))
   return { ok: true, steps: [step], next: 'start', isLoss: true }
 }
 
@@ -253,7 +253,7 @@ function planGuards(state: HomeState, guards: GuardConditions, choices: RepairCh
 
   if (members.isLone || (alone && !canOthersGoOn(members.count)))
     return database.is === 'sound'
-      ? planSteps([barUpTo(database.height, recordOf(guards))])
+      ? planSteps([planVotingBarUpTo(database.height, recordOf(guards))])
       : refusePlan('height-unknown')
   if (alone) return refusePlan('not-alone')
 
@@ -264,12 +264,12 @@ function planGuards(state: HomeState, guards: GuardConditions, choices: RepairCh
 
   const next = database.is === 'sound' ? database.height + 1 : 0
   const height = Math.max(walHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)
-  return planSteps([barUpTo(height, recordOf(guards))])
+  return planSteps([planVotingBarUpTo(height, recordOf(guards))])
 }
 
 /** Returns the step that bars all heights up to this one. It keeps a later last-signed record. */
-function barUpTo(height: number, known: SignedSlot | undefined): RepairStep {
-  const barrier = barrierAt(height)
+function planVotingBarUpTo(height: number, known: SignedSlot | undefined): RepairStep {
+  const barrier = createSigningBarrier(height)
   const recorded = known !== undefined && compareSlots(known.slot, barrier.slot) > 0 ? known : barrier
   return { act: 'bar', height, recorded, isSilent: recorded === barrier }
 }
@@ -284,7 +284,7 @@ export function findNodeAhead({ others, database }: HomeState): RespondingNode |
  * Returns a node that has another chain. Former validators can sign a false chain, so such a node is ignored
  * if this validator is not lone and another node has its last block.
  */
-export function findRival({ others, database, members }: HomeState): RespondingNode | undefined {
+export function findNodeOnOtherChain({ others, database, members }: HomeState): RespondingNode | undefined {
   const isBacked =
     !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= heightOf(database)
   return isBacked ? undefined : findHighestNode(others, 'other-chain')

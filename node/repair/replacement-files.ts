@@ -43,7 +43,7 @@ export async function loadReplacementFiles(
     const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
     if (fault !== undefined) throw createInvalidBackupError(fault.what)
   }
-  if (paths.includes(SEED)) await refuseForgottenMonths(home, manifest)
+  if (paths.includes(SEED)) await requireNoForgottenMonths(home, manifest)
 
   const { madeAt } = manifest
   const losses = {
@@ -53,7 +53,7 @@ export async function loadReplacementFiles(
   return { files, lines: Object.entries(losses).flatMap(([path, line]) => (files.has(path) ? [line] : [])) }
 }
 
-async function refuseForgottenMonths(home: string, manifest: BackupManifest): Promise<void> {
+async function requireNoForgottenMonths(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
     if (/^\d+-\d+\.json$/.test(name) && hashIn(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined)
       throw createInvalidBackupError(

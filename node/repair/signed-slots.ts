@@ -39,7 +39,7 @@ export const COMMIT_STEP = 3
  * Returns a last-signed record that forbids all signatures up to and including a height. The record names the
  * last possible round and step of that height, and has an empty hash.
  */
-export function barrierAt(height: number): SignedSlot {
+export function createSigningBarrier(height: number): SignedSlot {
   assert(Number.isSafeInteger(height) && height >= 0, 'a barrier is at a height')
   return { slot: { height, round: MAX_ROUND, step: COMMIT_STEP }, hash: new Uint8Array(32) }
 }
@@ -60,15 +60,15 @@ export function deriveLastSigned(
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
-  if (isSilent(records)) return barrierAt(height)
+  if (isSilent(records)) return createSigningBarrier(height)
 
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }
   const self = validators.keys.findIndex((key) => equalBytes(key, publicKey))
-  if (self < 0) return isCertain ? barrierAt(height - 1) : barrierAt(height)
+  if (self < 0) return isCertain ? createSigningBarrier(height - 1) : createSigningBarrier(height)
 
   let state = createState({ height, validators, timing, self })
-  let highest: SignedSlot = barrierAt(height - 1)
+  let highest: SignedSlot = createSigningBarrier(height - 1)
   const noteSigned = (statement: Statement): void => {
     const slot = slotOf(statement)
     if (compareSlots(slot, highest.slot) <= 0) return
@@ -81,7 +81,7 @@ export function deriveLastSigned(
     const { input } = record.value
     const isGuessWrong =
       !isCertain && input.type === 'message' && !verifySigned(input.message.signed, validators, networkId).ok
-    if (isGuessWrong) return barrierAt(height)
+    if (isGuessWrong) return createSigningBarrier(height)
 
     if (input.type === 'message' && input.message.signed.validator === self)
       noteSigned(input.message.signed.statement)

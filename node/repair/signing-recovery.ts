@@ -65,7 +65,7 @@ import { PENALTY_BAD_STATEMENT } from '../consensus/limits.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { startAfterSilence, type VotingStart } from './restored-home.ts'
-import { barrierAt } from './signed-slots.ts'
+import { createSigningBarrier } from './signed-slots.ts'
 
 /** Whether a validator's last signature is at most one height above its last block. */
 export function mayReportHeight(last: SigningSlot | undefined, height: number): boolean {
@@ -83,7 +83,7 @@ export function startAfterBlock(block: number, signed: readonly SigningSlot[]): 
   const rounds = signed.flatMap((slot) =>
     slot.height === height && slot.round < MAX_ROUND ? slot.round : [],
   )
-  if (rounds.length === 0) return { recorded: barrierAt(block), height, isSilent: false }
+  if (rounds.length === 0) return { recorded: createSigningBarrier(block), height, isSilent: false }
 
   // The validator may have signed further statements in the last round, which no peer has received.
   const slot = { height, round: Math.max(...rounds) + 1, step: 0 }
@@ -145,7 +145,7 @@ export class SigningRecovery {
     const { goesFirst } = this.#dependencies
     const { n, answered } = this.#countAnswers()
     const { highest } = this
-    if (answered >= quorum(n)) return startAfterSilence(barrierAt(highest + 2))
+    if (answered >= quorum(n)) return startAfterSilence(createSigningBarrier(highest + 2))
 
     const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1
     const isAhead = signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)

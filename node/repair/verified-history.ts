@@ -31,7 +31,7 @@ export async function compareHistory(
   state: State,
   earlier: VerifiedHistory | undefined,
 ): Promise<ComparedHistory> {
-  const present = extentOf(state)
+  const present = measureHistoryExtent(state)
   const isBehind = earlier !== undefined && earlier.height <= present.height
   const [earlierBlocks, presentBlocks] = await digestBlocks(database, [
     isBehind ? earlier.height : 0,
@@ -61,7 +61,7 @@ export function coversLists(history: HistoryExtent | undefined, index: number): 
   return history !== undefined && index < history.elections && !history.except.includes(index)
 }
 
-function extentOf(state: State): HistoryExtent {
+function measureHistoryExtent(state: State): HistoryExtent {
   const [briefs, ended] = [listElectionBriefs(state), new Set(listEvictedUuids(state))]
   const changing = briefs.flatMap(({ uuid }, index) => (ended.has(uuid) ? [] : index))
   return {

@@ -10,6 +10,7 @@ import {
   decodeActsRequest,
   decodeBlocksRequest,
   decodeEnvelopesRequest,
+  decodeIdSubject,
   decodeIds,
   decodeLightRequest,
   decodeReachedRequest,
@@ -20,7 +21,6 @@ import {
   encodeOutcomes,
   encodeReached,
   encodeStatus,
-  idInSubject,
   MAX_ACT_HEIGHTS,
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
@@ -169,7 +169,7 @@ async function loadActHeights(
   subject: string,
   from: number,
 ): Promise<readonly number[]> {
-  const idPrefix = idInSubject(subject)
+  const idPrefix = decodeIdSubject(subject)
   if (idPrefix === undefined) return store.findHeightsBySubject(subjectOf(subject), from, MAX_ACT_HEIGHTS)
 
   const heights = await store.findHeightsByIdPrefix(idPrefix, MAX_ACT_HEIGHTS)

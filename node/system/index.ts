@@ -34,7 +34,7 @@ export {
   throwNodeError,
 } from './process/lifetime.ts'
 export { hashNatively } from './process/native-hasher.ts'
-export { runtimeWarnings } from './process/runtime-warnings.ts'
+export { listRuntimeWarnings } from './process/runtime-warnings.ts'
 export { systemRandom } from './random.ts'
 export { startThread } from './threads/start-thread.ts'
 export { runOnThreads } from './threads/thread-pool.ts'

@@ -251,7 +251,7 @@ export class DecryptionGate {
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
     if (board.isExecuted) this.checks.pollCheckedRows(election)
 
-    const decryption = this.#describeDecryption(election, shuffledRows)
+    const decryption = this.#buildDecryptionRecord(election, shuffledRows)
     try {
       const known = await decryptions.loadDecryption(decryption)
       if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
@@ -338,7 +338,7 @@ export class DecryptionGate {
     return false
   }
 
-  #describeDecryption({ record }: ElectionWithCeremony, shuffledRows: FlatRows): RecordedDecryption {
+  #buildDecryptionRecord({ record }: ElectionWithCeremony, shuffledRows: FlatRows): RecordedDecryption {
     const { draft, tally: encoded, voted } = record
     assert(encoded !== undefined, 'an election that is being decrypted has a tally')
     const tally = decodeTally(draft.questions, encoded)

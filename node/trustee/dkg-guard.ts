@@ -27,7 +27,7 @@ import { deriveAttemptSecrets } from './dkg-secrets.ts'
 import type { TrusteeDuty } from './duty.ts'
 import { MAX_SETTLED_ELECTIONS, MAX_TRUSTEE_LANES } from './limits.ts'
 import type { DutyRejection, DutyResult, TrusteeIdentity } from './transactions.ts'
-import { draftHash, stepView } from './view-hashes.ts'
+import { draftHash, hashStepView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
@@ -71,7 +71,7 @@ export class DkgGuard {
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
   async checkKeyAndDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
-    const view = stepView(this.#actor.networkId, 'decryption', election)
+    const view = hashStepView(this.#actor.networkId, 'decryption', election)
     const secrets = this.#ownCeremonies.has(view)
       ? undefined
       : deriveAttemptSecrets(this.#actor, index, election)
@@ -95,7 +95,7 @@ export class DkgGuard {
     if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
       return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
 
-    const view = stepView(this.#actor.networkId, duty.kind, election)
+    const view = hashStepView(this.#actor.networkId, duty.kind, election)
     const mayReveal = isComplaint || answer.kind === 'ceremonyDealing'
     const secrets = mayReveal ? deriveAttemptSecrets(this.#actor, duty.index, election) : undefined
     const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
@@ -137,7 +137,7 @@ export class DkgGuard {
 
     try {
       return await this.#files.run(String(file), async () => {
-        const known = (await decryptions.loadAnswers(file, subject)) ?? {
+        const known = (await decryptions.loadCeremonyRecord(file, subject)) ?? {
           ...subject,
           draft,
           attempt: 0,
@@ -151,7 +151,7 @@ export class DkgGuard {
 
         const next = await change(known)
         if (!next.ok) return next
-        await decryptions.recordAnswers(file, next.value)
+        await decryptions.saveCeremonyRecord(file, next.value)
         return ok(undefined)
       })
     } catch (error) {

@@ -129,7 +129,7 @@ function deriveSecretsFrom(
   const commitment = (mandatory ?? member)?.commitment
   const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
 
-  const keys = deriveMatching(
+  const keys = deriveMatchingSecret(
     (isEarlier) => ceremonyKeys(deriveCeremonySeed(root, isEarlier ? earlier : bound, attempt)),
     ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
   )
@@ -144,7 +144,7 @@ function deriveSecretsFrom(
           trusteeThreshold,
         )
       : [deriveMandatoryKey(root, isEarlier ? earlier : bound, attempt)]
-  const secret = deriveMatching(
+  const secret = deriveMatchingSecret(
     deriveSecret,
     (candidate) =>
       beginsWithKeys(mandatory?.key, candidate) &&
@@ -176,7 +176,7 @@ export function computeCommitment(
  * Derives a secret in the current way. If `matches` rejects it, derives it as older releases did.
  * Returns undefined if `matches` rejects both secrets.
  */
-function deriveMatching<T>(
+function deriveMatchingSecret<T>(
   derive: (isEarlier: boolean) => T,
   matches: (value: T) => boolean,
 ): { readonly value: T; readonly isEarlier: boolean } | undefined {

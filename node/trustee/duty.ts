@@ -40,7 +40,7 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind'
 
 /** Returns the current duty of the trustee with this key, or undefined if it has none. */
 export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): TrusteeDuty | undefined {
-  const duty = owedDutyOf(election, publicKey)
+  const duty = findOwedDuty(election, publicKey)
   if (duty?.mixing === undefined) return duty
 
   const { record, ceremony } = election
@@ -54,7 +54,7 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): T
  * Returns the trustee's duty like {@link dutyOf}, but also returns a shuffle duty if it is not yet this
  * trustee's turn to shuffle, and any duty that waits for the validators' findings.
  */
-export function owedDutyOf(
+export function findOwedDuty(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
 ): TrusteeDuty | undefined {

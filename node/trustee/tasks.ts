@@ -3,23 +3,23 @@
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, ok, toHex } from '../../core/base/index.ts'
 import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
-import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import {
   dutyOf,
+  findOwedDuty,
   isPlainDecryption,
   isSentForReview,
   isStandby,
-  owedDutyOf,
   type TrusteeDuty,
 } from './duty.ts'
 import { createMixJob, type MixnetPublications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
-import { hashOf, memoizeByElection, workView } from './view-hashes.ts'
+import { hashOf, hashWorkView, memoizeByElection } from './view-hashes.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface TrusteeTask {
@@ -90,10 +90,10 @@ export class TrusteeTasks {
 
   /** Lists the shuffle or decryption that the trustee owes, if any. */
   readonly #owedWork = memoizeByElection((election) => {
-    const duty = statusOf(election.record) === 'decrypting' && owedDutyOf(election, this.#publicKey)
+    const duty = statusOf(election.record) === 'decrypting' && findOwedDuty(election, this.#publicKey)
     if (!duty) return []
 
-    const work = workView(this.#actor.networkId, duty, election)
+    const work = hashWorkView(this.#actor.networkId, duty, election)
     return [{ election, work, isSent: isSentForReview(election, duty) }]
   })
 
@@ -103,7 +103,7 @@ export class TrusteeTasks {
     if (duty === undefined) return false
 
     const { kind, mixing, index } = duty
-    const work = workView(this.#actor.networkId, duty, election)
+    const work = hashWorkView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
     // step counter. So the key includes that counter, and the digest of the parts that are already final.
     const step = mixing && (election.record.safeguards?.mixingSteps[index] ?? 0)
@@ -210,6 +210,6 @@ export class TrusteeTasks {
     if (part === undefined) return undefined
 
     const { networkId, seed } = this.#actor
-    return ok(signTransaction(networkId, withStep(election.record, part), trusteeSigningKey(seed)))
+    return ok(signTransaction(networkId, withStep(election.record, part), deriveTrusteeSigningKey(seed)))
   }
 }

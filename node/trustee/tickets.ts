@@ -44,7 +44,7 @@ import {
   trusteePlace,
 } from '../../core/ledger/index.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
-import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { OpenBatch } from './board.ts'
 import { type DecryptionGate, successorsOf } from './decryption-gate.ts'
@@ -56,7 +56,7 @@ import {
   deriveDecryptionKey,
   type TrusteeIdentity,
 } from './transactions.ts'
-import { draftHash, hashOf, stepView } from './view-hashes.ts'
+import { draftHash, hashOf, hashStepView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
@@ -101,7 +101,7 @@ export class TicketOpener {
 
     const { networkId } = this.#actor
     const key = hashOf(
-      [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
+      [draftHash(networkId, election), hashStepView(networkId, 'decryption', exchange), record.electionHash],
       successorsOf(election).map(({ joining }) => joining),
       [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
       batch.shuffles.map(({ transaction }) => transaction),
@@ -231,7 +231,7 @@ export class TicketOpener {
   }
 
   #sign(body: Parameters<typeof signTransaction>[1]): Transaction {
-    return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
+    return signTransaction(this.#actor.networkId, body, deriveTrusteeSigningKey(this.#actor.seed))
   }
 }
 

@@ -46,7 +46,7 @@ import {
   type Unsigned,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
-import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey, trusteePublicKey } from '../keys/trustee-secrets.ts'
 import {
   type AttemptSecrets,
   computeCommitment,
@@ -234,7 +234,7 @@ class DutyTransactions {
   }
 
   #sign(body: Unsigned<Transaction>): Transaction {
-    return signTransaction(this.#actor.networkId, body, trusteeSigningKey(this.#actor.seed))
+    return signTransaction(this.#actor.networkId, body, deriveTrusteeSigningKey(this.#actor.seed))
   }
 
   /**

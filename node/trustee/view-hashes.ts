@@ -102,7 +102,7 @@ const hashPrecedingSteps = memoize(
 )
 
 /** Hashes the draft and all steps of the ceremony that come before a duty. */
-export function stepView(
+export function hashStepView(
   networkId: Uint8Array,
   kind: TrusteeDuty['kind'],
   { record, ceremony }: ElectionWithCeremony,
@@ -114,7 +114,7 @@ export function stepView(
  * Hashes everything that the check of a tally depends on. Omits the hash of the bulletin board's last entry,
  * because each partial decryption adds an entry.
  */
-export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+export function hashTallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   return tallyViews(networkId)(election)
 }
 
@@ -127,7 +127,7 @@ function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony)
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
     election.record
   return hashOf(
-    stepView(networkId, 'decryption', election),
+    hashStepView(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
     // Omit step numbers that are 0. The upgrade to protocol version 4 assigns step 0 to existing shuffles,
@@ -144,13 +144,13 @@ function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony)
  * Hashes the inputs of a duty's work. Omits whose turn it is to shuffle and the trustee's step counter, so
  * that finished work stays usable when these values change.
  */
-export function workView(
+export function hashWorkView(
   networkId: Uint8Array,
   { kind, index }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): string {
   const { record, ceremony } = election
-  if (isDraft(record)) return hashOf(kind, stepView(networkId, kind, election))
+  if (isDraft(record)) return hashOf(kind, hashStepView(networkId, kind, election))
 
   // Include how often the ledger has rejected this work as false, so that the trustee makes it anew after
   // each rejection.
@@ -160,7 +160,7 @@ export function workView(
   // If the upgrade to protocol version 4 adds `safeguards`, an unfinished decryption must be redone, because
   // version 4 requires a proof for the decryption factors.
   const needsProof = kind === 'decryption' && applies('factorProofs', record)
-  return hashOf(kind, tallyView(networkId, election), fault?.times, needsProof)
+  return hashOf(kind, hashTallyView(networkId, election), fault?.times, needsProof)
 }
 
 const tallyHash = memoize((tally: Uint8Array) => sha256(tally))

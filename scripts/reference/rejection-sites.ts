@@ -25,7 +25,14 @@ const TOKEN = new RegExp(
   'gm',
 )
 /** Calls whose sentences are invariants, or only name a field or a part. */
-const SILENT = new Set(['assert', 'Error', 'oneOf', 'findTextError', 'findQuestionError', 'checkTurn'])
+const SILENT = new Set([
+  'assert',
+  'Error',
+  'oneOf',
+  'findTextError',
+  'findQuestionError',
+  'checkCeremonyTurn',
+])
 
 interface Call {
   readonly callee: string

@@ -3,7 +3,7 @@
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
 import { loadNote, type PublicHome, readHome } from '../../../node/home/index.ts'
-import { runtimeWarnings } from '../../../node/system/index.ts'
+import { listRuntimeWarnings } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { serverAddress } from '../../office/output/pages/check.ts'
 import { networkOf } from '../connect.ts'
@@ -55,7 +55,7 @@ export async function runDoctor(
   const target = await targetOf(url, options, context)
   context.progress(`checking ${target.address ?? options.home}`)
   // These are no results, because the node may run on another Node.js than this command.
-  for (const { message, advice } of runtimeWarnings(Date.now())) context.warn(`${message}; ${advice}`)
+  for (const { message, advice } of listRuntimeWarnings(Date.now())) context.warn(`${message}; ${advice}`)
   const findings = completeResults(await examine(target, options, context))
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
   const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))

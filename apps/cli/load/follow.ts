@@ -1,7 +1,7 @@
 /** Reads the blocks of a chain as they become final. */
 import { asResult, type Client, type FinalisedBlock } from '../../../client/index.ts'
 import type { PeerName } from '../../../network/index.ts'
-import { intervalAfter } from '../../../node/index.ts'
+import { computeBlockIntervalMs } from '../../../node/index.ts'
 import { type Clock, sleep } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { LOAD_QUIET_MS, LOAD_RESPONSE_MS } from '../limits.ts'
@@ -34,7 +34,7 @@ export async function follow(
 ): Promise<void> {
   const quietAfter = ({ transactions }: FinalisedBlock): number =>
     QUIET_SHARE *
-    intervalAfter(transactions.length, { blockIntervalMs, heartbeatMs: Number.POSITIVE_INFINITY })
+    computeBlockIntervalMs(transactions.length, { blockIntervalMs, heartbeatMs: Number.POSITIVE_INFINITY })
   const quiet = new Set<PeerName>()
   let peer: PeerName | undefined
   const onAsk = (asked: PeerName): void => {

@@ -9,8 +9,8 @@ import { exists, type NodeSettings, type PassphraseProvider } from '../../../nod
 import {
   type Backup,
   backupHome,
-  datedName,
-  namedFiles,
+  formatDatedName,
+  listFilesInSettings,
   restoreHome,
   STOP_THE_OLD,
 } from '../../../node/repair/index.ts'
@@ -48,7 +48,7 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
 async function makeBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { home, into, keep, passphraseFile: file } = options
   const now = systemClock.now()
-  const out = options.out ?? join(into!, datedName(now))
+  const out = options.out ?? join(into!, formatDatedName(now))
   const backUp = (ask?: PassphraseProvider): Promise<Backup> =>
     backupHome({
       home,
@@ -131,7 +131,7 @@ const JOINS = 'It belongs to no network yet: psephos genesis join gives it the g
 /** Says which files the settings name that this machine lacks. */
 async function missingFiles(home: string, settings: NodeSettings): Promise<readonly string[]> {
   const warnings: string[] = []
-  for (const file of namedFiles(settings)) {
+  for (const file of listFilesInSettings(settings)) {
     const path = resolve(home, file)
     const advice =
       file === settings.httpTokenFile

@@ -12,6 +12,7 @@ import {
   conditionsText,
   consentText,
   type DataConditions,
+  describeSteps,
   loadRunningWait,
   OperatorConsent,
   openRepair,
@@ -20,7 +21,6 @@ import {
   type RepairChoices,
   type RepairOptions,
   requireBlock,
-  stepTexts,
   takeLostBlocks,
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
@@ -204,7 +204,7 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   )
   if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
-  const steps = stepTexts(plan, found)
+  const steps = describeSteps(plan, found)
   const result = { ok: true, ...report, steps, ...adviceFields(advice) }
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +

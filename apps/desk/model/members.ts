@@ -17,7 +17,7 @@ import {
   type ElectionStatus,
   isRoster,
   isVoid,
-  originalsOf,
+  listOriginals,
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -138,7 +138,7 @@ export function originalsIn(
   { lineage }: Pick<PublishedElection, 'lineage'>,
   copy: ElectionRecord,
 ): readonly ElectionRecord[] {
-  return originalsOf(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
+  return listOriginals(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {

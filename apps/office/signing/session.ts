@@ -4,7 +4,7 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { holdersOf, type Party } from '../../../core/ledger/index.ts'
-import { loadKey, refusePracticeKey } from '../../../node/home/index.ts'
+import { loadKey, requireNonPracticeKey } from '../../../node/home/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { OfficeError } from '../error.ts'
 import type { NetworkConnection } from '../network/connection.ts'
@@ -42,7 +42,7 @@ export async function openSession(
   { office, privateKey, path }: OfficeKey,
   waiting: Pick<SigningSession, 'timeoutS' | 'reporter'>,
 ): Promise<SigningSession> {
-  if (!connection.trust.genesis.practice) refusePracticeKey(privateKey)
+  if (!connection.trust.genesis.practice) requireNonPracticeKey(privateKey)
   const genesis = await connection.client.genesis()
   const { name, publicKey } = holderOf(privateKey, path, genesis.everyone(office), office)
   if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))

@@ -9,7 +9,7 @@ import {
   verifyReplacement,
 } from '../../election/index.ts'
 import { MAX_BALLOTS } from '../limits.ts'
-import { withBallotNumbers } from '../mixing/mixnet.ts'
+import { withBallotCiphertexts } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import { hasBit } from '../state/bit-set.ts'
@@ -24,7 +24,7 @@ import {
 } from '../state/election-state.ts'
 import { boardEntries, boardKey } from '../state/image.ts'
 import { withRecentBallots } from '../state/recent-ballots.ts'
-import { voterOf, weightAt } from '../state/roll.ts'
+import { findBallotRollIndex, weightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
 import type {
   ApplyContext,
@@ -64,7 +64,7 @@ function checkBallot(
   if (record.electionHash === undefined || !equalBytes(record.electionHash, ballot.electionHash))
     return refuse('wrong-election', 'the ballot was made for another election')
 
-  const rollIndex = roll && voterOf(roll, ballot)
+  const rollIndex = roll && findBallotRollIndex(roll, ballot)
   if (rollIndex === undefined)
     return refuse('unknown-credential', `the credential ${toHex(ballot.credential)} is not on the roll`)
   if (isStruckOff(election, rollIndex))
@@ -127,7 +127,7 @@ function castBallot(
   block: ApplyContext,
   decoded: Decoded,
 ): ApplyResult {
-  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
   assert(rollIndex !== undefined, "a checked ballot's credential is on a roll")
   const cast: BlockBallots = block.cast.get(election.index) ?? { ballots: [], counts: new Map(), further: 0 }
   const room = checkBoardRoom(election.ballots.length + cast.ballots.length)
@@ -152,7 +152,7 @@ function findReplacedBallot(
   election: ElectionState,
   { ballot }: TransactionOf<'ballot'>,
 ): readonly Uint8Array[] {
-  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
   const id = rollIndex === undefined ? undefined : findCountingBallot(election, rollIndex)
   // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
   // a proposer could make validators read many ballots from disk needlessly.
@@ -174,7 +174,7 @@ export function applyBallots(
 
   const lastBallots = new Map<number, CheckedBallot>()
   const rollIndexes = ballots.map((cast) => {
-    const rollIndex = voterOf(roll, cast.ballot)
+    const rollIndex = findBallotRollIndex(roll, cast.ballot)
     assert(rollIndex !== undefined, "a checked ballot's credential is on the roll")
     lastBallots.set(rollIndex, cast)
     return rollIndex
@@ -184,7 +184,7 @@ export function applyBallots(
   const recentCounts = applies('replacements', record) ? undefined : counts
   const since = periodOf(record, time).from
   const recent = withRecentBallots(election.recent, recentCounts, election.ballots.length, { time, since })
-  const next = withBallotNumbers(copyWith(election, { recent }), lastBallots, log)
+  const next = withBallotCiphertexts(copyWith(election, { recent }), lastBallots, log)
 
   let { voted, votedWeight } = record
   for (const [rollIndex, { ballot, accelerator }] of lastBallots) {

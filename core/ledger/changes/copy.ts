@@ -13,7 +13,7 @@ import { encodeCompanion, splitDescription } from '../../election/rules/index.ts
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
-import { electoratesOf, firstOriginalOf, INCOMPLETE_POLL } from '../record/group.ts'
+import { findFirstOriginal, INCOMPLETE_POLL, listElectorates } from '../record/group.ts'
 import { isVoided, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
 import { withCourse, withEnding } from '../state/update.ts'
@@ -39,7 +39,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
 
-  const electorates = electoratesOf(original, createRecordFinder(find))
+  const electorates = listElectorates(original, createRecordFinder(find))
   if (electorates.some((electorate) => statusOf(electorate) === 'declared'))
     return 'the result of this poll is declared, so no electorate can vote again'
   return electorates.length === 0 || encodeQuestionsAndRules(copy) === encodeQuestionsAndRules(original)
@@ -68,7 +68,7 @@ export function findPollCopyError(copy: WithCompanion, find: FindElection): stri
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
 
-  const origin = firstOriginalOf(original, createRecordFinder(find))
+  const origin = findFirstOriginal(original, createRecordFinder(find))
   if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
     ? undefined
@@ -111,7 +111,7 @@ export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyConte
   if (original === undefined) return copy
 
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
-  const withdrawalLists = electoratesOf(original.record, createRecordFinder(find)).map(withdrawalsOf)
+  const withdrawalLists = listElectorates(original.record, createRecordFinder(find)).map(withdrawalsOf)
   const withdrawals = withdrawalLists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withCourse(original, { successor: copy.record.draft.uuid }))
   if (withdrawalLists.length === 0) return copy

@@ -13,7 +13,7 @@ import { equalBytes, toHex } from '../../base/index.ts'
 import { MAX_ELECTORATES, MAX_STANDSTILLS } from '../limits.ts'
 import { draftedAt } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
-import { firstOriginalOf } from '../record/group.ts'
+import { findFirstOriginal } from '../record/group.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
@@ -77,7 +77,7 @@ function votingEndOf(record: ElectionRecord): number {
 export function createSiblingFinder(find: FindElection): FindSiblings {
   const cache = new Map<string, readonly ElectionRecord[]>()
   return (member) => {
-    const origin = firstOriginalOf(member, createRecordFinder(find))
+    const origin = findFirstOriginal(member, createRecordFinder(find))
     const { draft, administrator } = origin
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
     const cached = cache.get(key)

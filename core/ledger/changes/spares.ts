@@ -15,7 +15,7 @@ import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
 import { MAKER_SEAT } from '../record/maker.ts'
 import { seatOf } from '../record/registrars.ts'
 import { type ElectionState, isStruckOff } from '../state/election-state.ts'
-import { rollIndexOf, type StoredRoll, weightAt } from '../state/roll.ts'
+import { findIndexOnRoll, type StoredRoll, weightAt } from '../state/roll.ts'
 import { changesOf, withChanges, withCourse } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
@@ -150,8 +150,8 @@ function findRollIndexes({ roll }: ElectionState, change: VoterChange): RollInde
   assert(roll !== undefined, 'voters change only after the roll is accepted')
   return {
     roll,
-    voter: 'credential' in change ? rollIndexOf(roll, change.credential) : undefined,
-    spare: 'spare' in change ? rollIndexOf(roll, change.spare) : undefined,
+    voter: 'credential' in change ? findIndexOnRoll(roll, change.credential) : undefined,
+    spare: 'spare' in change ? findIndexOnRoll(roll, change.spare) : undefined,
   }
 }
 

@@ -8,12 +8,12 @@ import { assert, equalBytes, toHex, unwrap } from '../../base/index.ts'
 import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
-import { castTallyJson } from '../mixing/mixnet.ts'
+import { formatUnshuffledTally } from '../mixing/mixnet.ts'
 import { loadReviewedFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
 import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
-import { trusteesOf } from '../record/trustees.ts'
+import { buildBeleniosTrustees } from '../record/trustees.ts'
 import { type ElectionState, isLeftOut } from '../state/election-state.ts'
 import { formatRoll, measureRollText } from '../state/roll.ts'
 import { findElection, type State } from '../state/state.ts'
@@ -117,9 +117,9 @@ async function* streamEntries(
 ): AsyncGenerator<belenios.HashedEntry | belenios.LongEntry> {
   const { board } = election.record
   const chain = createEventChain()
-  yield* setupEntries(election, chain)
-  for (const id of keptBallotIds(election)) {
-    yield dataEntry(await loadBallotJson(id), id)
+  yield* iterateSetupEntries(election, chain)
+  for (const id of iterateKeptBallotIds(election)) {
+    yield createDataEntry(await loadBallotJson(id), id)
     yield chain.event('Ballot', id)
   }
   if (hasFinalTally(election.record)) yield* countEntries(election, chain, loadPiece)
@@ -134,7 +134,7 @@ async function* streamEntries(
 /**
  * Yields the ballots on the Belenios board. A closed board omits the ballots of voters who are struck off.
  */
-function* keptBallotIds(election: ElectionState): Iterable<Uint8Array> {
+function* iterateKeptBallotIds(election: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = election
   const isWhole = countLeftOutBallots(record) === 0
   const length = countSortedBallots(record)
@@ -159,11 +159,11 @@ function createEventChain(from?: belenios.BoardHead): EventChain {
   }
 }
 
-function dataEntry(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
+function createDataEntry(json: string, hash: Uint8Array = belenios.payloadHash(json)): belenios.HashedEntry {
   return { kind: 'data', json, hash }
 }
 
-function* setupEntries(
+function* iterateSetupEntries(
   election: ElectionState,
   chain: EventChain,
 ): Iterable<belenios.HashedEntry | belenios.LongEntry> {
@@ -173,15 +173,15 @@ function* setupEntries(
     'an election that was opened has its key and roll',
   )
 
-  const trustees = belenios.trusteesJson(trusteesOf(record.draft, ceremony))
-  yield dataEntry(prepared.json)
-  yield dataEntry(trustees)
+  const trustees = belenios.trusteesJson(buildBeleniosTrustees(record.draft, ceremony))
+  yield createDataEntry(prepared.json)
+  yield createDataEntry(trustees)
 
   const { hash, isWeighted } = record.roll
   yield { kind: 'long', hash, length: measureRollText(roll, isWeighted), texts: formatRoll(roll, isWeighted) }
 
   const setup = belenios.setupJson(prepared.hash, belenios.payloadHash(trustees), record.roll.hash)
-  yield dataEntry(setup)
+  yield createDataEntry(setup)
   yield chain.event('Setup', belenios.payloadHash(setup))
 }
 
@@ -210,19 +210,22 @@ async function* countEntries(
 function* countFilesInState(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
   const { record, mixnet } = election
   const { questions } = record.draft
-  yield [{ kind: 'tally', owner: 0 }, dataEntry(castTallyJson(election))]
+  yield [{ kind: 'tally', owner: 0 }, createDataEntry(formatUnshuffledTally(election))]
 
   for (const [i, shuffle] of (mixnet?.shuffles ?? []).entries())
-    yield [{ kind: 'shuffle', owner: record.mixing!.shuffles[i]!.owner }, dataEntry(shuffleJson(shuffle))]
+    yield [
+      { kind: 'shuffle', owner: record.mixing!.shuffles[i]!.owner },
+      createDataEntry(shuffleJson(shuffle)),
+    ]
 
   for (const [i, { owner, decryption }] of record.decryptions.entries()) {
     const partial = mixnet?.decryptions[i] ?? unwrap(belenios.decodePartialDecryption(decryption))
-    yield [{ kind: 'decryption', owner }, dataEntry(anyDecryptionJson(questions, partial))]
+    yield [{ kind: 'decryption', owner }, createDataEntry(anyDecryptionJson(questions, partial))]
   }
 
   const counted = resultOf(record)
   if (counted !== undefined)
-    yield [{ kind: 'result', owner: 0 }, dataEntry(anyResultJson(questions, counted))]
+    yield [{ kind: 'result', owner: 0 }, createDataEntry(anyResultJson(questions, counted))]
 }
 
 const EVENT_OF = { tally: 'EncryptedTally', shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
@@ -236,7 +239,7 @@ function appendWorkEvents(
 ): readonly belenios.HashedEntry[] {
   if (kind === 'result') return [chain.event('Result', file)]
 
-  const payload = dataEntry(
+  const payload = createDataEntry(
     kind === 'tally'
       ? belenios.sizedTallyJson(voted, votedWeight, file)
       : belenios.ownedDecryptionJson(owner, file),

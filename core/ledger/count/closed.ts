@@ -4,7 +4,7 @@
  *
  *   C1  A closed election has a deadline. Time in which the network stalls does not count towards it, and it
  *       runs only once no other member of the election's poll or series can get ballots.
- *   C2  The election is *due* at its deadline, or if it has no reason to wait (`reasonToWait`). So one
+ *   C2  The election is *due* at its deadline, or if it has no reason to wait (`findReasonToWait`). So one
  *       registrar can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
@@ -14,7 +14,7 @@ import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, countMadeStrikes, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
-import { electionsCountedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
+import { type FindRecord, isCopy, listElectionsCountedWith, listOriginals } from '../record/group.ts'
 import { findBallotShortage, sealsFewBallots } from '../record/preconditions.ts'
 import { isMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
@@ -66,7 +66,7 @@ export function createWaitFinder(find: FindRecord, at: ElapsedTime): (record: El
     const cached = cache.get(record.draft.uuid)
     if (cached !== undefined) return cached
 
-    const members = electionsCountedWith(record, find)
+    const members = listElectionsCountedWith(record, find)
     const groupTimes = computeGroupTimes(members, at.time)
     const closed = members.filter((member) => isBeforeCount(member) && !canGetBallots(member, at.time))
     const areAllDue = closed.every(
@@ -127,11 +127,11 @@ function computeMemberWait(
   return {
     deadline,
     calmAt,
-    awaits: isDue ? undefined : reasonToWait(record, groupTimes, find, time, calmAt),
+    awaits: isDue ? undefined : findReasonToWait(record, groupTimes, find, time, calmAt),
   }
 }
 
-function reasonToWait(
+function findReasonToWait(
   record: ElectionRecord,
   groupTimes: GroupTimes,
   find: FindRecord,
@@ -166,7 +166,7 @@ function isCountReleased(record: ElectionRecord): boolean {
  * election.
  */
 export function countUnfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
-  const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)
+  const originals = provisionsOf(record).paper === false ? [] : listOriginals(record, find)
   return Math.max(
     undecidedStrikes(record),
     ...originals.map(

@@ -15,11 +15,11 @@ import { endWithResult, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
   areDecryptionsComplete,
+  computeVerificationKey,
   describeTrustee,
   neededOwners,
   ownerOf,
   trusteePlace,
-  verificationKeyOf,
 } from '../record/trustees.ts'
 import { asLoaded, type ElectionState, withRecord } from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
@@ -98,7 +98,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   if (trusteeIndex === undefined || owner === undefined)
     return refuse('unknown-trustee', `the election has no trustee ${toHex(transaction.trustee)}`)
 
-  const key = verificationKeyOf(record.draft, ceremony, owner)
+  const key = computeVerificationKey(record.draft, ceremony, owner)
   const statement = [found.election, found.tally, key]
   if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return ok(undefined)
 

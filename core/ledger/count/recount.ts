@@ -15,7 +15,7 @@ import { type CodedError, equalBytes, ok, type Result, refuse } from '../../base
 import { encodePoint } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
 import { electionOf } from '../record/belenios-election.ts'
-import { trusteesOf } from '../record/trustees.ts'
+import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
 type Recounted = Result<belenios.Counts, CodedError<'no-result' | 'result-wrong'>>
@@ -35,7 +35,7 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
   if (election === undefined || !tally.ok || !isCeremonyReadable(ceremony))
     return refuse('result-wrong', 'the record contradicts itself')
 
-  const trustees = trusteesOf(draft, ceremony)
+  const trustees = buildBeleniosTrustees(draft, ceremony)
   const key = encodePoint(belenios.electionKey(trustees))
   if (record.electionKey === undefined || !equalBytes(key, record.electionKey))
     return refuse('result-wrong', "the election's key does not follow from the trustees' keys")

@@ -36,7 +36,7 @@ export function countSortedBallots(record: ElectionRecord): number {
  * Continues rebuilding the board with up to `maxBallots` more ballots. After the last ballot, appends the closing
  * events (`EndBallots` and `EncryptedTally`).
  */
-export function continueSorting(
+export function continueRebuildingBoard(
   election: ElectionState,
   maxBallots: number,
   moment: BlockMoment,

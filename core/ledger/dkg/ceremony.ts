@@ -219,7 +219,7 @@ export function leaveOutTrustees(
     ceremony: { ...ceremony, faults: allFaults },
     failure,
   })
-  const causes = allFaults.map((fault) => faultCause(draft, fault))
+  const causes = allFaults.map((fault) => buildFaultCause(draft, fault))
 
   const size = remaining.length
   if (size < draft.trusteeThreshold) {
@@ -239,10 +239,10 @@ export function leaveOutTrustees(
 }
 
 export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
-  return formatCauseInEnglish(faultCause(draft, fault))
+  return formatCauseInEnglish(buildFaultCause(draft, fault))
 }
 
-export function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
+export function buildFaultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
   const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
   return causeOf(kind, { trustee: nameOf(place), other: nameOf(other) })
 }
@@ -269,27 +269,27 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  * only steps are commitments and dealings.
  */
 export function stepText(ceremony: Ceremony): string {
-  return formatCauseInEnglish(stepCause(ceremony))
+  return formatCauseInEnglish(buildStepCause(ceremony))
 }
 
-function stepCause({ step, members }: Ceremony): Cause {
+function buildStepCause({ step, members }: Ceremony): Cause {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
   return causeOf('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
 export function missingTrusteeParts(draft: ElectionDraft, ceremony: Ceremony): readonly string[] {
-  return describeCeremonyWait(draft, ceremony).map(formatCauseInEnglish)
+  return findCeremonyWaitCause(draft, ceremony).map(formatCauseInEnglish)
 }
 
 /** Returns the cause that names the trustees for which the ceremony waits; none if it is done. */
-export function describeCeremonyWait(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
+export function findCeremonyWaitCause(draft: ElectionDraft, ceremony: Ceremony): readonly Cause[] {
   if (ceremony.step === 'done') return []
 
   const trustees = allTrustees(draft)
   const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => trustees[place]?.name ?? ''))
   const { attempt } = ceremony
-  const bareStep = [stepCause(ceremony)]
+  const bareStep = [buildStepCause(ceremony)]
   const step = attempt > 1 ? [causeOf('laterAttempt', { step: bareStep, attempt })] : bareStep
   return [causeOf('ceremonyWaits', { step, names })]
 }

@@ -40,7 +40,7 @@ export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, {
+    checkCeremonyTurn(election, act, {
       by: 'member',
       step: 'certificates',
       part: 'certificate',
@@ -55,14 +55,14 @@ export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, {
+    checkCeremonyTurn(election, act, {
       by: 'both',
       step: 'commitments',
       part: 'commitment',
       name: 'commitment',
     }),
   proofs: 'none',
-  apply: (election, act, block) => applyPart(election, act, { commitment: act.commitment }, block),
+  apply: (election, act, block) => applyCeremonyPart(election, act, { commitment: act.commitment }, block),
   cost: 'none',
 }
 
@@ -79,9 +79,9 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
+    checkCeremonyTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
   proofs: defineProofs('key-invalid', findMandatoryKeyError),
-  apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
+  apply: (election, act, block) => applyCeremonyPart(election, act, { key: act.key }, block),
   cost: 'none',
 }
 
@@ -89,9 +89,9 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
+    checkCeremonyTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
   proofs: defineProofs('ceremony-invalid', findMemberKeyError),
-  apply: (election, act, block) => applyPart(election, act, { key: act.key }, block),
+  apply: (election, act, block) => applyCeremonyPart(election, act, { key: act.key }, block),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
     if (size === undefined) return 0
@@ -129,7 +129,7 @@ interface Turn {
 }
 
 /** Checks author, attempt and step, and that the author has not published this part before. */
-function checkTurn(
+function checkCeremonyTurn(
   { record: { draft }, ceremony }: ElectionState,
   { trustee, attempt }: CeremonyAct,
   { by, step, part, name }: Turn,
@@ -157,7 +157,7 @@ function checkTurn(
 
 /** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
 function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDealing'>): Checked {
-  const turn = checkTurn(election, act, {
+  const turn = checkCeremonyTurn(election, act, {
     by: 'member',
     step: 'dealings',
     part: 'dealing',
@@ -176,7 +176,7 @@ function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDeali
 
 function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyComplaint'>): Checked {
   const name = 'key share, and with it accepted all shares,'
-  const turn = checkTurn(election, act, { by: 'member', step: 'keys', part: 'key', name })
+  const turn = checkCeremonyTurn(election, act, { by: 'member', step: 'keys', part: 'key', name })
   if (!turn.ok) return turn
 
   const { draft } = election.record
@@ -209,7 +209,7 @@ function defineProofs<T extends CeremonyAct>(
 }
 
 /** Adds a trustee's part to the ceremony. Freezes the election if nothing else is missing. */
-function applyPart(
+function applyCeremonyPart(
   election: ElectionState,
   act: CeremonyAct,
   part: Parts,
@@ -228,7 +228,7 @@ function applyCertificate(
   const { certificate } = act
   const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
   return twin === undefined
-    ? applyPart(election, act, { certificate }, block)
+    ? applyCeremonyPart(election, act, { certificate }, block)
     : refuse(
         'ceremony-invalid',
         `the verification key of ${describeTrustee(election.record.draft, twin.place)}`,
@@ -259,7 +259,7 @@ function applyDealing(
 ): ApplyResult {
   const { polynomial, shares } = act
   const dealing = { polynomial, sharesRoot: sharesRoot(shares), transaction: hash }
-  return applyPart(election, act, { dealing }, block)
+  return applyCeremonyPart(election, act, { dealing }, block)
 }
 
 /** Ends the attempt, and leaves out the trustee that the complaint convicts. */

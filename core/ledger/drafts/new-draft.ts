@@ -28,10 +28,10 @@ import { findQuotaError } from './draft-quota.ts'
 import { findMakerError } from './maker.ts'
 import {
   checkRegistrars,
-  chosenTrustees,
   findCopyOfficersError,
   findMembershipError,
   findRemovedTrusteesError,
+  listChosenTrustees,
 } from './officers.ts'
 import { findSharedPieces } from './pieces.ts'
 import { findReturnCodesError } from './return-key.ts'
@@ -83,7 +83,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     findClosingError(draft) ??
     cachedQuestionsError(draft) ??
     findRemovedTrusteesError(transaction, at) ??
-    findTrusteeNameError(chosenTrustees(transaction, at), genesis) ??
+    findTrusteeNameError(listChosenTrustees(transaction, at), genesis) ??
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
     findAccompaniedExchangeError(transaction) ??
     findCompanionError(transaction) ??

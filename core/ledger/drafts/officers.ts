@@ -51,7 +51,7 @@ export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
 }
 
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
-export function chosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
+export function listChosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
   const predecessor = findPredecessor(drafted, at)
   const inherited = predecessor === undefined ? [] : allTrustees(draftWithSuccessors(predecessor))
   return allTrustees(drafted.draft).filter(
@@ -66,7 +66,7 @@ export function findRemovedTrusteesError(drafted: Drafted, at: CheckContext): st
   const hasRemovedKey = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
   const areEnough = trustees.filter((trustee) => !hasRemovedKey(trustee)).length >= trusteeThreshold
 
-  const required = [...chosenTrustees(drafted, at), ...mandatoryTrustees]
+  const required = [...listChosenTrustees(drafted, at), ...mandatoryTrustees]
   if (!areEnough) required.push(...trustees)
   const removed = required.find(hasRemovedKey)
   return (
@@ -82,7 +82,7 @@ export function findMembershipError(drafted: Drafted, at: CheckContext): string 
   // The series' id covers the officers of the roster's draft.
   return (
     faultOfSeries(at.state.networkId, roster.administrator, drafted, roster.draft) ??
-    (hasOfficersOf(drafted, roster)
+    (hasSameOfficers(drafted, roster)
       ? undefined
       : "a motion must have its meeting's present administrator, registrars and trustees")
   )
@@ -102,16 +102,16 @@ export function keepsOfficers(
   original: ElectionRecord,
   where: number | VersionedBlock,
 ): boolean {
-  if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
+  if (!applies('pollCopies', where)) return hasSameOfficers(copy, original)
 
   const { registrars, registrarThreshold } = copy.draft
-  return hasOfficersOf(
+  return hasSameOfficers(
     { ...copy, draft: { ...draftWithSuccessors(original), registrars, registrarThreshold } },
     original,
   )
 }
 
-function hasOfficersOf({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
+function hasSameOfficers({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
   return (
     officersText(administrator, draft) ===
     officersText(administratorOf(earlier), draftWithSuccessors(earlier))

@@ -17,9 +17,9 @@ import type { ElectionRecord, Pieces } from '../types.ts'
 export const FILE_PIECE: KindRules<'filePiece'> = {
   since: 4,
   phases: ['draft'],
-  check: checkPiece,
+  check: checkFilePiece,
   proofs: 'none',
-  apply: (election, { index }, _, { hash }) => ok(applyPiece(election, index, hash)),
+  apply: (election, { index }, _, { hash }) => ok(applyFilePiece(election, index, hash)),
   cost: 'none',
 }
 
@@ -74,7 +74,7 @@ export function findSharedPieces(
   return { ids, own: ids.filter((id) => id === undefined).length }
 }
 
-function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {
+function checkFilePiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>): Checked {
   if (!equalBytes(piece.administrator, administratorOf(record)))
     return refuse('unknown-administrator', "only an election's administrator publishes its files")
   if (record.pieces?.ids[piece.index] !== undefined)
@@ -88,7 +88,7 @@ function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>
 const cachedPieceName = memoize(pieceName)
 
 /** Records that the transaction `id` holds the piece with this index. */
-function applyPiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {
+function applyFilePiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {
   assert(election.record.pieces !== undefined, 'an election that takes a piece has files')
   const { ids, own } = election.record.pieces
   return withRecord(election, { pieces: { ids: ids.with(index, id), own } })

@@ -18,7 +18,7 @@ import {
   awaitedSeat,
   encodeAmendments,
   genesisAt,
-  joiningValidatorsOf,
+  listJoiningKeys,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
 import { amendmentsKey, type ChangeLog } from '../state/image.ts'
@@ -70,7 +70,7 @@ export function addAmendment(
   const amendment = {
     measure,
     decided: state.head.height + 1,
-    isAccepted: joiningValidatorsOf(measure).length === 0,
+    isAccepted: listJoiningKeys(measure).length === 0,
   }
   const others = state.inside.amendments.filter((other) => !replaced.includes(other))
   return storeAmendments(state, moveAcceptedForward(state, sortByHeight([...others, amendment])), log)

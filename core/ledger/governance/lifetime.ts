@@ -21,7 +21,7 @@ export function maxAmendments(state: State): number {
 }
 
 /** Lists the limits that have a remedy. An administrator whose new key is decided is left out. */
-export function lifetimeUsage(state: State): readonly LifetimeUsage[] {
+export function measureLifetimeUsage(state: State): readonly LifetimeUsage[] {
   const { amendments, usedPlaces } = state.inside
   const places = genesisAt(state, Number.POSITIVE_INFINITY).administrators.map(
     ({ name, publicKey }): LifetimeUsage => ({

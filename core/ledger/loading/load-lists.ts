@@ -23,10 +23,10 @@ import { rebuildRecentBallots } from '../state/recent-ballots.ts'
 import {
   buildRoll,
   ENTRY_BYTES,
+  findIndexOnRoll,
   type HashedChunk,
   hashChunk,
   rollEntryAt,
-  rollIndexOf,
   type StoredRoll,
   unpackWeight,
 } from '../state/roll.ts'
@@ -38,10 +38,10 @@ import {
   withTickets,
 } from '../state/ticket-book.ts'
 import { buildVoterIndexes } from '../state/voter-indexes.ts'
-import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withId } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import { type BoardParts, type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
-import { rebuildMixnet, rebuildNumbers } from './load-mixnet.ts'
+import { rebuildCastCiphertexts, rebuildMixnet } from './load-mixnet.ts'
 import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
@@ -58,7 +58,7 @@ export function* rebuildLists(
     record,
     ...rolls,
     ...(yield* rebuildBoard(rolls.roll, parts, record)),
-    ...(yield* rebuildNumbers(rolls.roll, parts)),
+    ...(yield* rebuildCastCiphertexts(rolls.roll, parts)),
     tickets: yield* rebuildTicketBook(parts),
   }
   const decodedTally = tally && unwrapOrDamaged('the tally', decodeTally(draft.questions, tally))
@@ -212,7 +212,7 @@ function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
     if (positions === undefined) continue
     for (const [i, position] of positions.entries()) {
       const { id } = board.at(position)!
-      if (positionOf(seen, id) !== undefined) throwDamaged(`ballot ${position} is on the board twice`)
+      if (findIdPosition(seen, id) !== undefined) throwDamaged(`ballot ${position} is on the board twice`)
       seen = withId(seen, id, position)
       if (i % SLICE_VALUES === 0) yield
     }
@@ -228,7 +228,8 @@ function* iterateStruckOffIndexes(
   strikers: ReadonlyMap<number, Uint8Array>,
 ): Generator<number> {
   const findRollIndex = (credential: Uint8Array | undefined): number =>
-    (credential && rollIndexOf(roll, credential)) ?? throwDamaged('a change of voters does not fit the roll')
+    (credential && findIndexOnRoll(roll, credential)) ??
+    throwDamaged('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield findRollIndex(request.change.credential)
   for (const [firstIndex, strike] of strikers)

@@ -12,7 +12,7 @@ import { extendPartsDigest } from '../mixing/mixing.ts'
 import { collectSortedRows } from '../mixing/mixnet.ts'
 import { hasFinalTally } from '../record/course.ts'
 import { countMixedQuestions } from '../record/preconditions.ts'
-import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
+import { NO_NUMBERS, withCiphertextsAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
 import type { Mixing } from '../types.ts'
@@ -23,7 +23,7 @@ import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
  * Collects the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
-export function* rebuildNumbers(
+export function* rebuildCastCiphertexts(
   roll: StoredRoll | undefined,
   { numbers }: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
@@ -41,7 +41,7 @@ export function* rebuildNumbers(
   const entries = [...numbers]
   let table = NO_NUMBERS
   for (let from = 0; from < entries.length; from += SLICE_VALUES) {
-    table = withNumbersAt(table, entries.slice(from, from + SLICE_VALUES))
+    table = withCiphertextsAt(table, entries.slice(from, from + SLICE_VALUES))
     yield
   }
   return { numbers: table, numbersHashes }

@@ -87,8 +87,8 @@ export async function loadLiveState(
   cache: readonly StartCacheItem[] = [],
 ): Promise<Loaded> {
   try {
-    const { head } = await readParts([headRange()], read)
-    const parts = await readParts(rangesBesideLists(head?.elections ?? 0), read)
+    const { head } = await readImageParts([headRange()], read)
+    const parts = await readImageParts(rangesBesideLists(head?.elections ?? 0), read)
     let state = rebuildState(genesisState(genesis, networkId, release), parts, createAdderWithoutLists(cache))
 
     for (const entry of iterateElements(state.inside.elections)) {
@@ -119,7 +119,7 @@ export async function loadLists(
   const entry = findEntry(state, uuid)
   assert(entry !== undefined, 'only an existing election has lists')
   try {
-    const parts = await readParts(listRanges(entry.index), read)
+    const parts = await readImageParts(listRanges(entry.index), read)
     const work = rebuildLists(entry, parts.election(entry.index))
     return ok(pause === undefined ? runAtOnce(work) : await runInSlices(work, pause))
   } catch (error) {
@@ -127,7 +127,7 @@ export async function loadLists(
   }
 }
 
-async function readParts(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
+async function readImageParts(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
   const parts = new ImageParts()
   for (const range of ranges) for await (const [key, value] of read(range)) parts.addEntry(key, value)
   return parts

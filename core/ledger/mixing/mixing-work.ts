@@ -15,7 +15,7 @@ import { atStep } from '../transactions/steps.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import { transactionId, type Unsigned } from '../transactions/transaction-ssz.ts'
 import type { AcceptedShuffle, Ceremony, ElectionRecord, ReviewedWork } from '../types.ts'
-import { tallyToDecrypt } from './mixing.ts'
+import { buildTallyToDecrypt } from './mixing.ts'
 import { latestRowsOf } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
@@ -37,7 +37,7 @@ export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined
  */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
   const election = findElection(state, uuid)
-  return election?.mixnet && tallyToDecrypt(election)
+  return election?.mixnet && buildTallyToDecrypt(election)
 }
 
 /**

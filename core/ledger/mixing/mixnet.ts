@@ -17,7 +17,7 @@ import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { countMixedQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { iterateNumbers, withNumbersAt } from '../state/cast-numbers.ts'
+import { iterateCiphertexts, withCiphertextsAt } from '../state/cast-numbers.ts'
 import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, numbersKey } from '../state/image.ts'
 import { withValues } from '../trees/list-tree.ts'
@@ -56,7 +56,7 @@ export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguard
  * Stores the encrypted rankings and grades from a block's ballots, keyed by each voter's index on the roll.
  * They replace those from the voter's previous ballot.
  */
-export function withBallotNumbers(
+export function withBallotCiphertexts(
   election: ElectionState,
   cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
   log: ChangeLog,
@@ -77,7 +77,7 @@ export function withBallotNumbers(
   }
 
   hashes.sort(([a], [b]) => a - b)
-  const numbers = withNumbersAt(election.numbers, added)
+  const numbers = withCiphertextsAt(election.numbers, added)
   return { ...election, numbers, numbersHashes: withValues(election.numbersHashes, hashes) }
 }
 
@@ -97,7 +97,7 @@ export function collectUnsortedRows(election: ElectionState): FlatRows {
     () => new Uint8Array(voted * CIPHERTEXT_BYTES),
   )
   let count = 0
-  for (const [rollIndex, bytes] of iterateNumbers(election.numbers)) {
+  for (const [rollIndex, bytes] of iterateCiphertexts(election.numbers)) {
     if (isLeftOut(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
@@ -125,7 +125,7 @@ export function insertMixedRows(
 }
 
 /** Returns the tally's JSON as it is when the election closes, before any shuffle. */
-export function castTallyJson(election: ElectionState): string {
+export function formatUnshuffledTally(election: ElectionState): string {
   const { record, tally, mixnet } = election
   assert(tally !== undefined, 'an open election has a tally')
   const { questions } = record.draft

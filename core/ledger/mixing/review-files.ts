@@ -3,7 +3,7 @@ import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
 import { countMixedQuestions } from '../record/preconditions.ts'
-import { verificationKeyOf } from '../record/trustees.ts'
+import { computeVerificationKey } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
 import { CIPHERTEXT_BYTES, collectUnsortedRows } from './mixnet.ts'
@@ -25,7 +25,7 @@ export async function* loadReviewedFiles(
     if (kind === 'tally') return belenios.tallyText(questions, buildTally(whole))
     if (kind === 'shuffle') return belenios.shuffleText(whole, rows)
     if (kind === 'result') return belenios.resultText(questions, { counts: outcome!.counts, votes: whole })
-    const key = verificationKeyOf(record.draft, ceremony, owner)
+    const key = computeVerificationKey(record.draft, ceremony, owner)
     // Zeros serve as the tally, because only the lengths of its rows matter.
     const tally = buildTally(createZeroBytes(rows * record.voted * CIPHERTEXT_BYTES))
     return belenios.decryptionText(questions, tally, belenios.compactDecryption(election!, key, whole))
@@ -41,7 +41,7 @@ export async function* loadReviewedFiles(
         kind: 'long',
         hash,
         length,
-        texts: decodeAsciiParts(formatFile(work, await loadShared(work, loadBytes))),
+        texts: decodeAsciiParts(formatFile(work, await loadWorkIntoSharedMemory(work, loadBytes))),
       },
     ]
   }
@@ -54,7 +54,7 @@ function createZeroBytes(length: number): belenios.StoredBytes {
 /** The works that some reader still holds. All readers of an archive share them. */
 const loadedWorks = new WeakMap<ReviewedWork, Promise<Uint8Array> | WeakRef<Uint8Array>>()
 
-async function loadShared(
+async function loadWorkIntoSharedMemory(
   work: ReviewedWork,
   load: (work: ReviewedWork) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {

@@ -16,7 +16,7 @@ import { type AnyElection, decodeTally, FACTOR_PROOF_BYTES } from '../../electio
 import * as belenios from '../../election/internal.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { outcomeCodec } from '../record/review-ssz.ts'
-import { trusteesOf, verificationKeyOf } from '../record/trustees.ts'
+import { buildBeleniosTrustees, computeVerificationKey } from '../record/trustees.ts'
 import { findElection, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
@@ -126,7 +126,7 @@ function reviewWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.St
     }
   }
 
-  const key = verificationKeyOf(record.draft, ceremony, work.owner)
+  const key = computeVerificationKey(record.draft, ceremony, work.owner)
   if (belenios.decryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
   return { outcome: hashOutcomeText(belenios.decryptionText(questions, tally, compact)), output: [] }
@@ -139,7 +139,7 @@ function computeResult(
 ): Reviewed<belenios.StoredBytes> {
   const factors = belenios.equalParts(input, record.decryptions.length)
   const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: factors[i]! }))
-  const trustees = trusteesOf(record.draft, ceremony)
+  const trustees = buildBeleniosTrustees(record.draft, ceremony)
   const result = belenios.flatResult(questions, trustees, tally, owned, record.votedWeight)
   if (!result.ok) return INVALID
 

@@ -26,7 +26,7 @@ import {
   type Governance,
   governanceRoot,
 } from '../state/governance-ssz.ts'
-import { buildRollBranch, isOnRoll, rollEntryAt, rollIndexOf } from '../state/roll.ts'
+import { buildRollBranch, findIndexOnRoll, isOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildConvictionsBranch,
   buildGovernanceBranch,
@@ -200,7 +200,7 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
   const election = findElection(state, uuid)
   if (election?.roll === undefined) return undefined
   const { roll, counting } = election
-  const voterIndex = rollIndexOf(roll, credential)
+  const voterIndex = findIndexOnRoll(roll, credential)
   if (voterIndex === undefined) return undefined
 
   return {

@@ -11,7 +11,7 @@ import { MAX_EXCHANGES } from '../limits.ts'
 import { applies, draftedAt } from '../protocol-version.ts'
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 import { createElectionWithKey, electionOf } from './belenios-election.ts'
-import { findTrusteeKeyConflict, trusteesOf } from './trustees.ts'
+import { buildBeleniosTrustees, findTrusteeKeyConflict } from './trustees.ts'
 
 /**
  * Builds the Belenios election for a record once the key ceremony has ended. Returns undefined before then,
@@ -21,7 +21,7 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
   const { draft, phase } = record
   if (phase !== 'draft') return electionOf(record)
   if (ceremony.step !== 'done' || findTrusteeKeyConflict(draft, ceremony) !== undefined) return undefined
-  return createElectionWithKey(draft, electionKey(trusteesOf(draft, ceremony)))
+  return createElectionWithKey(draft, electionKey(buildBeleniosTrustees(draft, ceremony)))
 }
 
 /**

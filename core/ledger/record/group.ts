@@ -17,7 +17,7 @@ export function isCopy(election: WithCompanion): boolean {
 }
 
 /** Returns the election that a copy corrects, then the election that this one corrects, and so on. */
-export function originalsOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+export function listOriginals(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
   const originals: ElectionRecord[] = []
   for (;;) {
     const { corrects } = companionOf(originals.at(-1) ?? record)
@@ -28,12 +28,12 @@ export function originalsOf(record: ElectionRecord, find: FindRecord): readonly 
 }
 
 /** Returns the first election in a chain of corrected copies. */
-export function firstOriginalOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  return originalsOf(record, find).at(-1) ?? record
+export function findFirstOriginal(record: ElectionRecord, find: FindRecord): ElectionRecord {
+  return listOriginals(record, find).at(-1) ?? record
 }
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */
-export function latestCopyOf(record: ElectionRecord, find: FindRecord): ElectionRecord {
+export function findLatestCopy(record: ElectionRecord, find: FindRecord): ElectionRecord {
   for (let latest = record; ; ) {
     const uuid = latest.course?.successor
     const copy = uuid === undefined ? undefined : find(uuid)
@@ -45,8 +45,8 @@ export function latestCopyOf(record: ElectionRecord, find: FindRecord): Election
 /**
  * Returns the members of the complete poll in which an election or its original is; none if there is none.
  */
-export function electoratesOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
-  const { draft, ending } = firstOriginalOf(record, find)
+export function listElectorates(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+  const { draft, ending } = findFirstOriginal(record, find)
   const pollId = pollIdIn(draft.uuid)
   if (pollId === undefined) return []
 
@@ -58,17 +58,20 @@ export function electoratesOf(record: ElectionRecord, find: FindRecord): readonl
 export const INCOMPLETE_POLL = 'the administrator has not drafted all electorates of this poll'
 
 /** Returns the elections whose counts begin together with this one. A motion stands alone. */
-export function electionsCountedWith(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
-  const member = membershipOf(firstOriginalOf(record, find))
+export function listElectionsCountedWith(
+  record: ElectionRecord,
+  find: FindRecord,
+): readonly ElectionRecord[] {
+  const member = membershipOf(findFirstOriginal(record, find))
   const members =
     member?.series.kind === 'papers'
       ? findLatestCopies(memberUuids(member.id, member.series), find)
-      : electoratesOf(record, find)
+      : listElectorates(record, find)
   return members.length > 0 ? members : [record]
 }
 
 function findLatestCopies(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
-  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => latestCopyOf(record, find))
+  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => findLatestCopy(record, find))
 }
 
 /**
@@ -76,7 +79,7 @@ function findLatestCopies(uuids: readonly string[], find: FindRecord): readonly 
  * and their copies. The poll need not be complete.
  */
 export function groupKeyOf(record: ElectionRecord, find: FindRecord): string {
-  const origin = firstOriginalOf(record, find)
+  const origin = findFirstOriginal(record, find)
   const { uuid } = origin.draft
   return membershipOf(origin)?.id ?? `${pollIdIn(uuid) ?? `/${uuid}`}/${toHex(origin.administrator)}`
 }

@@ -16,7 +16,7 @@ export type SizedRecord = WithCompanion & Pick<ElectionRecord, 'pieces'>
 /**
  * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
  */
-export function quotaCostOf(election: SizedRecord): number {
+export function measureQuotaCost(election: SizedRecord): number {
   return memoryCostOf(election) + (election.pieces?.own ?? 0)
 }
 

@@ -66,7 +66,10 @@ const structures = new WeakMap<Ceremony, readonly belenios.TrusteeKind[]>()
  * Builds the Belenios structure from the trustees' published keys. The key ceremony must have ended. Throws
  * if anything that a trustee published is missing or cannot be decoded.
  */
-export function trusteesOf(draft: ElectionDraft, ceremony: Ceremony): readonly belenios.TrusteeKind[] {
+export function buildBeleniosTrustees(
+  draft: ElectionDraft,
+  ceremony: Ceremony,
+): readonly belenios.TrusteeKind[] {
   const cached = structures.get(ceremony)
   if (cached !== undefined) return cached
   const singles = ceremony.mandatory.map(({ key }): belenios.TrusteeKind => {
@@ -98,7 +101,7 @@ function buildPedersenItem({ trusteeThreshold }: ElectionDraft, { members }: Cer
  * valid can fail this check only if trustees collude. The key ceremony must have ended.
  */
 export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony): Cause | undefined {
-  const trustees = trusteesOf(draft, ceremony)
+  const trustees = buildBeleniosTrustees(draft, ceremony)
   // With threshold 1, all members have the same key, because each of them can decrypt alone.
   const doMembersShareKey = draft.trusteeThreshold === 1
 
@@ -116,8 +119,8 @@ export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony)
   return belenios.electionKey(trustees).is0() ? causeOf('neutralKey', {}) : undefined
 }
 
-export function verificationKeyOf(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {
-  const key = belenios.verificationKeys(trusteesOf(draft, ceremony))[owner - 1]
+export function computeVerificationKey(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {
+  const key = belenios.verificationKeys(buildBeleniosTrustees(draft, ceremony))[owner - 1]
   assert(key !== undefined, 'an owner number is one of the structure')
   return key
 }
@@ -163,7 +166,7 @@ export function neededOwners(record: GivenParts, ceremony: Ceremony): readonly n
 
 export function areDecryptionsComplete(record: ElectionRecord, ceremony: Ceremony): boolean {
   return belenios.canCombine(
-    trusteesOf(record.draft, ceremony),
+    buildBeleniosTrustees(record.draft, ceremony),
     new Set(record.decryptions.map(({ owner }) => owner)),
   )
 }

@@ -11,7 +11,7 @@ import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
-import { electionsCountedWith, electoratesOf, type FindRecord, groupKeyOf } from '../record/group.ts'
+import { type FindRecord, groupKeyOf, listElectionsCountedWith, listElectorates } from '../record/group.ts'
 import { findFatalBallotShortage } from '../record/preconditions.ts'
 import { administratorOf, draftWithSuccessors, successionsOf } from '../record/registrars.ts'
 import { acceptsUncertainBallots, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
@@ -157,7 +157,7 @@ export function findScopeError(parts: readonly RequestPart[], find: FindRecord):
   const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
   if (
     reopened &&
-    electionsCountedWith(reopened, find).some(
+    listElectionsCountedWith(reopened, find).some(
       (record) => !isVoid(record) && record.ending?.totals !== undefined,
     )
   )
@@ -166,7 +166,7 @@ export function findScopeError(parts: readonly RequestPart[], find: FindRecord):
   const isVoiding =
     act.kind === 'cancel' && records.some((record) => hasResult(record) && record.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
-  const electorates = electoratesOf(firstRecord, find)
+  const electorates = listElectorates(firstRecord, find)
   return (
     findWholePollError(parts, electorates, find) ?? (isVoiding ? findVoidedPollError(electorates) : undefined)
   )

@@ -22,13 +22,13 @@ import { findConcurrentRequestsError, findReasonError, maxActsOf } from '../chan
 import { findCredentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
-import { findStruckBallots, withdrawnBallotOf } from '../paper/paper.ts'
+import { findStruckBallots, findWithdrawnBallotId } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
 import { awaitsItsPoll } from '../record/electorate.ts'
-import { electionsCountedWith, INCOMPLETE_POLL } from '../record/group.ts'
+import { INCOMPLETE_POLL, listElectionsCountedWith } from '../record/group.ts'
 import { administratorOf, currentOrFormerSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
@@ -64,7 +64,7 @@ import {
   countMissingSignatures,
   dropExpiredRequests,
   findWaitingRequest,
-  isSpent,
+  isRequestSpent,
   updateWaitingRequests,
   voidSignaturesOfSeats,
   withRetraction,
@@ -101,7 +101,7 @@ function findAffectedBallots(find: FindElection, { request }: Signature): readon
     const election = asLive(entry)
     if (act.kind === 'strike') return findStruckBallots(election, { credentials: act.voters })
     if (act.kind === 'unstrike')
-      return act.voters.flatMap((voter) => withdrawnBallotOf(election, voter) ?? [])
+      return act.voters.flatMap((voter) => findWithdrawnBallotId(election, voter) ?? [])
     return 'credential' in act ? findCountingBallots(election, [act.credential]) : []
   })
 }
@@ -248,7 +248,7 @@ function checkRetraction(parts: readonly Part[], id: Uint8Array): Checked {
 
 function checkSignature(parts: readonly Part[], { request, registrar }: Signature): Checked {
   const id = requestId(request)
-  if (parts.some(({ election }) => isSpent(election.record, id)))
+  if (parts.some(({ election }) => isRequestSpent(election.record, id)))
     return refuse('change-invalid', 'this request has been made or retracted')
 
   for (const { election, act, seat } of parts) {
@@ -314,7 +314,7 @@ function dropGroupReleases({ draft }: ElectionRecord, block: ApplyContext): void
   const { record } = findNamedElection(block, draft.uuid)
   if (statusOf(record) !== 'cancelled') return
 
-  for (const member of electionsCountedWith(record, createRecordFinder(block.find)))
+  for (const member of listElectionsCountedWith(record, createRecordFinder(block.find)))
     if (statusOf(member) === 'closed')
       block.touch(withEnding(findNamedElection(block, member.draft.uuid), { release: undefined }))
 }
@@ -358,7 +358,7 @@ function applySignature(
     const done = withRequests(updateWaitingRequests(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
-    return makeAct(done, entry, block)
+    return applyAct(done, entry, block)
   })
 }
 
@@ -384,7 +384,7 @@ function withSignatureNoted(
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
 
-function makeAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
+function applyAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act))

@@ -32,10 +32,10 @@ export function chooseUnstrikeAct(
     tickets: tickets.toSorted(compareCredentials),
     step: record.unstrikes?.length ?? 0,
   }
-  return waitingUnstrikesOf(record).find((act) => isSameAct(act, { ...fresh, step: act.step })) ?? fresh
+  return listWaitingUnstrikes(record).find((act) => isSameAct(act, { ...fresh, step: act.step })) ?? fresh
 }
 
-function waitingUnstrikesOf(record: ElectionRecord): readonly Unstrike[] {
+function listWaitingUnstrikes(record: ElectionRecord): readonly Unstrike[] {
   return requestsOf(record).waiting.flatMap(({ act }) => (act.kind === 'unstrike' ? [act] : []))
 }
 
@@ -56,7 +56,7 @@ export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string
 
   const unstrikeCount = record.unstrikes?.length ?? 0
   if (unstrikeCount >= MAX_UNSTRIKES) return `strikes were taken back ${MAX_UNSTRIKES} times`
-  return act.step === unstrikeCount || waitingUnstrikesOf(record).some((other) => isSameAct(other, act)) // [U3]
+  return act.step === unstrikeCount || listWaitingUnstrikes(record).some((other) => isSameAct(other, act)) // [U3]
     ? undefined
     : 'other strikes were taken back since this request; make a new one'
 }

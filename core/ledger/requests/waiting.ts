@@ -14,7 +14,7 @@ export function findWaitingRequest({ requests }: ElectionRecord, id: Uint8Array)
 }
 
 /** Whether a request was made or given up, and has not expired since. */
-export function isSpent({ requests }: ElectionRecord, id: Uint8Array): boolean {
+export function isRequestSpent({ requests }: ElectionRecord, id: Uint8Array): boolean {
   return requests?.spent.some((spent) => equalBytes(spent.id, id)) ?? false
 }
 
@@ -84,7 +84,8 @@ export function chooseRequestToSign(
     records.some((record) => {
       const id = requestId(request)
       return (
-        isSpent(record, id) || findWaitingRequest(record, id)?.retracted.includes(seatOf(record, registrar))
+        isRequestSpent(record, id) ||
+        findWaitingRequest(record, id)?.retracted.includes(seatOf(record, registrar))
       )
     })
 

@@ -36,7 +36,7 @@ export const EMPTY_AGENDA: Agenda = {
 }
 
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
-export function agendaOfElection(index: number, record: ElectionRecord): Agenda {
+export function computeElectionAgenda(index: number, record: ElectionRecord): Agenda {
   const { phase, draft, safeguards, mixing, roll } = record
   const isActive = !isQuiet(record)
   const isOpen = !isActive && phase === 'open'

@@ -149,13 +149,13 @@ export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array):
     genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
     inside.amendments.some(
       ({ measure, isAccepted }) =>
-        isAccepted && joiningValidatorsOf(measure).some((joining) => equalBytes(joining, key)),
+        isAccepted && listJoiningKeys(measure).some((joining) => equalBytes(joining, key)),
     )
   )
 }
 
 /** Returns the keys of the validators that a measure adds. */
-export function joiningValidatorsOf(measure: Amending): readonly Uint8Array[] {
+export function listJoiningKeys(measure: Amending): readonly Uint8Array[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(({ office, joining }) =>
     office === 'validator' && joining !== undefined ? [joining.publicKey] : [],
@@ -170,7 +170,7 @@ export function changesValidators(measure: Amending): boolean {
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure, isAccepted }) =>
-      !isAccepted && joiningValidatorsOf(measure).some((joining) => equalBytes(joining, key)),
+      !isAccepted && listJoiningKeys(measure).some((joining) => equalBytes(joining, key)),
   )
 }
 

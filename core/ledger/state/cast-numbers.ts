@@ -21,14 +21,14 @@ function findEntryOffset(page: Uint8Array, entryBytes: number, rollIndex: number
   return offset
 }
 
-export function numbersAt({ entryBytes, pages }: CastNumbers, rollIndex: number): Uint8Array | undefined {
+export function ciphertextsAt({ entryBytes, pages }: CastNumbers, rollIndex: number): Uint8Array | undefined {
   const page = pages[Math.floor(rollIndex / PAGE_SLOTS)] ?? NO_PAGE
   const offset = findEntryOffset(page, entryBytes, rollIndex)
   return offset < page.length ? page.slice(offset + 1, offset + entryBytes) : undefined
 }
 
 /** Sets the ciphertexts of these indexes. */
-export function withNumbersAt(
+export function withCiphertextsAt(
   before: CastNumbers,
   cast: Iterable<readonly [number, Uint8Array]>,
 ): CastNumbers {
@@ -50,7 +50,7 @@ export function withNumbersAt(
 }
 
 /** Yields each index with a view of its ciphertexts, in the order of the roll. */
-export function* iterateNumbers({
+export function* iterateCiphertexts({
   entryBytes,
   pages,
 }: CastNumbers): Generator<readonly [number, Uint8Array]> {

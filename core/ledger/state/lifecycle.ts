@@ -18,7 +18,7 @@ import {
   lacksReturnKey,
 } from '../record/preconditions.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
-import { findTrusteeKeyConflict, trusteesOf } from '../record/trustees.ts'
+import { buildBeleniosTrustees, findTrusteeKeyConflict } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
 import { computeSetupHead, type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
@@ -167,7 +167,7 @@ export function freezeIfReady(election: ElectionState): ElectionState {
   // the network.
   if (error !== undefined) return failElection(election, error)
 
-  const publicKey = electionKey(trusteesOf(record.draft, ceremony))
+  const publicKey = electionKey(buildBeleniosTrustees(record.draft, ceremony))
   const beleniosElection = createElectionWithKey(record.draft, publicKey)
   const fields = { electionKey: encodePoint(publicKey), electionHash: beleniosElection.hash }
   return makeMove(withRecord({ ...election, election: beleniosElection }, fields), 'freeze')

@@ -149,7 +149,7 @@ function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
   return roll.chunks[Math.floor(rollIndex / CHUNK_ENTRIES)]!
 }
 
-export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | undefined {
+export function findIndexOnRoll(roll: StoredRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== CREDENTIAL_BYTES) return undefined
   const rollIndex = findRollLowerBound(roll, credential)
   return rollIndex < roll.voters && compareCredentialAt(roll, rollIndex, credential) === 0
@@ -158,8 +158,8 @@ export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | 
 }
 
 /** Returns the index of a ballot's voter; undefined if the credential is not on the roll. */
-export function voterOf(roll: StoredRoll, ballot: AnyBallot): number | undefined {
-  return isEncoded(ballot) ? ballot.placeOn(roll, rollIndexOf) : rollIndexOf(roll, ballot.credential)
+export function findBallotRollIndex(roll: StoredRoll, ballot: AnyBallot): number | undefined {
+  return isEncoded(ballot) ? ballot.placeOn(roll, findIndexOnRoll) : findIndexOnRoll(roll, ballot.credential)
 }
 
 /**

@@ -37,7 +37,7 @@ import { electionOf } from '../record/belenios-election.ts'
 import { hashRecord } from '../record/field-roots.ts'
 import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { hasEnded } from '../record/status.ts'
-import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withId } from '../trees/id-trie.ts'
 import {
   buildListBranch,
   type ListTree,
@@ -55,7 +55,7 @@ import {
   withElement,
 } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
-import { type Agenda, agendaOfElection, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
+import { type Agenda, computeElectionAgenda, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
 import { briefOf, type ElectionBrief } from './brief.ts'
 import {
@@ -69,7 +69,7 @@ import {
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { type Governance, governanceRoot, newGovernance, versionAt } from './governance-ssz.ts'
-import { rollIndexOf, voterOf } from './roll.ts'
+import { findBallotRollIndex, findIndexOnRoll } from './roll.ts'
 
 /**
  * One version of the state. Immutable; versions share their structure, so a block copies only the parts that
@@ -273,7 +273,7 @@ export function findEntry(state: State, uuid: string): ElectionEntry | undefined
   const lastFound = lastFoundIndex < elections.length ? elementAt(elections, lastFoundIndex) : undefined
   if (lastFound?.record.draft.uuid === uuid) return lastFound
 
-  const index = positionOf(places, hashUuid(uuid))
+  const index = findIdPosition(places, hashUuid(uuid))
   if (index === undefined) return undefined
   lastFoundIndex = index
   return elementAt(elections, index)
@@ -315,7 +315,7 @@ function putElection(inside: StateInternals, election: ElectionEntry): StateInte
   const isLive = !hasEnded(newBrief ?? election.record)
   const wasLive = newBrief === undefined && !hasEnded(elementAt(elections, index).record)
   // The record of an ended election may not be decoded yet (brief.ts).
-  const agenda = isLive ? agendaOfElection(index, election.record) : EMPTY_AGENDA
+  const agenda = isLive ? computeElectionAgenda(index, election.record) : EMPTY_AGENDA
   const isSameAgenda = newBrief === undefined && isSameValue(agenda, elementAt(agendas, index))
 
   let nextLive = live
@@ -376,14 +376,14 @@ export function electionCeremony(state: State, uuid: string): Ceremony | undefin
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
   const election = findEntry(state, ballot.uuid)
   if (election === undefined || !hasLists(election)) return undefined
-  const rollIndex = election.roll && voterOf(election.roll, ballot)
+  const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
   return rollIndex === undefined ? undefined : election.index * MAX_VOTERS + rollIndex
 }
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
   const election = findElection(state, uuid)
-  const rollIndex = election?.roll && rollIndexOf(election.roll, credential)
+  const rollIndex = election?.roll && findIndexOnRoll(election.roll, credential)
   return election === undefined || rollIndex === undefined
     ? undefined
     : findCountingBallot(election, rollIndex)

@@ -6,7 +6,7 @@ import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
-import { EMPTY_TRIE, type IdTrie, positionOf, withId } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, withId } from '../trees/id-trie.ts'
 import { type ListTree, withAppended, withValue, zeroList } from '../trees/list-tree.ts'
 import { elementAt, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { WaitingStrike } from '../types.ts'
@@ -88,7 +88,7 @@ export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
   selectCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
-  return positionOf(positions, ticket)
+  return findIdPosition(positions, ticket)
 }
 
 /**

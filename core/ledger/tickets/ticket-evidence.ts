@@ -10,7 +10,7 @@ import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
 import { currentOrFormerSeatOf } from '../record/registrars.ts'
-import { neededOwners, ownerOf, trusteePlace, verificationKeyOf } from '../record/trustees.ts'
+import { computeVerificationKey, neededOwners, ownerOf, trusteePlace } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -74,7 +74,7 @@ function findListError(
 
   for (const list of lists) {
     const seat = currentOrFormerSeatOf(election, list.registrar)
-    const named = ticketsNamedBy(list, draft.uuid)
+    const named = listStruckTickets(list, draft.uuid)
     if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'
     for (const ticket of named) signers.get(toHex(ticket))?.add(seat)
@@ -90,7 +90,7 @@ function findListError(
 /**
  * Returns the tickets that a transaction strikes off in this election; undefined if it does something else.
  */
-export function ticketsNamedBy(
+export function listStruckTickets(
   list: BatchEvidence['lists'][number],
   uuid: string,
 ): readonly Uint8Array[] | undefined {
@@ -157,7 +157,7 @@ export function provenCredentials(
         ? undefined
         : verifyTicketDecryption(
             belenios,
-            verificationKeyOf(record.draft, ceremony, owner),
+            computeVerificationKey(record.draft, ceremony, owner),
             ciphertexts,
             signed.decryption,
           )

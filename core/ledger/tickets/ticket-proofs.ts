@@ -40,7 +40,7 @@ import {
   exchangedCredentials,
   questionShuffleError,
 } from '../../election/internal.ts'
-import { trusteesOf } from '../record/trustees.ts'
+import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
 
 /** The exchange to which the tickets belong. */
@@ -156,7 +156,11 @@ export function openedCredentials(
   decryptions: TicketBatch['decryptions'],
 ): readonly Uint8Array[] | undefined {
   const owned = decryptions.map(({ owner, factors }) => ({ owner, decryption: splitFactors(factors) }))
-  const points = combineDecryptions(trusteesOf(record.draft, ceremony), decodeAsTally(ciphertexts), owned)
+  const points = combineDecryptions(
+    buildBeleniosTrustees(record.draft, ceremony),
+    decodeAsTally(ciphertexts),
+    owned,
+  )
   return points.ok ? exchangedCredentials(points.value.flat()) : undefined
 }
 

@@ -104,7 +104,9 @@ export function innerBallotId({ transaction }: Pick<Decoded, 'transaction'>): Ui
 }
 
 /** Lists the ids of a block's ballots with a replacement, each after its index. Nodes index them, too. */
-export function innerBallotIds(transactions: readonly Decoded[]): readonly (readonly [number, Uint8Array])[] {
+export function listInnerBallotIds(
+  transactions: readonly Decoded[],
+): readonly (readonly [number, Uint8Array])[] {
   const ids: [number, Uint8Array][] = []
   for (let index = 0; index < transactions.length; index++) {
     const id = innerBallotId(transactions[index]!)

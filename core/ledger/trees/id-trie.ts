@@ -95,7 +95,7 @@ function isBucket(node: TrieNode): node is IdBucket {
   return typeof node === 'string'
 }
 
-export function positionOf(trie: IdTrie, id: Uint8Array): number | undefined {
+export function findIdPosition(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++)
@@ -202,7 +202,7 @@ function childHashOffset(slot: number): number {
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
 export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
-  assert(positionOf(trie, id) === undefined, 'what is there is not proved to be absent')
+  assert(findIdPosition(trie, id) === undefined, 'what is there is not proved to be absent')
 
   const siblings: Uint8Array[] = []
   let node = trie.node

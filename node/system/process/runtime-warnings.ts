@@ -27,7 +27,7 @@ const END_OF_LIFE: Readonly<Record<number, string>> = {
 }
 
 /** Returns what is outdated at the time `now`, by default in this process. None of it stops psephos. */
-export function runtimeWarnings(
+export function listRuntimeWarnings(
   now: number,
   { node, zones }: RuntimeVersions = { node: process.versions.node, zones: zoneData().version },
 ): readonly RuntimeWarning[] {

@@ -26,11 +26,11 @@ export async function fetchNtpState(): Promise<NtpState> {
   const output = await new Promise<string>((resolve) => {
     execFile('timedatectl', ['show'], { timeout: NTP_QUERY_TIMEOUT_MS }, (_, stdout) => resolve(stdout))
   }).catch(() => '')
-  return ntpStateOf(output)
+  return parseNtpState(output)
 }
 
 /** Interprets the output of `timedatectl show`. In a container no service runs, but the host's may. */
-export function ntpStateOf(output: string): NtpState {
+export function parseNtpState(output: string): NtpState {
   if (/^NTPSynchronized=yes$/m.test(output)) return 'synchronised'
   return /^NTP=yes$/m.test(output) ? 'pending' : 'unknown'
 }

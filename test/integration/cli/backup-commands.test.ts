@@ -114,7 +114,7 @@ describe('psephos restore', () => {
         attempt: 1,
         steps: { share: 'ee' },
       }
-      await openDecryptions(home).recordAnswers(255, answers)
+      await openDecryptions(home).saveCeremonyRecord(255, answers)
       assert.equal((await runCommand(['backup', '--home', home, '--out', copy])).exitCode, 0)
       const before = Date.now()
       const run = await runCommand(['restore', copy, '--home', restored])
@@ -122,7 +122,7 @@ describe('psephos restore', () => {
       const decryptions = openDecryptions(restored)
       assert.equal((await decryptions.loadDecryption(one))?.hash, 'cc')
       assert.equal((await decryptions.loadDecryption(later))?.voters, 7)
-      assert.deepEqual(await decryptions.loadAnswers(255, one), answers)
+      assert.deepEqual(await decryptions.loadCeremonyRecord(255, one), answers)
       assert.ok(((await decryptions.loadRestoredAt()) ?? 0) >= before)
       assert.equal(await openDecryptions(home).loadRestoredAt(), undefined)
     }))

@@ -14,7 +14,7 @@ import {
   transactionId,
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import { createHome, encodeCard } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
@@ -49,7 +49,7 @@ interface Town {
   answer(text: string, name: string, ...args: readonly string[]): Promise<CommandRun>
 }
 
-const peerOf = (name: string): string => `/p2p/${peerNameOf(privateKeyOf(`network of ${name}`))}`
+const peerOf = (name: string): string => `/p2p/${derivePeerName(privateKeyOf(`network of ${name}`))}`
 const ADDRESSES = ['7000', '443/https'].map((port) => `/dns4/old.example/tcp/${port}${peerOf('validator 1')}`)
 
 /** Four validators with homes, and two peers; what these take is in the next block. */
@@ -127,7 +127,7 @@ const PROPOSE = ['propose', 'upgrade', '--protocol', '2', '--at', '500'] as cons
 describe('psephos governance', () => {
   it('shows the addresses in a motion, and approves none that nodes cannot use', () =>
     inTown(async ({ chain, run }) => {
-      const good = `/ip4/127.0.0.1/tcp/1/p2p/${peerNameOf(privateKeyOf('new'))}`
+      const good = `/ip4/127.0.0.1/tcp/1/p2p/${derivePeerName(privateKeyOf('new'))}`
       const approve = (author: string, addresses: readonly string[]): Promise<CommandRun> => {
         const joining = { name: 'new', publicKey: keyOf('new'), addresses }
         const changes = [{ office: 'validator', joining }] as const

@@ -12,7 +12,7 @@ import { createOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { validatorAddresses, validatorPages } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import { isOfNoNetwork, readHome, readSettings } from '../../../node/home/home.ts'
 import { chooseOtherHosts } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -145,7 +145,7 @@ describe('psephos setup', () => {
       const settings = await readSettings(home)
       const local = `/ip4/127.0.0.1/tcp/${portOf(settings)}`
       assert.deepEqual([settings.pages, settings.listen, settings.peers], [undefined, [local], [address]])
-      const [id, otherId] = ['new', 'other'].map((name) => peerNameOf(sha256(name)))
+      const [id, otherId] = ['new', 'other'].map((name) => derivePeerName(sha256(name)))
       const [other, successor] = [
         `/dns/a.example/tcp/7001/p2p/${otherId}`,
         `/dns4/A.example/tcp/7000/p2p/${id}`,

@@ -21,7 +21,7 @@ import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
 import { encodeManifest, loadManifest, syncAndHashFiles } from '../../../node/backup/manifest.ts'
-import { datedName } from '../../../node/backup/rotation.ts'
+import { formatDatedName } from '../../../node/backup/rotation.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/health/operator-tasks.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
@@ -355,7 +355,7 @@ describe('a backup', () => {
 
   it('deletes only older backups of its own home that it replaces', () =>
     withScene(1, async ({ at, done, write }) => {
-      const day = (number: number): string => datedName(number * DAY_MS)
+      const day = (number: number): string => formatDatedName(number * DAY_MS)
       const backUp = async (number: number, keep = 2): Promise<readonly string[]> => {
         const options = {
           home: at('home'),

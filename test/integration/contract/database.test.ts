@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
-import { meteredDatabase } from '../../../node/metrics/events.ts'
+import { instrumentDatabase } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
 import { type Database, openFileDatabase, openLevelDatabase } from '../../../storage/index.ts'
@@ -15,7 +15,7 @@ databaseSuite('in memory', {
 
 databaseSuite('with a counter in front', {
   isDurable: false,
-  with: (use) => use(meteredDatabase(memoryDatabase(), new Instruments()), notDurable),
+  with: (use) => use(instrumentDatabase(memoryDatabase(), new Instruments()), notDurable),
 })
 
 for (const [name, open] of [

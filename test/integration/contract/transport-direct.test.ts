@@ -5,7 +5,7 @@ import { quorum } from '../../../consensus/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
-import { type GossipValidators, peerNameOf, type Transport } from '../../../network/index.ts'
+import { derivePeerName, type GossipValidators, type Transport } from '../../../network/index.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 
@@ -68,7 +68,7 @@ async function aHost(index: number, validators: GossipValidators | undefined) {
 async function aNetwork(links: string, direct: readonly number[], older?: number) {
   const pairs = links.split(' ').map((pair) => [...pair].map(Number))
   const validators: GossipValidators = {
-    peers: new Set([0, 1, 2, 3].map((index) => peerNameOf(keyOf(index)))),
+    peers: new Set([0, 1, 2, 3].map((index) => derivePeerName(keyOf(index)))),
     quorum: quorum(4),
     isProposal: (payload) => textOf(payload) === 'proposal',
   }
@@ -152,7 +152,7 @@ describe('gossip between validators', () => {
   it('a validator sends its votes to the validators outside its mesh, too', async () => {
     const { pubsub } = (await aNetwork(`${ALL_LINKS} 04`, [0, 1, 2, 3])).first
     Object.assign(pubsub.opts, { floodPublish: false, D: 1 })
-    pubsub.mesh.set(VOTES, new Set([peerNameOf(keyOf(4))]))
+    pubsub.mesh.set(VOTES, new Set([derivePeerName(keyOf(4))]))
     assert.equal((await pubsub.publish(VOTES, utf8('vote'))).recipients.length, 4)
   })
 })

@@ -10,6 +10,7 @@ import { createGossipService } from '../../../network/gossip/gossip.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import {
   createLibp2pTransport,
+  derivePeerName,
   type Libp2pOptions,
   type Libp2pTransport,
   MAX_BATCH_BYTES,
@@ -17,7 +18,6 @@ import {
   type PeerName,
   PROTOCOL_LIMITS,
   type Protocol,
-  peerNameOf,
   SCORE_THRESHOLD,
   type Transport,
 } from '../../../network/index.ts'
@@ -352,7 +352,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
 
   it('fails a dial whose peer id is another one, naming the address', async () => {
     const [one, other] = [await host(), await host()]
-    const address = `${other.addresses()[0]!.replace(/\/p2p\/.*/, '')}/p2p/${peerNameOf(seed())}`
+    const address = `${other.addresses()[0]!.replace(/\/p2p\/.*/, '')}/p2p/${derivePeerName(seed())}`
     await assert.rejects(one.dial(address), (error: NetworkError) => {
       assert.ok(error.message.includes(address))
       assert.match(error.message, /another peer/)
@@ -386,11 +386,11 @@ describe('libp2p transport, among peers that keep to no rule', () => {
 
   it('has the peer id of its key, the same each time', async () => {
     const privateKey = seed()
-    assert.equal((await host({ privateKey })).self, peerNameOf(privateKey))
-    assert.equal(peerNameOf(new Uint8Array(32)), '12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN')
+    assert.equal((await host({ privateKey })).self, derivePeerName(privateKey))
+    assert.equal(derivePeerName(new Uint8Array(32)), '12D3KooWDpJ7As7BWAwRMfu1VU2WCqNjvq387JEYKDBj4kx6nXTN')
     for (let i = 0; i < 20; i++) {
       const key = await generateKeyPairFromSeed('Ed25519', new Uint8Array(32).fill(i))
-      assert.equal(peerNameOf(new Uint8Array(32).fill(i)), peerIdFromPrivateKey(key).toString())
+      assert.equal(derivePeerName(new Uint8Array(32).fill(i)), peerIdFromPrivateKey(key).toString())
     }
   })
 
@@ -421,7 +421,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     const own = seed()
     const transport = await host({
       privateKey: own,
-      bootstrap: [address, `/ip4/127.0.0.1/tcp/1/p2p/${peerNameOf(own)}`],
+      bootstrap: [address, `/ip4/127.0.0.1/tcp/1/p2p/${derivePeerName(own)}`],
     })
     await eventually('connected', () => transport.peers().some(({ id }) => id === first.self))
     await first.stop()

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Transport } from '../../../network/index.ts'
-import { meteredTransport } from '../../../node/metrics/events.ts'
+import { instrumentTransport } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { libp2p } from '../../support/contract/transport-libp2p.ts'
 import {
@@ -51,7 +51,7 @@ function memory(name: string, front: (transport: Transport) => Transport): Trans
 
 describeTransport(memory('memory', (transport) => transport))
 describeTransport(
-  memory('with a counter in front', (transport) => meteredTransport(transport, new Instruments())),
+  memory('with a counter in front', (transport) => instrumentTransport(transport, new Instruments())),
 )
 
 describe('a hub in memory', () => {

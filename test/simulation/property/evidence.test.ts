@@ -27,7 +27,7 @@ import {
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
 import { encodeSignedStatements } from '../../../core/ledger/state/evidence-ssz.ts'
-import { evidenceTransaction } from '../../../node/consensus/evidence.ts'
+import { buildEvidenceTransaction } from '../../../node/consensus/evidence.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'
 
@@ -93,7 +93,7 @@ describe('evidence from agreement', () => {
     )
     // These have no encoding; the unit tests show how they are refused.
     if (one === other) return false
-    const transaction = evidenceTransaction(evidence, VALIDATORS, networkId)
+    const transaction = buildEvidenceTransaction(evidence, VALIDATORS, networkId)
     const decoded = decodeTransaction(encodeTransaction(transaction))
     assert.ok(decoded.ok)
     assert.deepEqual(decoded.value, transaction)
@@ -107,13 +107,13 @@ describe('evidence from agreement', () => {
         fc.pre(one.kind !== 'roundChange' && one.blockId !== blockId)
         const other = { ...one, blockId } as Statement
         const evidence = { first: signedBy(one, 1, 1), second: signedBy(other, 1, 1) }
-        const transaction = evidenceTransaction(evidence, VALIDATORS, networkId)
+        const transaction = buildEvidenceTransaction(evidence, VALIDATORS, networkId)
         assert.deepEqual(
           encodeSignedStatements(networkId, transaction).map(toHex),
           [one, other].map((statement) => toHex(statementBytes(networkId, statement))).toSorted(),
         )
         const reversed = { first: evidence.second, second: evidence.first }
-        assert.deepEqual(evidenceTransaction(reversed, VALIDATORS, networkId), transaction)
+        assert.deepEqual(buildEvidenceTransaction(reversed, VALIDATORS, networkId), transaction)
       }),
       { numRuns: 50 },
     )

@@ -6,9 +6,9 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   type AbsenceProof,
   EMPTY_TRIE,
+  findIdPosition,
   type IdTrie,
   isProvedAbsent,
-  positionOf,
   proveAbsence,
   trieRoot,
   withId,
@@ -75,7 +75,8 @@ describe('a set of ids', () => {
           versions.push([withIds(trie, more, length), length + more.length])
         }
         for (const [trie, length] of versions) {
-          for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), i < length ? i : undefined)
+          for (const [i, id] of ids.entries())
+            assert.equal(findIdPosition(trie, id), i < length ? i : undefined)
           assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, length).map(toHex)))
         }
       }),
@@ -111,8 +112,8 @@ describe('a set of ids', () => {
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {
         const trie = trieOf(ids)
         const root = trieRoot(trie)
-        for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), i)
-        for (const other of others.filter((id) => positionOf(trie, id) === undefined)) {
+        for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), i)
+        for (const other of others.filter((id) => findIdPosition(trie, id) === undefined)) {
           const proof = proveAbsence(trie, other)
           assert.ok(isProvedAbsent(root, other, proof))
           for (const id of ids) assert.equal(isProvedAbsent(root, id, proof), false)

@@ -8,7 +8,7 @@ import {
   changesValidatorSet,
   encodeSignedHead,
   toSentLightBlock,
-  trustedFrom,
+  toTrustedHead,
   trustedGenesis,
 } from '../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../client/light/light-client.ts'
@@ -80,7 +80,7 @@ describe('a light client, whatever happens', () => {
         heightIn,
         fc.subarray(POOL),
         (chain, from, to, signers) => {
-          const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+          const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
           const step = verifyHeader(trusted, chain.light(to, signers))
           assert.equal(step.ok ? 'ok' : step.error.code, oracle(chain, from, to, signers))
         },
@@ -92,7 +92,7 @@ describe('a light client, whatever happens', () => {
   it('reaches the head by what an honest peer shows, wherever it begins', async () => {
     await fc.assert(
       fc.asyncProperty(chains, fc.nat({ max: LENGTH - 1 }), fc.boolean(), async (chain, from, hints) => {
-        const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+        const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
         const answer = (request: { readonly from: number; readonly to: number }) =>
           honestResponse(chain, request).slice(hints ? 0 : -1)
         const ask = async (request: { readonly from: number; readonly to: number }) =>
@@ -128,7 +128,7 @@ describe('a light client, whatever happens', () => {
         if (set.length === 0) return
         const height = from + distance
         const root = validatorsRoot(set.map(keyOf))
-        const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+        const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
         const header = {
           ...chain.header(1),
           height,

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import { listOperatorTasks } from '../../../node/health/index.ts'
 import { NTP_WAIT_MS, RECENT_BOOT_MS } from '../../../node/health/limits.ts'
 import { type Diagnostics, SILENT } from '../../../node/index.ts'
@@ -22,7 +22,7 @@ const HOUR_MS = 3_600_000
 /** Time for two polls, and for a block. */
 const MOMENT_MS = 5000
 
-const peerOf = (index: number): string => peerNameOf(sha256(nameOf(index)))
+const peerOf = (index: number): string => derivePeerName(sha256(nameOf(index)))
 const addressOf = (index: number): string => `/ip4/192.0.2.1/tcp/7000/p2p/${peerOf(index)}`
 
 /** A validator, or an observer if its index has no seat. */

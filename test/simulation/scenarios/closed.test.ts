@@ -14,7 +14,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Chain } from '../../../node/chain/chain.ts'
 import { CountReviewer } from '../../../node/chain/count-reviewer.ts'
-import { earliestTurnOf } from '../../../node/consensus/block-pacing.ts'
+import { findNextOpeningOrClosing } from '../../../node/consensus/block-pacing.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
 import { memoryScratch } from '../../../node/system/files/scratch.ts'
@@ -184,7 +184,7 @@ describe('a count that waits for its release', () => {
       live.map(({ ending }) => ending?.awaits),
       ['others', 'release'],
     )
-    assert.equal(earliestTurnOf(live), live[1]!.course?.heldUntil)
+    assert.equal(findNextOpeningOrClosing(live), live[1]!.course?.heldUntil)
     assert.notEqual(restsUntil(chain.state), undefined)
   })
 })

@@ -6,7 +6,7 @@ import { sign } from '../../../core/crypto/index.ts'
 import { encodeStatementRequest, encodeStatus, type Transport } from '../../../network/index.ts'
 import { SILENCE } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
-import { barrierAt } from '../../../node/repair/signed-slots.ts'
+import { createSigningBarrier } from '../../../node/repair/signed-slots.ts'
 import { memoryLastSigned, memoryWal } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
@@ -121,7 +121,7 @@ describe('a validator key on two machines', () => {
     const [wal, lastSigned] = [memoryWal(), memoryLastSigned()]
     await wal.reset(barrier)
     await wal.append(SILENCE)
-    await lastSigned.sign(barrierAt(barrier).slot, new Uint8Array(0), (bytes) => bytes)
+    await lastSigned.sign(createSigningBarrier(barrier).slot, new Uint8Array(0), (bytes) => bytes)
     const transport = mouthOf(network, nameOf(COPIED), checker)
     const before = checker.statements(COPIED)
     const repaired = await network.start(COPIED, { database: disk.database, wal, lastSigned, transport })

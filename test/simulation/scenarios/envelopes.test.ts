@@ -5,7 +5,12 @@ import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, recorded } from '../../../core/election/index.ts'
 import { openEnvelopes, verifyEnvelopes, verifyShare } from '../../../core/election/return-codes/index.ts'
 import type { PlanChange } from '../../../core/ledger/index.ts'
-import { encodeEnvelopesRequest, NetworkError, peerNameOf, type Transport } from '../../../network/index.ts'
+import {
+  derivePeerName,
+  encodeEnvelopesRequest,
+  NetworkError,
+  type Transport,
+} from '../../../network/index.ts'
 import { MAX_OLDER_HOST_REQUESTS, MAX_OLDER_REQUESTS } from '../../../node/trustee/limits.ts'
 import type { Sealer } from '../../../node/trustee/sealer.ts'
 import { aRequest, aSignature, credentialOf } from '../../support/ledger/changes.ts'
@@ -100,7 +105,7 @@ async function aClient({ hub }: NodeNetwork, name: string): Promise<Transport> {
 
 describe('a sentry', () => {
   it('takes ballots and gives the return codes of the validator that has published its address', async () => {
-    const [hidden, sentry] = [peerNameOf(new Uint8Array(32).fill(1)), ALL.length]
+    const [hidden, sentry] = [derivePeerName(new Uint8Array(32).fill(1)), ALL.length]
     const published = ['7000', '443/https'].map((port) => `/dns/vote.example/tcp/${port}/p2p/${hidden}`)
     const network = aNodeNetwork(4, undefined, undefined, { addresses: { [nameOf(3)]: published } })
     for (const other of ['device', ...ALL.map(nameOf)]) network.hub.cut(hidden, other)

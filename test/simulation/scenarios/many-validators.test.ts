@@ -5,7 +5,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { convictions, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
 import { SHORT_FORM_VALIDATORS as N } from '../../../node/consensus/limits.ts'
-import { isShort } from '../../../node/consensus/short-round-change.ts'
+import { isShortRoundChange } from '../../../node/consensus/short-round-change.ts'
 import { decodeRecord } from '../../../node/consensus/wal-record.ts'
 import { SILENT } from '../../../node/index.ts'
 import { signAs } from '../../support/basics/parties.ts'
@@ -63,7 +63,9 @@ async function aLostRound({ protocolVersion = NEWEST_VERSION, isLost, isFirstUna
     )
     await network.stopAll()
   }
-  const forms = (): boolean[] => [...new Set(sent.filter(({ kind }) => kind === 'roundChange').map(isShort))]
+  const forms = (): boolean[] => [
+    ...new Set(sent.filter(({ kind }) => kind === 'roundChange').map(isShortRoundChange)),
+  ]
   return { network, askers, finish, forms }
 }
 
@@ -102,7 +104,7 @@ describe('round changes of many validators', () => {
     const shortRecords = (): number =>
       network.disks[0]!.wal.records()
         .map((bytes) => unwrap(decodeRecord(bytes)).input)
-        .filter((input) => input.type === 'message' && isShort(input.message)).length
+        .filter((input) => input.type === 'message' && isShortRoundChange(input.message)).length
     await network.runUntil(() => shortRecords() === N, 20_000, 'all round changes')
     await network.stopAll()
     const { node } = await network.start(0)

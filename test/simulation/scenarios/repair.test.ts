@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { decodeMessage } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
 import { SILENCE } from '../../../node/consensus/wal-record.ts'
-import { barrierAt } from '../../../node/repair/signed-slots.ts'
+import { createSigningBarrier } from '../../../node/repair/signed-slots.ts'
 import { memoryLastSigned, memoryWal } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
@@ -60,7 +60,7 @@ describe('a validator after a repair', () => {
     const { network, head } = await stopped()
     const barrier = head + 3
     const lastSigned = memoryLastSigned()
-    const { slot } = barrierAt(barrier)
+    const { slot } = createSigningBarrier(barrier)
     assert.ok((await lastSigned.sign(slot, new Uint8Array(0), (bytes) => bytes)).ok)
     const disk = { ...network.disks[REPAIRED]!, lastSigned }
     const heights = await spokenAt(network, disk, barrier + 2)

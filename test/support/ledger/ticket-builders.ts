@@ -29,7 +29,7 @@ import {
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
-import { trusteesOf } from '../../../core/ledger/record/trustees.ts'
+import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
@@ -146,7 +146,7 @@ function decryptedPoints(chain: TestChain, uuid: string): readonly Point[] {
     decryption: mixnet.decryptions[i]!,
   }))
   const tally = { ciphertexts: [decodeRow(row)!] }
-  return unwrap(combineDecryptions(trusteesOf(record.draft, ceremony), tally, decryptions)).flat()
+  return unwrap(combineDecryptions(buildBeleniosTrustees(record.draft, ceremony), tally, decryptions)).flat()
 }
 
 /** Creates a chain of four validators. */

@@ -1,6 +1,6 @@
 /** Creates the cards of a network's founders. Everything in them is derived from names. */
 import { toHex } from '../../../core/base/index.ts'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import {
   type OfficeCard,
   type OfficeFields,
@@ -28,7 +28,7 @@ export function anInstitution(
       publicKey: toHex(keyOf(owner)),
       trustee: toHex(keyOf(`trustee of ${owner}`)),
       addresses: [
-        `/dns4/${owner.toLowerCase()}.example/tcp/7000/p2p/${peerNameOf(privateKeyOf(`host of ${owner}`))}`,
+        `/dns4/${owner.toLowerCase()}.example/tcp/7000/p2p/${derivePeerName(privateKeyOf(`host of ${owner}`))}`,
       ],
       made: MADE,
       ...fields,

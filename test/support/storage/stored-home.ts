@@ -3,13 +3,13 @@ import { writeFile } from 'node:fs/promises'
 import { toHex } from '../../../core/base/index.ts'
 import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import { encodeCard, signCard } from '../../../node/home/card.ts'
 import { cardPath, dataPaths, homeKeyFiles } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { createHome, type NodeSettings } from '../../../node/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
-import { trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import {
   openChainStore,
   openGuards,
@@ -68,9 +68,9 @@ export async function aWorkingHome(directory: string, validators: number): Retur
   const made = await aStoredHome(directory, validators)
   const [validator, seed] = [privateKeyOf('validator 1'), privateKeyOf('seed')]
   await saveKey(homeKeyFiles(directory).trusteeSeed.path, seed, 'trustee')
-  const keys = [validator, trusteeSigningKey(seed)]
+  const keys = [validator, deriveTrusteeSigningKey(seed)]
   const [publicKey = '', trustee = ''] = keys.map((key) => toHex(publicKeyOf(key)))
-  const addresses = [`/dns4/city.example/tcp/7000/p2p/${peerNameOf(privateKeyOf('network'))}`]
+  const addresses = [`/dns4/city.example/tcp/7000/p2p/${derivePeerName(privateKeyOf('network'))}`]
   const at = '2026-01-01T00:00:00.000Z'
   const card = signCard(
     { office: 'validator', name: SETTINGS.name, publicKey, trustee, addresses, made: at },

@@ -15,7 +15,7 @@ import {
   type TransactionOf,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
-import { trusteesOf } from '../../../core/ledger/record/trustees.ts'
+import { buildBeleniosTrustees } from '../../../core/ledger/record/trustees.ts'
 import {
   decodeIds,
   decodeLightRequest,
@@ -174,6 +174,6 @@ export function revealed(
     decryption: unwrap(decodePartialDecryption(decryption)),
   }))
   const tally = unwrap(decodeTally(draft.questions, record.tally ?? assert.fail('no tally')))
-  const result = computeResult(trusteesOf(draft, ceremony), tally, owned, record.votedWeight)
+  const result = computeResult(buildBeleniosTrustees(draft, ceremony), tally, owned, record.votedWeight)
   return result.ok ? result.value : undefined
 }

@@ -28,7 +28,7 @@ import {
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
-  trusteeSigningKey,
+  deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
 import { seededRandom } from '../basics/parties.ts'
@@ -45,7 +45,9 @@ export function earlierPart(on: NodeChain, uuid: string, name: string): readonly
   const step = { uuid, trustee: trusteeNamed(name).publicKey, attempt }
   const duty = dutyOf({ record, ceremony }, step.trustee)
   if (duty === undefined) return []
-  const sign = (body: Unsigned<Transaction>) => [signTransaction(networkId, body, trusteeSigningKey(seed))]
+  const sign = (body: Unsigned<Transaction>) => [
+    signTransaction(networkId, body, deriveTrusteeSigningKey(seed)),
+  ]
   const context = contextOf(record.draft, ceremony)
   const index = (memberNumber(ceremony, duty.index) ?? -1) + 1
   const keys = ceremonyKeys(deriveCeremonySeed(seed, at, attempt))

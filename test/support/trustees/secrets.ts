@@ -7,7 +7,7 @@ import {
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
-  trusteeSigningKey,
+  deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { contextsOf, seedOf } from './material.ts'
 
@@ -25,7 +25,10 @@ export function secretsOf(
 ): readonly string[] {
   const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
   return [
-    ...names.flatMap((name) => [...bytesForms(seedOf(name)), ...bytesForms(trusteeSigningKey(seedOf(name)))]),
+    ...names.flatMap((name) => [
+      ...bytesForms(seedOf(name)),
+      ...bytesForms(deriveTrusteeSigningKey(seedOf(name))),
+    ]),
     ...attempts.flatMap(({ attempt, members }) => {
       const { place, dealing } = contextsOf(networkId, draft, attempt, members)
       const singles = draft.mandatoryTrustees.map(({ name }) =>

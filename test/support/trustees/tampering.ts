@@ -14,7 +14,7 @@ import {
   type Unsigned,
 } from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
-import { deriveCeremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { deriveCeremonySeed, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
 import { ceremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
 import { seedOf } from './material.ts'
@@ -70,7 +70,7 @@ export function hidingMandatory(board: TrusteeBoard): TrusteeBoard {
 
 /** Signs a transaction with the corrupted trustee's key. */
 export function resigned({ networkId, name }: CorruptedTrustee, body: Unsigned<Transaction>): Transaction {
-  return signTransaction(networkId, body, trusteeSigningKey(seedOf(name)))
+  return signTransaction(networkId, body, deriveTrusteeSigningKey(seedOf(name)))
 }
 
 /** Returns the corrupted trustee's private keys in an attempt. */

@@ -30,7 +30,7 @@ import {
   type Transaction,
   type WholeBlock,
 } from '../../../core/ledger/index.ts'
-import { type OfferedTransaction, peerNameOf } from '../../../network/index.ts'
+import { derivePeerName, type OfferedTransaction } from '../../../network/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { mergeStoredTurnouts } from '../../../node/chain/migration.ts'
@@ -169,7 +169,7 @@ async function makeHomes(
       validator: privateKeyOf(name),
       trusteeSeed: privateKeyOf(`trustee of ${name}`),
     }
-    const address = `${place.address}/p2p/${peerNameOf(keys.network)}`
+    const address = `${place.address}/p2p/${derivePeerName(keys.network)}`
     return { name, place, keys, address, home: join(directory, `node-${i + 1}`) }
   })
   const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))

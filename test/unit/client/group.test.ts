@@ -9,7 +9,7 @@ import {
   readWholeGroup,
 } from '../../../client/queries/group.ts'
 import { electionRecord, pollDrafts } from '../../../core/ledger/index.ts'
-import { electionsCountedWith } from '../../../core/ledger/record/group.ts'
+import { listElectionsCountedWith } from '../../../core/ledger/record/group.ts'
 import { findEntry } from '../../../core/ledger/state/state.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
@@ -54,7 +54,7 @@ async function assertMembersOfLedger(chain: Chain, uuid = '', length = 1): Promi
   const members = currentRecords(await readWholeGroup(sourceOf(chain), uuid))
   assert.deepEqual(
     members,
-    electionsCountedWith(recordOf(chain, uuid), (one) => electionRecord(chain.state, one)),
+    listElectionsCountedWith(recordOf(chain, uuid), (one) => electionRecord(chain.state, one)),
   )
   assert.equal(members.length, length)
 }

@@ -23,7 +23,7 @@ import {
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
-import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
+import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
@@ -123,7 +123,7 @@ describe('the ledger takes no more than its limit', () => {
     const { state } = chain
     const check = (total: number): string => {
       const usedPlaces = new Map([
-        [toHex(keyOf('administrator 1')), total - quotaCostOf({ draft: aDraft() })],
+        [toHex(keyOf('administrator 1')), total - measureQuotaCost({ draft: aDraft() })],
       ])
       const sized = { ...state, inside: { ...state.inside, usedPlaces } }
       return codeOf(checkTransaction(sized, draftBy(chain, aDraft()), state.head.time))
@@ -140,7 +140,7 @@ describe('the ledger takes no more than its limit', () => {
     const midnight = GENESIS_TIME + 86_400_000
     const draft = aDraft({ uuid: 'Second1Bridge2', opensAt: midnight + 60_000, closesAt: midnight + 120_000 })
     const check = (total: number, time: number, name = 'administrator 1'): string => {
-      const pieces = { ids: [], own: total - quotaCostOf(ended.record) - quotaCostOf({ draft }) }
+      const pieces = { ids: [], own: total - measureQuotaCost(ended.record) - measureQuotaCost({ draft }) }
       const sized = withElection(chain.state, withRecord(ended, { pieces, administrator: keyOf(name) }))
       return codeOf(checkTransaction(sized, draftBy(chain, draft), time))
     }

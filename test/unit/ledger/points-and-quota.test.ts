@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { findQuotaError } from '../../../core/ledger/drafts/draft-quota.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
-import { quotaCostOf } from '../../../core/ledger/record/quota-usage.ts'
+import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
@@ -88,7 +88,7 @@ describe('the places of an election', () => {
       thresholdTrustees(16, 16),
     ]
     assert.deepEqual(
-      drafts.map((changes) => quotaCostOf({ draft: aDraft(changes) })),
+      drafts.map((changes) => measureQuotaCost({ draft: aDraft(changes) })),
       [1, 2, 1, 2, 3, 4],
     )
   })

@@ -16,10 +16,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import {
-  iterateNumbers,
+  ciphertextsAt,
+  iterateCiphertexts,
   NO_NUMBERS,
-  numbersAt,
-  withNumbersAt,
+  withCiphertextsAt,
 } from '../../../core/ledger/state/cast-numbers.ts'
 import { withRecord } from '../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
@@ -280,11 +280,11 @@ describe('a count that validators review', () => {
 describe('the table of encrypted rankings', () => {
   it('replaces a ballot without changing the earlier version', () => {
     const entry = (place: number, value: number) => [place, Uint8Array.of(value, value)] as const
-    const first = withNumbersAt(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
-    const second = withNumbersAt(first, [entry(128, 4)])
-    assert.deepEqual([...iterateNumbers(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
+    const first = withCiphertextsAt(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
+    const second = withCiphertextsAt(first, [entry(128, 4)])
+    assert.deepEqual([...iterateCiphertexts(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
     assert.deepEqual(
-      [128, 130, 0].map((place) => numbersAt(first, place)?.[0]),
+      [128, 130, 0].map((place) => ciphertextsAt(first, place)?.[0]),
       [3, undefined, undefined],
     )
   })

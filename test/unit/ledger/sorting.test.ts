@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
-import { continueSorting, countSortedBallots } from '../../../core/ledger/count/sorting.ts'
+import { continueRebuildingBoard, countSortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
@@ -61,7 +61,7 @@ describe('a board without the ballots of voters struck off', () => {
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
         const before = countSortedBallots(election.record)
-        election = continueSorting(election, room, AT)
+        election = continueRebuildingBoard(election, room, AT)
         assert.equal(countSortedBallots(election.record), Math.min(before + room, 5))
         boards.push(election.record.board && toHex(election.record.board.hash))
       }
@@ -74,7 +74,7 @@ describe('a board without the ballots of voters struck off', () => {
     assert.equal(phase, 'decrypting')
     assert.equal(
       toHex(board!.hash),
-      toHex(continueSorting(beginSorting(open, AT.time), 100, AT).record.board!.hash),
+      toHex(continueRebuildingBoard(beginSorting(open, AT.time), 100, AT).record.board!.hash),
     )
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
@@ -82,7 +82,7 @@ describe('a board without the ballots of voters struck off', () => {
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
     const half: ElectionState = updateRoots(
-      continueSorting(beginSorting(findElection(chain.state, uuid)!, AT.time), 3, AT),
+      continueRebuildingBoard(beginSorting(findElection(chain.state, uuid)!, AT.time), 3, AT),
     )
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
@@ -96,7 +96,7 @@ describe('a board without the ballots of voters struck off', () => {
     put(headKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
     const loaded = unwrap(loadState(chain.genesis, chain.networkId, image.values()))
     const [resumed, straight] = [loaded, state].map(
-      (from) => continueSorting(findElection(from, uuid)!, 100, AT).record.board!.hash,
+      (from) => continueRebuildingBoard(findElection(from, uuid)!, 100, AT).record.board!.hash,
     )
     assert.equal(toHex(resumed!), toHex(straight!))
   })

@@ -31,7 +31,7 @@ import {
   ticketRow,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
-import { verificationKeyOf } from '../../../core/ledger/record/trustees.ts'
+import { computeVerificationKey } from '../../../core/ledger/record/trustees.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../core/ledger/trees/list-tree.ts'
 import {
@@ -336,7 +336,7 @@ describe('the trustees of an exchange', () => {
     const forged = forgedFactors(exchange, ciphertexts, exchangeKeyOf(chain, uuid, 'trustee 1'))
     const { record, ceremony } = findElection(chain.state, uuid)!
     const row = decodeRow(ticketRow(ciphertexts))!
-    const key = verificationKeyOf(record.draft, ceremony, 1)
+    const key = computeVerificationKey(record.draft, ceremony, 1)
     const asBelenios = verifyPartialDecryption(exchange, { ciphertexts: [row] }, key, forged)
     assert.ok(asBelenios.ok, 'the proofs of the specification accept it')
     const decryption = aTicketDecryption(chain, 'trustee 1', undefined, ({ credentials }) => {

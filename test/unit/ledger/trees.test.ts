@@ -14,13 +14,13 @@ import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '..
 import {
   buildRoll,
   buildRollBranch,
+  findIndexOnRoll,
   findRollLowerBound,
   hashChunk,
   isOnRoll,
   packEntries,
-  rollIndexOf,
 } from '../../../core/ledger/state/roll.ts'
-import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
   buildList,
   buildListBranch,
@@ -183,19 +183,20 @@ describe('an id trie', () => {
     for (const [i, id] of ids.entries()) versions.push(withId(versions[i]!, id, i))
     for (const length of [0, 1, 17, 300])
       for (const [i, id] of ids.entries())
-        assert.equal(positionOf(versions[length]!, id), i < length ? i : undefined)
-    assert.equal(positionOf(versions[300]!, value(301)), undefined)
-    assert.equal(positionOf(versions[300]!, new Uint8Array()), undefined)
+        assert.equal(findIdPosition(versions[length]!, id), i < length ? i : undefined)
+    assert.equal(findIdPosition(versions[300]!, value(301)), undefined)
+    assert.equal(findIdPosition(versions[300]!, new Uint8Array()), undefined)
   })
 
   it('tells ids apart that share all but their last bits', () => {
     const ids = Array.from({ length: 256 }, (_, last) => new Uint8Array(32).fill(7).with(31, last))
     let trie = EMPTY_TRIE
     for (const [count, id] of ids.entries()) {
-      assert.equal(positionOf(trie, id), undefined)
+      assert.equal(findIdPosition(trie, id), undefined)
       trie = withId(trie, id, count)
       if ([1, 14, 15, 16, 17, 255].includes(count))
-        for (const [i, known] of ids.slice(0, count + 1).entries()) assert.equal(positionOf(trie, known), i)
+        for (const [i, known] of ids.slice(0, count + 1).entries())
+          assert.equal(findIdPosition(trie, known), i)
     }
   })
 
@@ -204,10 +205,10 @@ describe('an id trie', () => {
     const positions = [0, 5, 2 ** 32 - 1]
     let trie = EMPTY_TRIE
     for (const [i, id] of ids.entries()) {
-      assert.equal(positionOf(trie, id), undefined)
+      assert.equal(findIdPosition(trie, id), undefined)
       trie = withId(trie, id, positions[i]!)
     }
-    for (const [i, id] of ids.entries()) assert.equal(positionOf(trie, id), positions[i])
+    for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), positions[i])
     assert.throws(() => withId(trie, value(1), 2 ** 32), /has four bytes/)
   })
 })
@@ -289,7 +290,7 @@ describe('a roll', () => {
       const roll = buildRoll([hashChunk(packEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
         assert.equal(findRollLowerBound(roll, credential), i >> 1)
-        assert.equal(rollIndexOf(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
+        assert.equal(findIndexOnRoll(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
       }
     }
   })
@@ -298,12 +299,12 @@ describe('a roll', () => {
     const all = entries(6)
     const roll = buildRoll([hashChunk(packEntries(all))])
     for (const [place, entry] of all.entries()) {
-      assert.equal(rollIndexOf(roll, entry.credential), place)
+      assert.equal(findIndexOnRoll(roll, entry.credential), place)
       assert.ok(isOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))
       const heavier = { ...entry, weight: entry.weight + 1n }
       assert.ok(!isOnRoll(roll.root, heavier, place, buildRollBranch(roll, place)))
     }
-    assert.equal(rollIndexOf(roll, aRoll(7)[6]!.credential), undefined)
-    assert.equal(rollIndexOf(roll, new Uint8Array()), undefined)
+    assert.equal(findIndexOnRoll(roll, aRoll(7)[6]!.credential), undefined)
+    assert.equal(findIndexOnRoll(roll, new Uint8Array()), undefined)
   })
 })

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
-import { connectionToPrune, createPendingLimit, hostOf } from '../../../network/peers/connection-pruning.ts'
+import {
+  createPendingLimit,
+  hostOf,
+  pickConnectionToPrune,
+} from '../../../network/peers/connection-pruning.ts'
 import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
 
 describe('room for newcomers', () => {
@@ -9,15 +13,15 @@ describe('room for newcomers', () => {
 
   it('comes from the peer that was of no use for longest, and never from a kept one', () => {
     const guests = [guest('a', 1, true), guest('b', 3), guest('c', 2), guest('d', 4)]
-    assert.equal(connectionToPrune(guests, 2), guests[2])
-    assert.equal(connectionToPrune([guest('a', 1, true)], 2), undefined)
+    assert.equal(pickConnectionToPrune(guests, 2), guests[2])
+    assert.equal(pickConnectionToPrune([guest('a', 1, true)], 2), undefined)
   })
 
   it('comes from a host with more than its share first, however busy it is', () => {
     const crowd = [guest('a', 8), guest('a', 7), guest('a', 9)]
     const guests = [guest('b', 1), ...crowd]
-    assert.equal(connectionToPrune(guests, 3), guests[0])
-    assert.equal(connectionToPrune(guests, 2), crowd[1])
+    assert.equal(pickConnectionToPrune(guests, 3), guests[0])
+    assert.equal(pickConnectionToPrune(guests, 2), crowd[1])
   })
 
   it('takes an IPv6 network of 64 bits for one host', () => {

@@ -1,12 +1,12 @@
 import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { multiaddr } from '@multiformats/multiaddr'
-import { peerNameOf } from '../../../network/index.ts'
+import { derivePeerName } from '../../../network/index.ts'
 import { createDnsaddrResolvers } from '../../../network/peers/dnsaddr.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 const KEY = new Uint8Array(32).fill(1)
-const PEER = peerNameOf(KEY)
+const PEER = derivePeerName(KEY)
 const ADDRESS = multiaddr(`/dnsaddr/validator.test/p2p/${PEER}`)
 
 describe('a name that lists addresses', () => {

@@ -6,7 +6,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { EventEmitter, once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { createNodeHost } from '../../../network/hosts/node-host.ts'
-import { createLibp2pTransport, NetworkError, peerNameOf } from '../../../network/index.ts'
+import { createLibp2pTransport, derivePeerName, NetworkError } from '../../../network/index.ts'
 import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
 import { shareSockets } from '../../../network/peers/socket-limits.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
@@ -100,7 +100,7 @@ async function refusalOf(answerTo: (request: string) => Buffer): Promise<Network
   })
   await host.start()
   try {
-    const address = `/ip4/127.0.0.1/tcp/${port}/ws/p2p/${peerNameOf(new Uint8Array(32))}`
+    const address = `/ip4/127.0.0.1/tcp/${port}/ws/p2p/${derivePeerName(new Uint8Array(32))}`
     const error = await host.dial(address).catch((cause: unknown) => cause)
     assert.ok(error instanceof NetworkError)
     assert.equal((await Promise.all(closings)).length, 1)

@@ -9,9 +9,9 @@ import { requireUsableAddresses } from '../../../apps/cli/governance/addresses.t
 import { genesisFile } from '../../../core/ledger/index.ts'
 import {
   createLibp2pTransport,
+  derivePeerName,
   type Libp2pOptions,
   type Libp2pTransport,
-  peerNameOf,
 } from '../../../network/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { createHome, openHome } from '../../../node/home/home.ts'
@@ -19,7 +19,7 @@ import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
-const CHEAT = peerNameOf(privateKeyOf('cheat'))
+const CHEAT = derivePeerName(privateKeyOf('cheat'))
 const under = (peer: string, address: string): string => address.replace(/p2p\/.*/, `p2p/${peer}`)
 
 describe('hostile addresses of a validator', () => {
@@ -58,7 +58,7 @@ describe('hostile addresses of a validator', () => {
   it('do not stop a daemon, which skips them and says so', () =>
     inTemporaryDirectory(async (directory) => {
       const good = await aPort('closing', CHEAT)
-      const second = under(peerNameOf(privateKeyOf('second')), good)
+      const second = under(derivePeerName(privateKeyOf('second')), good)
       const bad = [good.slice(0, -1), `/nothing/p2p/${CHEAT}`, `/p2p/${CHEAT}`, second]
       const genesis = aGenesis({ validators: 4 })
       const validators = genesis.validators.map((one, i) => ({ ...one, addresses: i ? [] : [good, ...bad] }))

@@ -16,7 +16,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { type SignedHeader, type TrustedHead, trustedFrom } from '../../../client/light/light-block.ts'
+import { type SignedHeader, type TrustedHead, toTrustedHead } from '../../../client/light/light-block.ts'
 import { verifyHeader } from '../../../client/light/verify-header.ts'
 import { MAX_DRIFT_MS } from '../../../client/limits.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
@@ -141,6 +141,6 @@ function walk(one: Case, tell: (step: Step, code: string) => void, isMended = fa
     tell(step, result.ok ? 'ok' : result.error.code)
     if (!result.ok) continue
     set = step.nextValidators
-    trusted = trustedFrom({ ...next, nextValidators: keysOf(set) })
+    trusted = toTrustedHead({ ...next, nextValidators: keysOf(set) })
   }
 }

@@ -12,8 +12,8 @@ import {
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
+  deriveTrusteeSigningKey,
   trusteePublicKey,
-  trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../node/trustee/view-hashes.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
@@ -29,7 +29,7 @@ type Vectors = Readonly<Record<string, string>>
 
 function computed(): Vectors {
   return {
-    'signing key': toHex(trusteeSigningKey(SEED)),
+    'signing key': toHex(deriveTrusteeSigningKey(SEED)),
     'public key': toHex(trusteePublicKey(SEED)),
     'mandatory key, attempt 1': String(deriveMandatoryKey(SEED, PLACE, 1)),
     'mandatory key, attempt 12': String(deriveMandatoryKey(SEED, PLACE, 12)),

@@ -18,7 +18,7 @@ import { LockedError } from '../../../apps/office/files/encryption.ts'
 import { replaceFile } from '../../../apps/office/files/read-write.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import type { Protocol } from '../../../network/index.ts'
-import { jsonResponse, startHttpServer } from '../../../node/operator-api/server.ts'
+import { createJsonResponse, startHttpServer } from '../../../node/operator-api/server.ts'
 import type { HttpCall } from '../../../node/web/connections/call.ts'
 import { RETRY_AFTER_S, STOP_GRACE_MS } from '../../../node/web/limits.ts'
 import { listen, type WebListener } from '../../../node/web/listener.ts'
@@ -275,10 +275,10 @@ describe('a server that stops answers an open request:', () => {
 
   it("the operator's port", async () => {
     let stopped: Promise<void> | undefined
-    const answer = async (): Promise<ReturnType<typeof jsonResponse>> => {
+    const answer = async (): Promise<ReturnType<typeof createJsonResponse>> => {
       stopped = server.stop()
       await new Promise(setImmediate)
-      return jsonResponse({})
+      return createJsonResponse({})
     }
     const server = await startHttpServer({ address: local }, [{ path: '/status', answer }])
     assert.equal(await (await fetch(`${server.url}/status`)).text(), '{}\n')

@@ -1,7 +1,7 @@
 /** Writes the web pages of a network into a directory, from which any web server can serve them. */
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { checkpointFile, floorOf, knownValidators } from '../../../../client/index.ts'
+import { checkpointFile, knownValidators, lastValidatorChangeOf } from '../../../../client/index.ts'
 import { equalBytes, listText, toHex, utf8 } from '../../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../../node/home/index.ts'
 import {
@@ -147,7 +147,11 @@ async function siteOf(
     ...(office && { office }),
     ...(enrolment && { enrolment }),
   }
-  return { site, genesis, checkpoint: floorOf(trust) && checkpointFile(networkId, trust.checkpoint!) }
+  return {
+    site,
+    genesis,
+    checkpoint: lastValidatorChangeOf(trust) && checkpointFile(networkId, trust.checkpoint!),
+  }
 }
 
 function officeOf(

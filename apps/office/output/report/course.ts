@@ -13,7 +13,7 @@ import {
   trusteeParts,
   trusteeViews,
 } from '../../../../client/index.ts'
-import { allTrustees, faultCause } from '../../../../core/ledger/index.ts'
+import { allTrustees, buildFaultCause } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../format/html.ts'
 import { clockTime } from '../../format/local-time.ts'
 import { daysText } from '../text/records-text.ts'
@@ -33,7 +33,7 @@ export function trusteesSection({ read, genesis }: ElectionRecords, locale: Repo
   const rows = trusteeViews(read).map(({ role }, index) => {
     const exact = roleText(read, index)
     const fault = role === 'left-out' && read.ceremony.faults.find((one) => one.place === index)
-    const why = fault && lineHtml(causeText(faultCause(read.record.draft, fault), locale.changes))
+    const why = fault && lineHtml(causeText(buildFaultCause(read.record.draft, fault), locale.changes))
     const translated = why ? html`${locale.results.parts['left-out']} (${why})` : t.making
     const inKey = isMade && role !== 'left-out' ? roles[role] : locale.texts.tag === 'en' ? exact : translated
     const inCount = locale.format.names(

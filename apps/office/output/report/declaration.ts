@@ -33,12 +33,12 @@ import {
   type ElectionRecord,
   electorateUuid,
   type FindRecord,
-  firstOriginalOf,
+  findFirstOriginal,
+  findLatestCopy,
   hasResult,
   isRoster,
   isSeriesId,
   isVoid,
-  latestCopyOf,
   MAX_UUID_LENGTH,
   membershipOf,
   statusOf,
@@ -196,7 +196,7 @@ function resultsOf(
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
   if (!byUuid.has(id) && !isSeriesId(id)) return pollResults(id, byUuid, trust)
   const declared = [...byUuid.values()]
-    .map((one) => ({ one, member: membershipOf(firstOriginalOf(one.record, find)) }))
+    .map((one) => ({ one, member: membershipOf(findFirstOriginal(one.record, find)) }))
     .filter(
       ({ one, member }) => isDeclared(one.record) && (one.record.draft.uuid === id || member?.id === id),
     )
@@ -223,7 +223,7 @@ function pollResults(
   if (!names.ok) return []
   const parts = names.value.electorates.map((electorate, number) => ({
     electorate,
-    ...byUuid.get(latestCopyOf(originals[number]!, find).draft.uuid)!,
+    ...byUuid.get(findLatestCopy(originals[number]!, find).draft.uuid)!,
   }))
   const records = parts.map(({ record }) => record)
   requireSameQuestions(records)

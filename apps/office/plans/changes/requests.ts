@@ -5,8 +5,8 @@ import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
   type ElectionRecord,
+  isRequestSpent,
   isSameAct,
-  isSpent,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
   needsReason,
@@ -119,7 +119,7 @@ export function newRequest<A extends WholeAct>(
     }))
     const isUsed = asked.some(
       ({ record, request }) =>
-        isSpent(record, id) ||
+        isRequestSpent(record, id) ||
         [...madeChanges(record), ...pendingIn(record)].some((one) => isSameRequested(one.request, request)),
     )
     if (!isUsed) return asked

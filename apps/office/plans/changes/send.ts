@@ -10,9 +10,9 @@ import {
   type ElectionRecord,
   hasEnded,
   isPlanChange,
+  isRequestSpent,
   isSameAct,
   isSorted,
-  isSpent,
   isStandIn,
   MAX_REQUEST_MS,
   madeChanges,
@@ -132,7 +132,8 @@ function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): 
   const { record, whole, request, vacant = [] } = signing
   if (isStandIn(record, request.change, vacant, key.publicKey)) return agreementOn(signing) !== undefined
   const seat = seatOf(record, key.publicKey)
-  if (seat < 0 || agreementOn(signing) !== undefined || (whole && isSpent(record, whole.id))) return true
+  if (seat < 0 || agreementOn(signing) !== undefined || (whole && isRequestSpent(record, whole.id)))
+    return true
   const pending = pendingOf(signing)
   if (pending === undefined) return isRetraction
   return isRetraction ? !supportersOf(pending).includes(seat) : pending.signers.includes(seat)

@@ -9,7 +9,7 @@ import {
   type Genesis,
   isBeforeCount,
 } from '../../../../core/ledger/index.ts'
-import { runtimeWarnings } from '../../../../node/system/index.ts'
+import { listRuntimeWarnings } from '../../../../node/system/index.ts'
 import { isKeyGapLong } from '../../diagnostics/key-gap.ts'
 import { someOf } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
@@ -96,7 +96,7 @@ export function timeWarnings(
 
 /** Warns if this machine may not know the current rules of the draft's time zone. */
 export function zoneWarnings(timeZone: string, now: number): Problem[] {
-  const old = !isUtc(timeZone) && runtimeWarnings(now).find(({ code }) => code === 'old-time-zones')
+  const old = !isUtc(timeZone) && listRuntimeWarnings(now).find(({ code }) => code === 'old-time-zones')
   return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
 }
 

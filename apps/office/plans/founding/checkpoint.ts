@@ -13,7 +13,7 @@ import {
   type Checkpoint,
   checkpointFile,
   compareCheckpoints,
-  floorOf,
+  lastValidatorChangeOf,
   NO_CHANGES,
   type TrustRoot,
   trustedStart,
@@ -91,7 +91,7 @@ export async function newerCheckpoint({
   client,
 }: Pick<NetworkConnection, 'client'>): Promise<Checkpoint | undefined> {
   const checkpoint = await client.newerCheckpoint()
-  const floor = floorOf({ checkpoint })
+  const floor = lastValidatorChangeOf({ checkpoint })
   const offices = floor && (await asResult(client.genesis()))
   if (checkpoint === undefined || floor === undefined || !offices?.ok) return undefined
   const { validators }: Genesis = offices.value.at(floor.header.height + 1)
@@ -124,7 +124,7 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */
 export function presentIdLines(trust: TrustRoot): readonly string[] {
-  if (floorOf(trust) === undefined) return []
+  if (lastValidatorChangeOf(trust) === undefined) return []
   return [
     '',
     'The validators have changed. Compare this present id with an institution:',

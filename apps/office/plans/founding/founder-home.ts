@@ -7,13 +7,14 @@ import { readFile } from 'node:fs/promises'
 import { shell, toHex } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { type Genesis, networkIdOf } from '../../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../../network/index.ts'
+import { derivePeerName } from '../../../../network/index.ts'
 import { peerAt } from '../../../../network/multiaddrs.ts'
 import {
   cardPath,
   createHomeOfNoNetwork,
   createKeys,
   decodeCard,
+  deriveTrusteeSigningKey,
   encodeCard,
   exists,
   genesisPath,
@@ -21,11 +22,10 @@ import {
   MAX_ADDRESS_LENGTH,
   MAX_LISTEN_ADDRESSES,
   type NodeSettings,
-  refuseBackup,
   requireGenesis,
+  requireNotBackup,
   signCard,
   trusteePublicKey,
-  trusteeSigningKey,
   type ValidatorCard,
 } from '../../../../node/home/index.ts'
 import { createDirectory, createFile, NodeError, systemRandom } from '../../../../node/system/index.ts'
@@ -46,7 +46,7 @@ export async function createFounderHome(
 ): Promise<ValidatorCard> {
   const { name, listen } = settings
   const keys = createKeys(systemRandom)
-  const peerId = peerNameOf(keys.network)
+  const peerId = derivePeerName(keys.network)
   withPeerId(listen, peerId)
   const card = signCard(
     {
@@ -57,7 +57,7 @@ export async function createFounderHome(
       addresses: withPeerId(addresses, peerId),
       made: new Date(now).toISOString(),
     },
-    [keys.validator, trusteeSigningKey(keys.trusteeSeed)],
+    [keys.validator, deriveTrusteeSigningKey(keys.trusteeSeed)],
   )
   await createDirectory(directory, 'home-exists', (draft) =>
     createHomeOfNoNetwork(draft, { settings, keys, card: encodeCard(card) }, protection),
@@ -93,7 +93,7 @@ export async function joinNetwork(
   isNewcomer = false,
 ): Promise<{ readonly genesis: Genesis; readonly networkId: Uint8Array; readonly card: ValidatorCard }> {
   const { genesis, networkId } = requireGenesis(genesisFile)
-  await refuseBackup(directory)
+  await requireNotBackup(directory)
   const card = await loadOwnCard(directory)
   const difference = isNewcomer ? undefined : differenceTo(genesis, card)
   if (difference !== undefined)

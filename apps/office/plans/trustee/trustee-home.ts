@@ -11,6 +11,7 @@ import {
   cardPath,
   createHome,
   createKeys,
+  createTrusteeCard,
   decodeTrusteeCard,
   encodeBackup,
   encodeCard,
@@ -33,7 +34,6 @@ import {
   type TrusteeBackup,
   type TrusteeCard,
   type TrusteeKeys,
-  trusteeCard,
 } from '../../../../node/home/index.ts'
 import { NodeError, replaceFile, systemClock, systemRandom } from '../../../../node/system/index.ts'
 
@@ -61,7 +61,7 @@ export async function createTrusteeHome(
   const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
   const settings = { name, listen: [], peers, logLevel: 'info' } as const
   const home = await createHome(directory, { genesisFile, settings, keys }, protection)
-  return { home, card: trusteeCard(name, keys.trusteeSeed) }
+  return { home, card: createTrusteeCard(name, keys.trusteeSeed) }
 }
 
 /** Returns the trustee's seed. Fails with `trustee-missing` if the home has no trustee. */
@@ -84,7 +84,7 @@ export async function backupTrustee(
   // its own name.
   const path = cardPath(directory)
   const written = (await exists(path)) ? decodeTrusteeCard(new Uint8Array(await readFile(path))) : undefined
-  const card = trusteeCard(written?.name ?? settings.name, seed)
+  const card = createTrusteeCard(written?.name ?? settings.name, seed)
   const file = await encodeBackup({ name: card.name, networkId, seed, months }, protection, systemRandom)
   return { file, card }
 }
@@ -141,7 +141,7 @@ export async function restoreTrustee(
     const { genesisFile } = target
     return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
   }
-  const card = trusteeCard(trustee.name, trustee.seed)
+  const card = createTrusteeCard(trustee.name, trustee.seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
   // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
   // trustee or an interrupted restore.

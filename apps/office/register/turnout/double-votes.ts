@@ -9,8 +9,8 @@ import {
   currentCredential,
   type ElectionRecord,
   firstCredential,
+  listStruckTickets,
   type MadeUnstrike,
-  ticketsNamedBy,
 } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError } from '../../error.ts'
@@ -41,7 +41,7 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
       throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${act.height}`)
     // A retraction names its tickets as a strike does.
     const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
-    named.set(act, ticketsNamedBy(strike, uuid)?.map(toHex))
+    named.set(act, listStruckTickets(strike, uuid)?.map(toHex))
   }
   return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
 }

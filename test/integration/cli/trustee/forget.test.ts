@@ -261,7 +261,7 @@ describe('psephos trustee forget', () => {
       await reachMonth(on, '2025-02')
       const { uuid: election } = ENROLLED
       const of = { network: toHex(on.networkId), trustee: toHex(trusteeNamed('A').publicKey), election }
-      await openDecryptions(at('A')).recordAnswers(255, { ...of, draft: '00', attempt: 1, steps: {} })
+      await openDecryptions(at('A')).saveCeremonyRecord(255, { ...of, draft: '00', attempt: 1, steps: {} })
       assert.match(await refuses(scene, '2025-02', /key-needed: .*the network lacks it/), /No month can be/)
       await scene.stopPeer()
       await refuses(scene, '2025-02', /^error: no-peer: /m, '--give-up', election)

@@ -16,7 +16,7 @@ import {
   transactionsRoot,
 } from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
-import { evidenceTransaction } from '../../../../node/consensus/evidence.ts'
+import { buildEvidenceTransaction } from '../../../../node/consensus/evidence.ts'
 import {
   readAccusation,
   readBallot,
@@ -198,7 +198,7 @@ describe("the checkers' reading of the wire", () => {
   it('reads evidence as it stands on the chain', () => {
     const evidence = unwrap(decodeEvidence(evidenceOf(1)))
     const { networkId, validatorKeys } = facts
-    const transaction = evidenceTransaction(evidence, { keys: validatorKeys }, networkId)
+    const transaction = buildEvidenceTransaction(evidence, { keys: validatorKeys }, networkId)
     const { validator, statements } = readAccusation(encodeTransaction(transaction), networkId)
     assert.equal(validator, toHex(validatorKeys[1]!))
     const expected = [evidence.first, evidence.second].map(({ statement, signature }) => [

@@ -33,7 +33,7 @@ import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../net
 import { type BackupManifest, decodeManifest, encodeManifest } from '../../../../node/backup/manifest.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
-import { decodeCard, decodeTrusteeCard, encodeCard, trusteeCard } from '../../../../node/home/card.ts'
+import { createTrusteeCard, decodeCard, decodeTrusteeCard, encodeCard } from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
 import { decodeBackup } from '../../../../node/home/trustee-backup.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
@@ -121,7 +121,7 @@ export function homeFiles(): readonly FuzzTarget[] {
   const about = { name: 'Notary', network: 'ab'.repeat(32), publicKey: toHex(keyOf('Notary')) }
   const backup = encodeFile({ version, backup: 'trustee', ...about, ...sealed })
   const settings = { name: 'Bar association', listen: ['/ip4/0.0.0.0/tcp/7000'], peers: [], logLevel: 'info' }
-  const card = encodeCard(trusteeCard('Notary', new Uint8Array(32).fill(3)))
+  const card = encodeCard(createTrusteeCard('Notary', new Uint8Array(32).fill(3)))
   return [
     ofBytes(
       {

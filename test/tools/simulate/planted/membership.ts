@@ -36,8 +36,8 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/governance/acceptance.ts',
-        find: 'isAccepted: joiningValidatorsOf(measure).length === 0',
-        replace: 'isAccepted: joiningValidatorsOf(measure).length < 2',
+        find: 'isAccepted: listJoiningKeys(measure).length === 0',
+        replace: 'isAccepted: listJoiningKeys(measure).length < 2',
       },
     ],
     convictedBy: ['membership'],

@@ -11,7 +11,7 @@ import {
   networkIdOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { peerNameOf, type Transport } from '../../../../network/index.ts'
+import { derivePeerName, type Transport } from '../../../../network/index.ts'
 import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/repair/restored-home.ts'
@@ -47,7 +47,7 @@ export const OPEN_MS = 5000
 const BEGINS_AT = GENESIS_TIME + 5000
 const { uuid: UUID } = aDraft()
 
-const peerOf = memoizeByKey((name: string) => peerNameOf(sha256(name)))
+const peerOf = memoizeByKey((name: string) => derivePeerName(sha256(name)))
 
 export interface RollbackWorldOptions {
   readonly dice: Dice

@@ -20,7 +20,7 @@ import {
   splitTicketStrikes,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { trusteePublicKey, trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey, trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {
@@ -118,7 +118,7 @@ async function nextWork(ground: Ground, uuid: string, count: number): Promise<re
     const job = await createMixJob(actor, duty, { record, ceremony }, flatRows(rowsToShuffle(state, uuid)!))
     assert.ok(job.ok)
     const parts = splitMixing(uuid, key, mix(job.value, actor.random))
-    return parts.map((part) => signTransaction(state.networkId, part, trusteeSigningKey(actor.seed)))
+    return parts.map((part) => signTransaction(state.networkId, part, deriveTrusteeSigningKey(actor.seed)))
   }
   throw new Error('no trustee is needed')
 }

@@ -9,7 +9,7 @@ import {
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
 import { APPROVAL_NOTICES, MAX_AHEAD_BLOCKS, MAX_NOTICE_BLOCKS } from '../../../../core/ledger/limits.ts'
-import { peerNameOf } from '../../../../network/index.ts'
+import { derivePeerName } from '../../../../network/index.ts'
 import { aGenesis, aTrustee, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../../support/node/founders.ts'
 
@@ -152,7 +152,7 @@ describe('a proposal', () => {
   })
 
   it('is refused for a card with more addresses than a measure holds', () => {
-    const peer = `p2p/${peerNameOf(privateKeyOf('host'))}`
+    const peer = `p2p/${derivePeerName(privateKeyOf('host'))}`
     const addresses = (count: number): readonly string[] =>
       Array.from({ length: count }, (_, i) => `/dns4/${'a'.repeat(200)}.example/tcp/${i + 1}/${peer}`)
     const join = (count: number): ReturnType<typeof scheduled> =>

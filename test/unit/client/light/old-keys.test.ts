@@ -8,7 +8,7 @@ import { encodeSignedHead, type SignedHead } from '../../../../client/light/ligh
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { queryCurrent } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
-import { lightBlockQuery } from '../../../../client/light/verify-skipping.ts'
+import { createLightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -55,7 +55,7 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
     }
     const { answers } = await queryCurrent(
       { peers, light, now: () => 0, sleep: async () => {} },
-      { ...lightBlockQuery({ from: 0, to: 1 }), check },
+      { ...createLightBlockQuery({ from: 0, to: 1 }), check },
       wanted,
       ({ header }) => header,
     )

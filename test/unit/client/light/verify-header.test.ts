@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import {
   decodeSentLightBlock,
   toSentLightBlock,
-  trustedFrom,
+  toTrustedHead,
   trustedGenesis,
 } from '../../../../client/light/light-block.ts'
 import {
@@ -30,7 +30,7 @@ function verdict(
   signers?: readonly string[],
   timing?: TrustTiming,
 ): string {
-  const trusted = from === 0 ? trustedGenesis(chain.trust) : trustedFrom(chain.light(from))
+  const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
   return refusal(verifyHeader(trusted, chain.light(to, signers), timing))
 }
 
@@ -47,7 +47,7 @@ describe('a step from one header to another', () => {
   it('goes forward only', () => {
     assert.equal(verdict(chain, 7, 7), 'not-newer')
     assert.equal(verdict(chain, 7, 6), 'not-newer')
-    const late = trustedFrom({
+    const late = toTrustedHead({
       ...chain.light(5),
       header: { ...chain.header(5), time: chain.header(9).time },
     })
@@ -100,8 +100,8 @@ describe('a step from one header to another', () => {
 
   it('to the next height needs the trusted block as parent', () => {
     const fork = aLightChain({ length: 9, sets: [{ from: 1, names: FOUR }], forkOf: { chain, height: 5 } })
-    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(4)), fork.light(5))), 'ok')
-    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(5)), fork.light(6))), 'not-adjacent')
+    assert.equal(refusal(verifyHeader(toTrustedHead(chain.light(4)), fork.light(5))), 'ok')
+    assert.equal(refusal(verifyHeader(toTrustedHead(chain.light(5)), fork.light(6))), 'not-adjacent')
   })
 
   it('to the next height needs the validators that were announced', () => {
@@ -115,8 +115,8 @@ describe('a step from one header to another', () => {
       others,
       FOUR,
     )
-    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(5)), block)), 'wrong-validators')
-    assert.equal(refusal(verifyHeader(trustedFrom(chain.light(4)), block)), 'ok', 'three of four signed')
+    assert.equal(refusal(verifyHeader(toTrustedHead(chain.light(5)), block)), 'wrong-validators')
+    assert.equal(refusal(verifyHeader(toTrustedHead(chain.light(4)), block)), 'ok', 'three of four signed')
   })
 
   it('refuses keys that are not those of the header, and a set with a key twice', () => {

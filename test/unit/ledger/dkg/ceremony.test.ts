@@ -20,7 +20,7 @@ import {
   type Transaction,
   verifyCeremony,
 } from '../../../../core/ledger/index.ts'
-import { polynomialOf, trusteesOf } from '../../../../core/ledger/record/trustees.ts'
+import { buildBeleniosTrustees, polynomialOf } from '../../../../core/ledger/record/trustees.ts'
 import { aCeremonyRun, memberPolynomial } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,
@@ -236,7 +236,7 @@ describe('what a ceremony leaves', () => {
   })
 
   it('T16 is the structure of Belenios: Single items of the mandatory ones, then one of the members who remain', () => {
-    const trustees = trusteesOf(stage.draft, ceremony())
+    const trustees = buildBeleniosTrustees(stage.draft, ceremony())
     assert.deepEqual(
       trustees.map(({ kind }) => kind),
       ['single', 'single', 'pedersen'],
@@ -276,7 +276,7 @@ describe('what a ceremony leaves', () => {
     vote(copy)
     decrypt(copy, ['trustee 4', 'court', 'trustee 1', 'city'])
     await assertTallied(copy)
-    const trustees = trusteesJson(trusteesOf(copy.draft, ceremony()))
+    const trustees = trusteesJson(buildBeleniosTrustees(copy.draft, ceremony()))
     const archive = new TextDecoder().decode(await archiveOf(copy))
     assert.ok(archive.includes(trustees))
     assert.equal(archive.split('"verification_keys"').length, 2)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { canCombine, type TrusteeKind } from '../../../../core/election/index.ts'
 import { contextOf, missingDecryptions } from '../../../../core/ledger/index.ts'
-import { areDecryptionsComplete, trusteesOf } from '../../../../core/ledger/record/trustees.ts'
+import { areDecryptionsComplete, buildBeleniosTrustees } from '../../../../core/ledger/record/trustees.ts'
 import {
   aStage,
   type CeremonyStage,
@@ -31,7 +31,7 @@ describe('T21 the threshold of a draft', () => {
       const { draft } = stage
       const ceremony = stageCeremony(stage)
       assert.deepEqual(contextOf(draft, ceremony), { size, threshold })
-      const trustees: readonly TrusteeKind[] = trusteesOf(draft, ceremony)
+      const trustees: readonly TrusteeKind[] = buildBeleniosTrustees(draft, ceremony)
       const item = trustees[1]
       assert.ok(item?.kind === 'pedersen')
       assert.equal(item.parameters.threshold, threshold)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { STATUS_SILENCE_MS } from '../../../../node/block-sync/limits.ts'
 import { PeerHeights } from '../../../../node/block-sync/peer-heights.ts'
-import { meteredTransport } from '../../../../node/metrics/events.ts'
+import { instrumentTransport } from '../../../../node/metrics/events.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
@@ -46,7 +46,10 @@ describe('T32 the peers that are asked for final blocks', () => {
     await transport.start()
     for (const name of ['a stranger', 'another stranger', 'faulty validator', 'honest validator'])
       await hub.transport(name).start()
-    const peerHeights = new PeerHeights({ clock, transport: meteredTransport(transport, new Instruments()) })
+    const peerHeights = new PeerHeights({
+      clock,
+      transport: instrumentTransport(transport, new Instruments()),
+    })
     peerHeights.noteClaimOfAll(1)
     const first = peerHeights.listPeersAbove(0).slice(0, 2)
     assert.deepEqual(

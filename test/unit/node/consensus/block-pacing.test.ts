@@ -1,7 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
-import { BlockPacer, earliestTurnOf, intervalAfter } from '../../../../node/consensus/block-pacing.ts'
+import {
+  BlockPacer,
+  computeBlockIntervalMs,
+  findNextOpeningOrClosing,
+} from '../../../../node/consensus/block-pacing.ts'
 import {
   BATCH_LEAD_MS,
   BLOCK_INTERVAL_CLOSING_MS,
@@ -123,17 +127,17 @@ describe('the pace of blocks', () => {
     const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 8000 })
     const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
     await on.extend([first])
-    assert.equal(earliestTurnOf(elections(on.chain.state())), draft.opensAt)
+    assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.opensAt)
     await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
     pace.awaitHeight(on.chain.height() + 1)
     await on.clock.advance(400)
     assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
     await on.extend([])
-    assert.equal(earliestTurnOf(elections(on.chain.state())), draft.closesAt)
+    assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.closesAt)
     await on.extend([], draft.closesAt)
     const [counting] = elections(on.chain.state())
-    assert.equal(earliestTurnOf([counting!]), counting?.ending?.count?.failsAt)
-    assert.equal(earliestTurnOf([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
+    assert.equal(findNextOpeningOrClosing([counting!]), counting?.ending?.count?.failsAt)
+    assert.equal(findNextOpeningOrClosing([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
   it('hurries after a large block, and holds no ballot back, if an election is about to close', async () => {
@@ -162,7 +166,7 @@ describe('the pace of blocks', () => {
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
     await on.extend([draft])
     const [record] = elections(on.chain.state())
-    assert.equal(earliestTurnOf([{ ...record!, phase: 'sorting' }, record!]), 0)
+    assert.equal(findNextOpeningOrClosing([{ ...record!, phase: 'sorting' }, record!]), 0)
   })
 
   it('is slower after a block with more in it', async () => {
@@ -182,10 +186,10 @@ describe('the pace of blocks', () => {
 
   it('is never slower than its limit, nor than the heartbeat, nor faster than the block interval', () => {
     const parameters = { blockIntervalMs: 100, heartbeatMs: 1000 }
-    assert.equal(intervalAfter(0, parameters), 100)
-    assert.equal(intervalAfter(4096, parameters), BLOCK_INTERVAL_MAX_MS)
-    assert.equal(intervalAfter(4096, { ...parameters, heartbeatMs: 300 }), 300)
-    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 1900 }), 1900)
+    assert.equal(computeBlockIntervalMs(0, parameters), 100)
+    assert.equal(computeBlockIntervalMs(4096, parameters), BLOCK_INTERVAL_MAX_MS)
+    assert.equal(computeBlockIntervalMs(4096, { ...parameters, heartbeatMs: 300 }), 300)
+    assert.equal(computeBlockIntervalMs(4096, { ...parameters, blockIntervalMs: 1900 }), 1900)
   })
 
   it('lets blocks grow if single ballots keep coming, but not after a lone ballot', async () => {

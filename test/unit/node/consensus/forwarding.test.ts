@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import type { Statement } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { decodeEnvelope, encodeEnvelope, peerNameOf } from '../../../../network/index.ts'
+import { decodeEnvelope, derivePeerName, encodeEnvelope } from '../../../../network/index.ts'
 import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS } from '../../../../node/consensus/limits.ts'
 import { PeerRateLimits } from '../../../../node/consensus/peer-rate-limits.ts'
@@ -76,7 +76,7 @@ describe('a node that gets many authentic messages of one validator', () => {
 describe('a validator that has forwarded more than its rate limit', () => {
   it('still delivers its own votes, which no other peer does in its name', () => {
     const founded = aGenesis({ validators: 4 })
-    const peers = founded.validators.map(({ publicKey }) => peerNameOf(publicKey))
+    const peers = founded.validators.map(({ publicKey }) => derivePeerName(publicKey))
     const validators = founded.validators.map((one, index) => ({
       ...one,
       addresses: [`/dns/a.example/tcp/1/p2p/${peers[index]}`],

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts'
 import { encodeTransaction, encodeWithId, type Transaction } from '../../../../core/ledger/index.ts'
-import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../../network/index.ts'
+import { decodeTransactionBatch, derivePeerName, encodeTransactionBatch } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
 import { awaitOutcomes, type HeldTransaction } from '../../../../node/mempool/held-transaction.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
@@ -17,8 +17,8 @@ import {
 } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
-const VALIDATOR = peerNameOf(privateKeyOf('validator'))
-const SECOND_ID = peerNameOf(privateKeyOf('second id'))
+const VALIDATOR = derivePeerName(privateKeyOf('validator'))
+const SECOND_ID = derivePeerName(privateKeyOf('second id'))
 
 type Hear = (from: string, payload: Uint8Array) => Promise<string>
 

@@ -3,7 +3,7 @@ import { chmod, mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/pro
 import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../../network/index.ts'
+import { derivePeerName } from '../../../../network/index.ts'
 import { createHome, createKeys, type NodeSettings, openHome, readHome } from '../../../../node/index.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
@@ -159,7 +159,7 @@ describe('a home directory', () => {
     await inTemporaryDirectory(async (path) => {
       const content = aHome()
       await createHome(path, content, PROTECTION)
-      assert.equal((await readHome(path)).peerId, peerNameOf(content.keys.network))
+      assert.equal((await readHome(path)).peerId, derivePeerName(content.keys.network))
       const card = JSON.parse(await readFile(join(path, 'card.json'), 'utf8'))
       const publicKey = toHex(trusteePublicKey(content.keys.trusteeSeed ?? new Uint8Array(0)))
       assert.deepEqual(card, { name: SETTINGS.name, publicKey })
@@ -175,7 +175,7 @@ describe('a home directory', () => {
       await rm(join(path, 'peer-id'))
       assert.equal((await readHome(path)).peerId, undefined)
       assert.equal((await openHome(path)).peerId, peerId)
-      await writeFile(join(path, 'peer-id'), `${peerNameOf(privateKeyOf('another'))}\n`)
+      await writeFile(join(path, 'peer-id'), `${derivePeerName(privateKeyOf('another'))}\n`)
       await failsWith('settings-invalid', () => openHome(path), new RegExp(peerId))
       await writeFile(join(path, 'peer-id'), 'somebody\n')
       await failsWith(

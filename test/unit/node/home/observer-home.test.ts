@@ -2,13 +2,13 @@ import { strict as assert } from 'node:assert'
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { peerNameOf } from '../../../../network/index.ts'
+import { derivePeerName } from '../../../../network/index.ts'
 import { createObserverHome, type NodeSettings, openHome } from '../../../../node/index.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
-const PEER = `/ip4/192.0.2.1/tcp/7000/p2p/${peerNameOf(privateKeyOf('a peer'))}`
+const PEER = `/ip4/192.0.2.1/tcp/7000/p2p/${derivePeerName(privateKeyOf('a peer'))}`
 
 function content(changes: Partial<NodeSettings> = {}): Parameters<typeof createObserverHome>[1] {
   const settings = {

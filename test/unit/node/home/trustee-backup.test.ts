@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { trusteeCard } from '../../../../node/home/card.ts'
+import { createTrusteeCard } from '../../../../node/home/card.ts'
 import { MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import { decodeBackup, encodeBackup, openBackup } from '../../../../node/home/trustee-backup.ts'
 import { encryptKey } from '../../../../node/keys/keystore.ts'
@@ -28,7 +28,7 @@ describe("a trustee's backup", () => {
     const backup = unwrap(decodeBackup(file))
     assert.equal(backup.name, 'Notary of Athens')
     assert.equal(backup.network, toHex(NETWORK_ID))
-    assert.equal(backup.publicKey, trusteeCard('', SEED).publicKey)
+    assert.equal(backup.publicKey, createTrusteeCard('', SEED).publicKey)
     assert.deepEqual(unwrap(await openBackup(backup, PROTECTION.passphrase)), SEED)
     assert.ok(!(fromUtf8(file) ?? '').includes(toHex(SEED)))
   })
@@ -48,7 +48,7 @@ describe("a trustee's backup", () => {
     for (const [from, to] of [
       [toHex(NETWORK_ID), toHex(privateKeyOf('another network'))],
       ['Notary of Athens', 'Notary of Sparta'],
-      [trusteeCard('', SEED).publicKey, trusteeCard('', NETWORK_ID).publicKey],
+      [createTrusteeCard('', SEED).publicKey, createTrusteeCard('', NETWORK_ID).publicKey],
     ] as const)
       assert.equal(await outcome(utf8(text.replace(from, to))), 'passphrase-wrong', to)
   })
@@ -57,7 +57,7 @@ describe("a trustee's backup", () => {
     const keystore = await encryptKey(SEED, 'trustee', PROTECTION, seededRandom('keystore'))
     assert.equal(await outcome(keystore), 'backup-invalid')
     const { version, ...sealed } = JSON.parse(fromUtf8(keystore) ?? '')
-    const about = { backup: 'trustee', ...trusteeCard('Notary', SEED), network: toHex(NETWORK_ID) }
+    const about = { backup: 'trustee', ...createTrusteeCard('Notary', SEED), network: toHex(NETWORK_ID) }
     const { backup, name, network, publicKey } = about
     const dressed = { version, backup, name, network, publicKey, ...sealed }
     assert.equal(await outcome(utf8(JSON.stringify(dressed))), 'passphrase-wrong')

@@ -6,8 +6,8 @@ import { readHttpToken } from '../../../../node/keys/keys.ts'
 import { MIN_PASSPHRASE_LENGTH } from '../../../../node/keys/limits.ts'
 import { MAX_HTTP_TOKEN_LENGTH } from '../../../../node/operator-api/limits.ts'
 import {
+  createJsonResponse,
   type HttpServer,
-  jsonResponse,
   type OperatorEndpoint,
   startHttpServer,
 } from '../../../../node/operator-api/server.ts'
@@ -16,7 +16,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 
 const LOOPBACK = { host: '127.0.0.1', port: 0, isLoopback: true }
 const ENDPOINTS: readonly OperatorEndpoint[] = [
-  { path: '/status', answer: (query) => jsonResponse(query, 'bad' in query ? 503 : 200) },
+  { path: '/status', answer: (query) => createJsonResponse(query, 'bad' in query ? 503 : 200) },
 ]
 
 async function serving<T>(token: string | undefined, use: (server: HttpServer) => Promise<T>): Promise<T> {

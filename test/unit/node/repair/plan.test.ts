@@ -15,7 +15,7 @@ import {
   type RepairPlan,
   type RepairStep,
 } from '../../../../node/repair/plan.ts'
-import { barrierAt } from '../../../../node/repair/signed-slots.ts'
+import { createSigningBarrier } from '../../../../node/repair/signed-slots.ts'
 import { compareSlots, type SignedSlot } from '../../../../storage/index.ts'
 
 type Findings = GuardConditions & { readonly database: DatabaseCondition }
@@ -73,7 +73,7 @@ const MEND = { act: 'mend-database' } as const
 const barred = (height: number): RepairStep => ({
   act: 'bar',
   height,
-  recorded: barrierAt(height),
+  recorded: createSigningBarrier(height),
   isSilent: true,
 })
 

@@ -11,7 +11,7 @@ import {
   markRestored,
   startAfterSilence,
 } from '../../../../node/repair/restored-home.ts'
-import { barrierAt } from '../../../../node/repair/signed-slots.ts'
+import { createSigningBarrier } from '../../../../node/repair/signed-slots.ts'
 import { openGuards, saveLastSigned } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
@@ -28,7 +28,7 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       assert.equal(await isRestored(paths), true)
-      await guards.unlock(startAfterSilence(barrierAt(41)))
+      await guards.unlock(startAfterSilence(createSigningBarrier(41)))
       assert.equal(await isRestored(paths), false)
       await guards.wal.close()
       await guards.lastSigned.close()
@@ -57,9 +57,9 @@ describe('the guards of a restored home', () => {
 
   it('T31 never go back behind a record that an attempt before a crash has left', () =>
     withMarked(async (paths) => {
-      await saveLastSigned(paths.lastSigned, barrierAt(50))
+      await saveLastSigned(paths.lastSigned, createSigningBarrier(50))
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      await guards.unlock(startAfterSilence(barrierAt(41)))
+      await guards.unlock(startAfterSilence(createSigningBarrier(41)))
       assert.equal(guards.lastSigned.last()?.height, 50)
       assert.equal(guards.wal.height(), 51)
       await guards.wal.close()
@@ -69,7 +69,7 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       await writeFile(paths.lastSigned, 'no record')
-      await assert.rejects(guards.unlock(startAfterSilence(barrierAt(41))), { code: 'damaged' })
+      await assert.rejects(guards.unlock(startAfterSilence(createSigningBarrier(41))), { code: 'damaged' })
       assert.equal(await isRestored(paths), true)
       const slot = { height: 100, round: 0, step: 2 }
       assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)

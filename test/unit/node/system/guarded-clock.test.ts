@@ -3,7 +3,7 @@ import { checkNtp } from '../../../../apps/cli/doctor/peer.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../../../../node/limits.ts'
 import { findDoubt, isJumpCertified } from '../../../../node/system/time/clock-rule.ts'
 import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
-import { ntpStateOf } from '../../../../node/system/time/machine-time.ts'
+import { parseNtpState } from '../../../../node/system/time/machine-time.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const HOUR_MS = 3_600_000
@@ -91,7 +91,7 @@ describe('the doubt about a clock', () => {
 
   it('expects NTP only if a service runs that has not set the clock', () => {
     const shown = (ntp: string, set: string): string => `CanNTP=yes\nNTP=${ntp}\nNTPSynchronized=${set}\n`
-    const states = [shown('yes', 'no'), shown('no', 'no'), '', shown('no', 'yes')].map(ntpStateOf)
+    const states = [shown('yes', 'no'), shown('no', 'no'), '', shown('no', 'yes')].map(parseNtpState)
     assert.deepEqual(states, ['pending', 'unknown', 'unknown', 'synchronised'])
     const results = states.map((state) => checkNtp(state).state)
     assert.deepEqual(results, ['warn', 'not-checked', 'not-checked', 'ok'])

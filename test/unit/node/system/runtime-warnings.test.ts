@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import moment from 'moment-timezone'
-import { runtimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
+import { listRuntimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
 import { builtInOffsetAt, readZoneData, type ZoneData } from '../../../../node/system/time/time-zones.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'
@@ -11,7 +11,7 @@ const HOUR_MS = 3_600_000
 
 describe('the runtime', () => {
   const found = (time: string, node: string, zones: string): readonly string[] =>
-    runtimeWarnings(Date.parse(time), { node, zones }).map(({ code, advice }) => `${code}: ${advice}`)
+    listRuntimeWarnings(Date.parse(time), { node, zones }).map(({ code, advice }) => `${code}: ${advice}`)
 
   it('is old from the day after the last of its security updates', () => {
     assert.deepEqual(found('2026-04-30T23:59Z', '20.20.2', '2026a'), [])

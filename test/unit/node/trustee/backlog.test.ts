@@ -102,8 +102,8 @@ describe('a trustee with a backlog of key ceremonies', () => {
     const times = { opensAt: on.clock.now() + 600_000, closesAt: on.clock.now() + 1_200_000 }
     for (const uuid of UUIDS) await aDraftOn(on, { uuid, ...heldBy(1, ['A']), ...times })
     const decryptions = memoryDecryptions()
-    const record = decryptions.recordAnswers.bind(decryptions)
-    decryptions.recordAnswers = (file, answers) =>
+    const record = decryptions.saveCeremonyRecord.bind(decryptions)
+    decryptions.saveCeremonyRecord = (file, answers) =>
       answers.election === UUIDS[2] ? new Promise(() => {}) : record(file, answers)
     startTrusteeOn(on, 'A', { decryptions })
     await on.clock.settle()

@@ -196,8 +196,8 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     const draft = { ...real.record.draft, name: 'Another' }
     const twin = { ...real, record: { ...real.record, draft, administrator: keyOf(HOSTILE) } }
     const decryptions = memoryDecryptions()
-    const read = decryptions.loadAnswers.bind(decryptions)
-    decryptions.loadAnswers = async (file, of) => {
+    const read = decryptions.loadCeremonyRecord.bind(decryptions)
+    decryptions.loadCeremonyRecord = async (file, of) => {
       const known = await read(file, of)
       for (let turn = 0; turn < 5; turn++) await on.clock.pause()
       return known

@@ -21,7 +21,7 @@ import {
 import { updateRoots, withRecord } from '../../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import {
   aBallot,
@@ -111,7 +111,7 @@ async function withCopiedShare({ on, views }: Stage, signer: 'C' | 'quorum') {
   const shares = body.shares.with(0, ofB!.shares[0]!)
   const forged =
     signer === 'C'
-      ? signTransaction(on.networkId, { ...body, shares }, trusteeSigningKey(seedOf('C')))
+      ? signTransaction(on.networkId, { ...body, shares }, deriveTrusteeSigningKey(seedOf('C')))
       : { ...body, shares, signature }
   const dealing = {
     polynomial: body.polynomial,
@@ -269,7 +269,7 @@ function shuffled(on: NodeChain, uuid: string, isTaken: boolean): TestChain {
   )
   chain.state = withElection(chain.state, updateRoots(withRecord(real, { draft: { ...draft, trustees } })))
   for (const i of [0, 1]) {
-    const key = isTaken ? privateKeyOf(`quorum ${i}`) : trusteeSigningKey(seedOf(NAMES[i]!))
+    const key = isTaken ? privateKeyOf(`quorum ${i}`) : deriveTrusteeSigningKey(seedOf(NAMES[i]!))
     const shuffle = createShuffle(
       electionOf(real.record)!,
       rowsToShuffle(chain.state, uuid)!,

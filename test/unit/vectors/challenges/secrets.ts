@@ -25,7 +25,7 @@ import {
   deriveMandatoryKey,
   derivePolynomial,
   deriveRecordNumber,
-  trusteeSigningKey,
+  deriveTrusteeSigningKey,
 } from '../../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../../node/trustee/view-hashes.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
@@ -65,7 +65,7 @@ const STATES = [0, 1].map(() => new LogInStates(DESK_KEY, () => 0).seal({ nonce:
 export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   "the secret of a letter's credential or a ticket": (the) =>
     credentialSecret(the.text('uuid'), the.credential('code')),
-  "a trustee's signing key": (the) => trusteeSigningKey(the.bytes('seed')),
+  "a trustee's signing key": (the) => deriveTrusteeSigningKey(the.bytes('seed')),
   'the draft hash': (the) => {
     const draft = { ...wholeDraftOf(the), uuid: the.text('uuid') }
     return draftHash(the.bytes('network'), { draft, administrator: the.bytes('administrator') })

@@ -42,7 +42,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'made-request-replayed',
     rule: 'a record remembers a request that is made',
-    edits: [{ file: REQUEST, find: 'isSpent(election.record, id)', replace: 'false' }],
+    edits: [{ file: REQUEST, find: 'isRequestSpent(election.record, id)', replace: 'false' }],
     convictedBy: ['once', 'consent'],
     profile: 'lone-registrar@5',
     seeds: seedsFrom(3),

@@ -14,7 +14,7 @@ const UNBOUND_SECRETS: readonly Edit[] = [
   },
   {
     file: 'node/trustee/dkg-guard.ts',
-    find: '(await decryptions.loadAnswers(file, subject)) ?? ',
+    find: '(await decryptions.loadCeremonyRecord(file, subject)) ?? ',
     replace: '',
   },
 ]

@@ -64,7 +64,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'findTrusteeNameError(chosenTrustees(transaction, at), genesis) ??',
+        find: 'findTrusteeNameError(listChosenTrustees(transaction, at), genesis) ??',
         replace: '',
       },
     ],

@@ -5,7 +5,7 @@
 import { sign } from '../../../../../core/crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../../core/ledger/index.ts'
 import { signingBytes } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
-import { trusteeSigningKey } from '../../../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../../../node/keys/trustee-secrets.ts'
 import { aGenesis, privateKeyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'
 import type { TrusteeSet } from '../types.ts'
@@ -69,6 +69,6 @@ export function genesisOf(protocolVersion: number): Genesis {
  * encoding.
  */
 export function signedBy(networkId: Uint8Array, name: string, body: Unsigned<Transaction>): Transaction {
-  const key = TRUSTEES.includes(name) ? trusteeSigningKey(seedOf(name)) : privateKeyOf(name)
+  const key = TRUSTEES.includes(name) ? deriveTrusteeSigningKey(seedOf(name)) : privateKeyOf(name)
   return { ...body, signature: sign(signingBytes(networkId, body), key) }
 }

@@ -102,9 +102,9 @@ export class ScreenChecker {
 }
 
 function internalIn(text: string): readonly string[] {
-  // The hint of an e-mail's text explains its placeholder.
+  // The hint of an e-mail's text explains its placeholders.
   return INTERNAL.flatMap((pattern) => [...text.matchAll(pattern)])
-    .filter(([found]) => found !== '{voter}')
+    .filter(([found]) => found !== '{voter}' && found !== '{papers}')
     .map(({ index }) => `JSON or an internal name in "${text.slice(Math.max(0, index - 30), index + 40)}"`)
 }
 

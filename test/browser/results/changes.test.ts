@@ -89,7 +89,7 @@ describe("the observers' page when plans change", () => {
         await follow(page, 'All elections')
         await follow(page, 'Pool')
         assert.match(
-          await sees(page, 'Voting now'),
+          await sees(page, 'moved the closing', 'Voting now'),
           /moved the closing from [^\n]+ to ([^\n]+)\. Stated reason.*Voting ends\s+\1/s,
         )
       })

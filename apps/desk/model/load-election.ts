@@ -85,6 +85,7 @@ export async function loadElection(
       (await storedRegister(published)) !== undefined &&
       (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
     safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
+    lacksMailAddresses: lacksMailAddresses(progress),
     mails: await mailsSent(folder),
     isPrinted:
       progress.isDelivered === true ||
@@ -128,6 +129,12 @@ export async function loadElection(
     ...(!settles && { takenBack }),
     snapshot: { ...snapshot, files: { ...files, paper } },
   }
+}
+
+/** Asks the lists' mappings, because the register may be locked. A list without a mapping may have addresses. */
+function lacksMailAddresses({ voters, newerVoters = voters, isHandedBack }: ElectionProgress): boolean {
+  const mappings = [voters?.options.mapping, newerVoters?.options.mapping]
+  return !isHandedBack && mappings.every((mapping) => mapping && !mapping.columns.email?.length)
 }
 
 function isTaken(election: CertifiedElection | undefined, { publisher }: ElectionProgress): boolean {

@@ -378,6 +378,13 @@ describe('e-mails at the desk', () => {
       },
     ))
 
+  it('are no task of reminding if the list has no addresses', () =>
+    withMail('name\nAda\nBen\nCy\n', {}, async ({ open }) => {
+      const { text } = await (await open()).open(`election?election=${election}`)
+      assert.match(text, /Voting now/)
+      assert.doesNotMatch(text, /Remind the voters/)
+    }))
+
   it('remind everybody, or only those who have not voted, while people vote', () =>
     withList({}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))

@@ -38,6 +38,7 @@ const mail: TaskRule = (snapshot) => {
 const remind: TaskRule = (snapshot) => {
   const { acceptedRoll, files } = snapshot
   if (!isOpen(snapshot) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
+  if (files.lacksMailAddresses) return undefined
   const isOptional = !recordsOf(snapshot).some((record) => lacksBallotsLate(record, snapshot.now))
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional }
 }

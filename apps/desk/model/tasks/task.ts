@@ -57,6 +57,8 @@ export interface DeskFiles {
   readonly isPrinted: boolean
   /** Whether the public files are archived, and the private ones deleted. */
   readonly isPutAway?: boolean
+  /** Whether the list of voters has no column of e-mail addresses. */
+  readonly lacksMailAddresses?: boolean
   /** The sent e-mails; undefined if there are none. */
   readonly mails?: MailsSent | undefined
   readonly paper?: PaperStatus

@@ -68,14 +68,15 @@ function warningsOf(
   return doubts
 }
 
-/** Says how many ballots a ballot paper has and needs: "Library has 2 ballots and needs 3." */
+/** Says "Library has 2 ballots and needs 3." Leave out `name` if the page's title names the election. */
 export function shortageText(
-  name: string,
+  name: string | undefined,
   { ballots, minimum, isFatal }: BallotShortage,
   locale: ChangeLocale,
 ): string {
   const sentence = isFatal ? locale.changes.shortage : locale.changes.sealingShortage
-  return sentence({ name: locale.name(name), ballots, minimum: locale.format.number(minimum) })
+  const subject = name === undefined ? locale.changes.thisElection : locale.name(name)
+  return sentence({ name: subject, ballots, minimum: locale.format.number(minimum) })
 }
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */

@@ -106,7 +106,9 @@ export function dateLines(locale: ObserverLocale, group: ElectionGroup): readonl
 
 /** Names each member that has too few ballots. */
 export function shortageLines({ plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
-  return findShortMembers(group).map((short) => shortageText(short.member.name, short, plans))
+  return findShortMembers(group).map((short) =>
+    shortageText(group.kind === 'election' ? undefined : short.member.name, short, plans),
+  )
 }
 
 /** Says what has changed, what the members wait for, and why they have no result. */

@@ -38,8 +38,9 @@ describe('the observers’ page of a group', () => {
 
       vote.open()
       const open =
-        /Voting now Voting ends on TIME\. [\w ]+ has 2 ballots and needs 3\..*2 of 7 have voted Vote,/
-      assert.match(await readTop(chain, vote.id), open)
+        /Voting now Voting ends on TIME\. ([\w ]+) has 2 ballots and needs 3\..*2 of 7 have voted Vote,/
+      const subject = open.exec(await readTop(chain, vote.id))?.[1]
+      assert.equal(subject, kind === 'election' ? 'This election' : 'Library')
 
       vote.complete()
       vote.close()

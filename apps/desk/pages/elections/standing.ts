@@ -99,7 +99,7 @@ export async function waitHtml(
   const records = recordsOf(election).filter((one) => !isRoster(one))
   const shortages = records.flatMap((one) => {
     const shortage = shortageOf(one)
-    return shortage === undefined ? [] : shortageText(one.draft.name, shortage, words)
+    return shortage === undefined ? [] : shortageText(election.papers && one.draft.name, shortage, words)
   })
 
   const waiting = waitingRecord(election, record)

@@ -19,8 +19,8 @@ export interface VerdictChart {
 
 /** How a page shortens its charts. It brings the words, so that programs do not load them. */
 export interface ChartLimit {
-  /** Maximum number of bars, unless the winners, ties and runner-up need more. */
-  readonly maxBars: number
+  /** Maximum number of bars, unless the winners, ties and runner-up need more. Default: all answers are named. */
+  readonly maxBars?: number
   readonly texts: Readonly<Record<'noChoice' | 'noPreference' | 'valid', string>> & {
     readonly amount: (values: { readonly name: string; readonly votes: string }) => string
     readonly others: (values: { readonly count: number; readonly votes: string }) => string
@@ -53,20 +53,27 @@ export function chartOf(
   limit?: ChartLimit,
 ): VerdictChart | undefined {
   const { verdict } = question
+  const isComplete = limit?.maxBars === undefined
   if (verdict.kind === 'count') {
-    const chart = countChart(verdict.counted, locale)
+    const { counted } = verdict
+    const chart = countChart(counted, locale)
     if (chart === undefined) return undefined
-    if (limit !== undefined) return shortenCountChart(chart, verdict.counted, limit, locale)
-    return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
+    const captions = [...chart.captions, ...(isComplete ? excludedLines(counted, locale) : [])]
+    if (limit !== undefined) return shortenCountChart({ ...chart, captions }, counted, limit, locale)
+
+    // Reports count only the invalid ballots here, because their bytes are released.
+    const { length } = counted.outcome.invalid
+    if (length > 0) captions.push(`${locale.verdict.invalid}: ${locale.format.number(length)}`)
+    return { ...chart, captions }
   }
 
   if (table === undefined || question.kind !== 'votes') return undefined
-  const chart = votesChart(table, decision, limit === undefined, locale)
-  return limit === undefined ? chart : shortenVotesChart(chart, question, table, decision, limit, locale)
+  const chart = votesChart(table, decision, isComplete, locale)
+  return isComplete ? chart : shortenVotesChart(chart, question, table, decision, limit, locale)
 }
 
 /** Returns how many of the answers' bars a short chart keeps. It never leaves out only one. */
-function countShown(bars: readonly ChartBar[], maxBars: number): number {
+function countShown(bars: readonly ChartBar[], maxBars = bars.length): number {
   const needed = bars.findLastIndex(({ isWinner, isTied }) => isWinner || isTied) + 2
   const shown = Math.max(maxBars, needed)
   return bars.length - shown < 2 ? bars.length : shown
@@ -161,17 +168,15 @@ function votesChart(
   return { captions: decision.turnout.weights ? [t.columns.weightedVotes] : [], bars, lines }
 }
 
-/** Names the answers that dropped out before the round of a chart, and counts the invalid ballots. */
-function restLines(
+/** Names the answers that dropped out before the round of a chart. */
+function excludedLines(
   { answers, outcome }: CountedNumbers,
-  { verdict, counting, format, name }: VerdictLocale,
+  { counting, name }: VerdictLocale,
 ): readonly string[] {
   const earlier = outcome.kind === 'rounds' && outcome.seats === 1 ? outcome.rounds.slice(0, -1) : []
-  const out = earlier.flatMap(({ excluded }, i) =>
+  return earlier.flatMap(({ excluded }, i) =>
     excluded === undefined ? [] : `${name(answers[excluded]!)}: ${counting.outInRound({ round: i + 1 })}`,
   )
-  const { length } = outcome.invalid
-  return length === 0 ? out : [...out, `${verdict.invalid}: ${format.number(length)}`]
 }
 
 function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChart | undefined {

@@ -44,7 +44,7 @@ describe('the end of several ballot papers', () => {
     atADesk(async ({ browser, chain }) => {
       const { id: election, uuids } = aCountedTown(chain)
       const recounted = shown(await browser.send('papers-result', { election }))
-      assert.match(recounted, /Tie, not decided.*Eva Frost Provisional.*is right\. Record the lot/)
+      assert.match(recounted, /result is provisional.*Tie, not decided.*Eva Frost.*is right\. Record the lot/)
       assert.deepEqual(await duePages(browser, election), ['declare'])
       const form = {
         ...formFields((await browser.open(`declare?election=${election}`)).text),

@@ -5,21 +5,18 @@ import { answerNames } from '../../../../client/rules/index.ts'
 import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
-import { isolated, type ReportLocale } from '../../../office/output/report/locale.ts'
-import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
+import { isolated } from '../../../office/output/report/locale.ts'
+import { type OverviewLocale, overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
 import type { DeclaredContest } from '../../../office/plans/ending/declaration.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { loadDeskVerdictLocale } from '../results/tables.ts'
+import { loadTableLocale } from '../results/tables.ts'
 
 export async function loadOverviewLocale(
   texts: DeskPageRequest['texts'],
   record: ElectionRecord,
-): Promise<Pick<ReportLocale, 'verdicts'> & { readonly changes: ChangeLocale }> {
-  return {
-    changes: await loadChangeLocale(texts, record),
-    verdicts: await loadDeskVerdictLocale(texts, isolated),
-  }
+): Promise<OverviewLocale & { readonly changes: ChangeLocale }> {
+  return { ...(await loadTableLocale(texts)), changes: await loadChangeLocale(texts, record) }
 }
 
 /** Draws the figures to compare of the `released` papers. Paper totals show only once they are agreed. */

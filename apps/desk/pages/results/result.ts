@@ -124,9 +124,8 @@ export function announcementHtml(
     textLanguageForm(texts, own, { page, id: 'notice', query }),
   ]
   const isProvisional = records.some((one) => takesDeclaration(one) && statusOf(one) === 'tallied')
-  return isProvisional
-    ? details(texts.ending.announceProvisional, content)
-    : [heading(texts.afterwards.result.announce), content]
+  const title = texts.afterwards.result.announce
+  return isProvisional ? details(title, content) : [heading(title), content]
 }
 
 /** Draws the button of the next task after the count; nothing if none can start. */

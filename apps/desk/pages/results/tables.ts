@@ -14,6 +14,7 @@ import {
   type DecidedElection,
   decide,
   finalityLines,
+  type OverviewPaper,
   type ResultView,
   resultView,
   turnoutShare,
@@ -21,14 +22,15 @@ import {
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { workbook } from '../../../office/files/spreadsheet.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { drawingHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
-import { overviewHtml } from '../../../office/output/report/overview.ts'
+import { type OverviewLocale, overviewHtml } from '../../../office/output/report/overview.ts'
 import { resultSheet } from '../../../office/output/results/result-sheet.ts'
-import { details, heading, stack } from '../frame/components.ts'
+import { details, heading, paragraph, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
 /** Loads the words of verdicts in the desk's language. */
@@ -40,6 +42,29 @@ export async function loadDeskVerdictLocale(
   // "Leading" suggests that the count goes on. Reports keep the word, because their bytes are released.
   const overview = { ...words.verdict.overview, leading: words.verdict.overview.provisional }
   return { ...words, verdict: { ...words.verdict, overview }, format: formatOf(texts), name }
+}
+
+/** Loads the words of the table of a vote. */
+export async function loadTableLocale(texts: LocalTexts): Promise<OverviewLocale> {
+  const { chart } = await loadResultTexts(texts.tag)
+  return { verdicts: await loadDeskVerdictLocale(texts, isolated), chart }
+}
+
+/** Draws the table of a vote's results. If all are provisional, one sentence above it says so, and no row does. */
+export function resultsTableHtml(papers: readonly OverviewPaper[], words: OverviewLocale): Html {
+  const counted = papers.flatMap(({ decision }) => (decision?.isTallied ? [decision] : []))
+  if (counted.length === 0 || !counted.every(isProvisional)) return overviewHtml(papers, words)
+
+  const t = words.verdicts.verdict
+  const verdict = { ...t, overview: { ...t.overview, leading: '', provisional: '' } }
+  return stack([
+    paragraph(html`<strong>${t.provisional}</strong>`),
+    overviewHtml(papers, { ...words, verdicts: { ...words.verdicts, verdict } }),
+  ])
+}
+
+function isProvisional({ finality }: DecidedElection): boolean {
+  return finality?.status === 'provisional'
 }
 
 async function viewOf(
@@ -58,10 +83,10 @@ export async function resultHtml(texts: Texts, figures: ElectionFigures): Promis
 /** Draws the table of a vote that has one result, and folds its other figures away. */
 export async function summaryHtml(texts: Texts, figures: ElectionFigures): Promise<Html> {
   const decision = decide(figures)
-  const verdicts = await loadDeskVerdictLocale(texts, isolated)
+  const words = await loadTableLocale(texts)
   return stack([
-    overviewHtml([{ decision }], { verdicts }),
-    drawingHtml(paragraphs(finalityLines(decision, verdicts))),
+    resultsTableHtml([{ decision }], words),
+    !isProvisional(decision) && drawingHtml(paragraphs(finalityLines(decision, words.verdicts))),
     details(texts.ending.figures, await decisionHtml(texts, decision)),
   ])
 }

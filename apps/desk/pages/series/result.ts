@@ -4,7 +4,7 @@ import { currentRecords, type ElectionFigures, lacksPaperTotals } from '../../..
 import { closingOf, countLeftOutBallots, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/format/html.ts'
-import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
+import { overviewPaper } from '../../../office/output/report/overview.ts'
 import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -31,7 +31,7 @@ import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
-import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
+import { noticeText, oneLine, resultHtml, resultsTableHtml } from '../results/tables.ts'
 
 export const papersResultPage: DeskPage = electionPage({
   path: 'papers-result',
@@ -61,7 +61,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
     body: [
       counted.some(lacksPaperTotals) &&
         panel(withLink(t.paperMissing, linkTo('totals', { election: uuid }), texts.elections.tasks.totals)),
-      overviewHtml(rows, words),
+      resultsTableHtml(rows, words),
       counted.length > 0 && [
         await recountHtml(
           request,

@@ -4,15 +4,18 @@ import { drawOverview } from '../../../../client/drawing/index.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide, type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { Texts as ResultTexts } from '../../../locales/compiled/results.ts'
 import type { Html } from '../../format/html.ts'
 import { drawingHtml } from './drawing.ts'
 import type { ReportLocale } from './locale.ts'
 
-export function overviewHtml(
-  papers: readonly OverviewPaper[],
-  { verdicts }: Pick<ReportLocale, 'verdicts'>,
-): Html {
-  const rows = papers.flatMap((paper) => overviewRows(paper, verdicts))
+export interface OverviewLocale extends Pick<ReportLocale, 'verdicts'> {
+  /** The words for the ballots that a chart's bars leave out. Reports have none. */
+  readonly chart?: ResultTexts['chart']
+}
+
+export function overviewHtml(papers: readonly OverviewPaper[], { verdicts, chart }: OverviewLocale): Html {
+  const rows = papers.flatMap((paper) => overviewRows(paper, verdicts, chart && { texts: chart }))
   return drawingHtml(drawOverview(rows, verdicts.verdict))
 }
 

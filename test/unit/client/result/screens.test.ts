@@ -2,7 +2,12 @@
 import assert from 'node:assert/strict'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { recountDownload } from '../../../../apps/desk/pages/results/recount-files.ts'
-import { noticeText, resultHtml, resultTable } from '../../../../apps/desk/pages/results/tables.ts'
+import {
+  noticeText,
+  resultHtml,
+  resultTable,
+  summaryHtml,
+} from '../../../../apps/desk/pages/results/tables.ts'
 import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { figuresOf, type ReportContent } from '../../../../apps/office/output/report/figures.ts'
@@ -34,6 +39,23 @@ function download(figures: ElectionFigures, name: string): string | undefined {
 }
 
 describe('the screens of a result', () => {
+  it('say once at the desk that it is provisional, and have figures that add up', async () => {
+    const piles = [
+      { numbers: [1, 2, 3], count: 4 },
+      { numbers: [3, 1, 2], count: 3 },
+      { numbers: [0, 0, 1], count: 2 },
+      { numbers: [0, 0, 0], count: 1 },
+    ]
+    const ranked = aRunoff(['Ada', 'Ben', 'Cy'], piles)
+    const extra = JSON.stringify({ type: 'PreferentialVoting', blank: true, method: 'InstantRunoff' })
+    const questions = ranked.questions.map((question) => ({ ...question, extra }))
+    const { text } = await summaryHtml(TEXTS, { ...ranked, questions, finality: { status: 'provisional' } })
+
+    const unfolded = textOf(text.split('<details')[0]!)
+    assert.equal(unfolded.match(/provisional|leading/gi)?.length, 1)
+    assert.match(unfolded, /Ada ?4.*Ben ?3.*Cy: .*round 1.*No further choice: 2 · Blank: 1/)
+  })
+
   const expected = [
     ['tie', /Ada and Ben are elected\..*Cy and ليلى are tied for 1 seat.*250.*190.*120.*120.*30/],
     ['motion', /The motion is carried\..*exactly 2\/3/],

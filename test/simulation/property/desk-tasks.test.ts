@@ -168,6 +168,8 @@ function* play(
     closeElection(chain, uuid)
     // No new code is given out after the closing.
     asked.delete('replace')
+    // Voters no longer need to hear of a later end.
+    made.extend = 0
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }

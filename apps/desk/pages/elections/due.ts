@@ -1,6 +1,12 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  hasCountBegun,
+  isBeforeClosing,
+  isVoid,
+  openingOf,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
@@ -200,7 +206,7 @@ async function messageOf(
     ...(isForAll ? [name] : changed.map(({ draft }) => draft.name)),
     ...(kind === undefined ? [t.correctedText, t.from({ time: time(openingOf(record)) })] : []),
     ...(kind === 'withdraw' ? withdrawalLines(record, words) : courseLines(record, words)),
-    ...(kind === 'cancel' ? [] : [t.until({ time: time(closingOf(record)) })]),
+    ...(isBeforeClosing(record) ? [t.until({ time: time(closingOf(record)) })] : []),
     ...(kind === undefined && needsLetters ? [own.publish.letters({ areKept: false })] : []),
   ]
   return publicText(request, own, lines.join('\n'))

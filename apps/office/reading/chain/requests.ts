@@ -16,6 +16,7 @@ import {
   findStatusError,
   hasCountBegun,
   hasEnded,
+  isBeforeClosing,
   isBeforeCount,
   isDraft,
   isMotion,
@@ -275,9 +276,9 @@ function isCurrent(made: SignatureRequest, now: number): boolean {
   const change = asked?.change
   if (change?.kind === 'cancel') return record.course?.successor === undefined && now < closingOf(record)
   if (!isBeforeCount(record)) return false
-  if (change?.kind === 'move')
-    return asked === madeChanges(record).findLast(({ request }) => request.change.kind === 'move')?.request
-  return !isRevoked(made)
+  if (change?.kind !== 'move') return !isRevoked(made)
+  const last = madeChanges(record).findLast(({ request }) => request.change.kind === 'move')
+  return isBeforeClosing(record) && asked === last?.request
 }
 
 function isRevoked({ record, asked }: SignatureRequest): boolean {

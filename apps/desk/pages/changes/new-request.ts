@@ -56,6 +56,8 @@ interface Asking {
   readonly candidates: readonly WithdrawableCandidate[]
 }
 
+const DAY_MS = 86_400_000
+
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
 
@@ -123,7 +125,7 @@ function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): Pa
   const { request, act, records, candidates } = asking
   const { texts } = request
   const t = texts.plans
-  const end = form ? timeFrom(form, 'end') : fieldTime(closingOf(records[0]!), zoneOf(records[0]!))
+  const end = form ? timeFrom(form, 'end') : fieldTime(proposedEnd(asking), zoneOf(records[0]!))
   const options = candidates.map(({ id, wishes }) => {
     const { record, change } = wishes[0]!
     const { question } = record.draft.questions[change.question]!
@@ -138,6 +140,12 @@ function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): Pa
     field({ name: 'reason', label: t.reason, hint: t.reasonHint, value: form?.text('reason') ?? '' }, errors),
     actions(button(texts.continue, 'check')),
   ]
+}
+
+/** Returns the present end. That of a closed vote is past, so a reopening gets a day, if the draft allows it. */
+function proposedEnd({ request: { now }, act, records }: Asking): number {
+  if (act !== 'reopen') return closingOf(records[0]!)
+  return Math.min(now + DAY_MS, closingRange(act, records, now).to)
 }
 
 function rangeText({ request: { texts, now }, act, records }: Asking): string {

@@ -1,10 +1,27 @@
 /** Registrars decide on a ballot paper that has too few ballots. */
 import { strict as assert } from 'node:assert'
-import { atADesk } from '../../support/desk/desk.ts'
+import { dirname, join } from 'node:path'
+import { idOf, waitingActs } from '../../../apps/office/reading/chain/request-status.ts'
+import { requestsOf } from '../../../apps/office/reading/chain/requests.ts'
+import { closingOf, statusOf, wholeRequest } from '../../../core/ledger/index.ts'
+import { saveKey } from '../../../node/home/index.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
 import { duePages } from '../../support/desk/ending.ts'
-import { aCouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
-import { CANCEL, requestedBy, statusTextOf } from '../../support/ledger/endings.ts'
-import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aCouncilVote, type CouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
+import { CANCEL, RELEASE, requestedBy, statusTextOf } from '../../support/ledger/endings.ts'
+import { aRequestSignature, extend, privateKeyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+/** Closes a council's vote, and lets the desk's registrar ask to count the others. */
+async function askToCountOthers({ chain, browser }: DeskScene): Promise<CouncilVote> {
+  const vote = aCouncilVote(chain)
+  castCouncilBallots(chain, vote)
+  extend(chain, [], vote.closesAt)
+  await browser.sign(await browser.open(`count-others?election=${vote.id}`))
+  return vote
+}
 
 describe('the page that counts the other ballot papers', () => {
   it('says that the signature is the last one if a colleague has asked only for the cancellation', () =>
@@ -21,5 +38,67 @@ describe('the page that counts the other ballot papers', () => {
       await browser.sign(preview)
       assert.equal(statusTextOf(chain, library), 'cancelled')
       assert.deepEqual(await duePages(browser, vote.id), ['release'])
+    }))
+
+  it('leaves two requests that a command signs only in the order that begins the count', () =>
+    atADesk(async (scene) => {
+      const { chain, folder, peer } = scene
+      const vote = await askToCountOthers(scene)
+      const key = join(dirname(folder), 'registrar-2.key')
+      await saveKey(key, privateKeyOf('registrar 2'), 'registrar')
+      const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
+      const run = (...words: string[]) => runCommand([...words, '--key', key, '--yes', ...network])
+      const [release = '', , cancel = ''] = waitingActs(vote.uuids.map((uuid) => recordOf(chain, uuid))).map(
+        idOf,
+      )
+
+      for (const early of [
+        ['change', 'sign', vote.id, release],
+        ['election', 'release', vote.id],
+      ])
+        assert.match(
+          (await run(...early)).stderr,
+          RegExp(`Sign it first: psephos change sign \\w+ ${cancel}`),
+        )
+      for (const id of [cancel, release]) succeeded(await run('change', 'sign', vote.id, id))
+      extend(chain, [])
+      const statuses = vote.uuids.map((uuid) => statusOf(recordOf(chain, uuid)))
+      assert.deepEqual(statuses, ['decrypting', 'decrypting', 'cancelled'])
+    }))
+
+  it('takes the place of the page of the release while the cancellation waits', () =>
+    atADesk(async ({ chain, browser }) => {
+      const vote = aCouncilVote(chain)
+      const [mayor = '', ward = '', library = ''] = vote.uuids
+      castCouncilBallots(chain, vote)
+      extend(chain, [], vote.closesAt)
+      extend(chain, [requestedBy(chain, 'registrar 2', library, CANCEL)])
+      extend(chain, [requestedBy(chain, 'registrar 2', [mayor, ward], RELEASE)])
+
+      assert.match((await browser.open(`release?election=${vote.id}`)).page, /^count-others/)
+    }))
+})
+
+describe('the reopening of a vote with too few ballots', () => {
+  it('proposes a possible end, takes back the cancellation, and is told only until the next closing', () =>
+    atADesk(async (scene) => {
+      const { chain, browser, restart } = scene
+      const vote = await askToCountOthers(scene)
+      const records = () => vote.uuids.map((uuid) => recordOf(chain, uuid))
+
+      const form = formFields((await browser.open(`change?election=${vote.id}&act=reopen`)).text)
+      const preview = await browser.post('change', { ...form, reason: 'Too few ballots', does: 'check' })
+      assert.match(preview.text, /You also take back your signature/)
+      await browser.sign(preview)
+      const move = records()[2]!.requests!.waiting.find(({ act }) => act.kind === 'move')!
+      extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest(records(), move.id)!)])
+      assert.deepEqual(waitingActs(records()), [])
+      assert.match((await (await restart()).open(`election?election=${vote.id}`)).text, /Tell the voters/)
+
+      extend(chain, [], closingOf(records()[0]!))
+      assert.deepEqual(
+        requestsOf(records(), chain.state.head.time).filter(({ follows }) => follows),
+        [],
+      )
     }))
 })

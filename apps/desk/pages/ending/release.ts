@@ -26,7 +26,11 @@ import {
   type ReleaseFacts,
   type ReleasePlan,
 } from '../../../office/plans/ending/release.ts'
-import { findHeldUpPapers, planCountOfOthers } from '../../../office/plans/ending/short-papers.ts'
+import {
+  findHeldUpPapers,
+  findPriorCancellation,
+  planCountOfOthers,
+} from '../../../office/plans/ending/short-papers.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
@@ -102,6 +106,13 @@ async function answer(
   const asked = pendingRequestsFor('release', all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
+  const prior = findPriorCancellation(group, { publicKey }, now)
+  if (prior !== undefined)
+    return {
+      goTo: leavesOutPapers(prior, group)
+        ? linkTo('count-others', { election: group.id })
+        : linkTo('request', { election: group.id, request: prior.id, does: 'sign' }),
+    }
 
   const known = await loadFacts(request, group)
   if ('obstacle' in known) return { title, body: known.obstacle }

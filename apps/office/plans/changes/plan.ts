@@ -9,6 +9,7 @@ import {
   awaitsCount,
   type ElectionRecord,
   faultOfChange,
+  findBallotShortage,
   hasResult,
   isBeforeClosing,
   isMotion,
@@ -38,6 +39,7 @@ import {
   outcomeOf,
   pendingIn,
   type RequestedChange,
+  waitingRequests,
 } from '../../reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -68,6 +70,8 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
   /** If no request is left to sign, the earlier changes that have done the work. */
   readonly fulfilled: readonly RequestedChange[]
+  /** The signer's requests that this act contradicts. Its signature under them is taken back first. */
+  readonly retracts?: readonly AnyRequested[]
   /** Set if the signature must fail once a corrected copy has taken a place in this group. */
   readonly group?: ElectionGroup
 }
@@ -149,10 +153,32 @@ export function planChange(
     return why === undefined ? [] : [{ record, why }]
   })
   const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
-  return withLeftOut(
-    changePlan(planRequests(possible.length > 0 ? possible : wanted, reason, signer)),
-    leftOut,
+  const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
+  return withLeftOut(withRetractions(changePlan(requests), signer), leftOut)
+}
+
+/**
+ * Lets a reopening take back the signer's cancellation of papers with too few ballots. The ledger keeps that
+ * request, so one more signature would cancel an open paper, and the next count would wait for it.
+ */
+function withRetractions(plan: ChangePlan, signer: RequestSigner): ChangePlan {
+  const reopened = plan.requests.flatMap(({ record, request }) =>
+    request.change.kind === 'move' && awaitsCount(record) && findBallotShortage(record) ? [record] : [],
   )
+  const cancellations = waitingRequests(reopened).filter(({ request }) => request.change.kind === 'cancel')
+  const retracts = [...groupBy(cancellations, ({ whole }) => whole && toHex(whole.id)).values()]
+    .filter((parts) => parts.length === parts[0]!.whole?.elections)
+    .filter((parts) => parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))))
+    .flat()
+  if (retracts.length === 0) return plan
+
+  const warning: Problem = { code: 'cancellation-retracted', message: (t) => t.ending.retractsCancellation }
+  return {
+    ...plan,
+    retracts,
+    content: [plan.content, retracts.map(idOf)],
+    warnings: [...(plan.warnings ?? []), warning],
+  }
 }
 
 /** Whether the other members of a poll or series can change although this one cannot. */
@@ -242,7 +268,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
     .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
     .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
-  return withLeftOut(changePlan<PlanChange>(own), leftOut)
+  return withLeftOut(withRetractions(changePlan<PlanChange>(own), signer), leftOut)
 }
 
 /** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
@@ -286,10 +312,11 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Re
 
 /** Signs a plan, and returns how the registrars' requests then stand. */
 export async function signChange<A extends WholeAct>(
-  { act, requests, group }: ApprovedPlan<ChangePlan<A>>,
+  { act, requests, retracts, group }: ApprovedPlan<ChangePlan<A>>,
   session: SigningSession,
 ): Promise<readonly ChangeStatus<A>[]> {
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
+  if (retracts) await signRequests(session, retracts, true)
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)

@@ -6,6 +6,7 @@
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { awaitsCount, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
+import { awaits, requestsOf, type SignatureRequest } from '../../reading/chain/requests.ts'
 import { changePlan, planChange } from '../changes/plan.ts'
 import type { RequestSigner } from '../changes/requests.ts'
 import { hasTooFewBallots, planRelease, type ReleaseOptions, type ReleasePlan } from './release.ts'
@@ -23,6 +24,19 @@ export function findHeldUpPapers(group: ElectionGroup | undefined): HeldUpPapers
   const short = closed.filter(hasTooFewBallots)
   const others = closed.filter((record) => !short.includes(record))
   return short.length > 0 && others.length > 0 ? { short, others } : undefined
+}
+
+/**
+ * Finds a waiting cancellation of a short paper that this registrar must sign before a release. The ledger drops
+ * a group's releases when a member is cancelled. This rule delays no count, because the short paper holds it anyway.
+ */
+export function findPriorCancellation(
+  group: ElectionGroup,
+  { publicKey }: RequestSigner,
+  now: number = Date.now(),
+): SignatureRequest | undefined {
+  const requests = requestsOf(findHeldUpPapers(group)?.short ?? [], now)
+  return requests.find((one) => one.asked?.change.kind === 'cancel' && awaits(one, publicKey))
 }
 
 /**

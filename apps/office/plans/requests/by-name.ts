@@ -20,6 +20,7 @@ import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction } from '../changes/plan.ts'
+import { electionName } from '../changes/requests.ts'
 import {
   type ChangeIntent,
   candidatesOf,
@@ -32,6 +33,7 @@ import { checkClosing } from '../ending/closing.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
 import { loadReleaseFacts, planRelease, type ReleasePlan } from '../ending/release.ts'
+import { findPriorCancellation } from '../ending/short-papers.ts'
 import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
 import { notedRegisters } from './noted-registers.ts'
 
@@ -86,6 +88,7 @@ export async function planNamedRelease(
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
   const plan = planRelease(records, session.key, { reason, ...facts })
+  requireCancellationFirst(plan, group, session)
   const planNext: NamedRelease['planNext'] = (isMade) =>
     plan.revocation && (isMade || plan.revocation.hasNext)
       ? (later) => planNamedRelease(later, id, reason, files)
@@ -132,6 +135,7 @@ export async function planNamedSignature(
   const asked = narrowToRequest(group, request)
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session))
   const plan = planSignature(asked, request, session.key, facts)
+  requireCancellationFirst(plan, group, session)
   if (!plan.revocation) return checkClosing(session.client, plan, async () => group, notedRegisters(session))
 
   // The signer has named this request, which does not ask for the removal.
@@ -141,6 +145,18 @@ export async function planNamedSignature(
     'change-invalid',
     `nothing was signed. ${problemLine(plan.problems[0]!)} To do that, use planRelease in a program, or run ` +
       shell`psephos election release ${released} --key REGISTRAR.key --home DIR`,
+  )
+}
+
+/** Refuses a release that a waiting cancellation would undo. */
+function requireCancellationFirst(plan: AnyPlan, group: ElectionGroup, { key }: SigningSession): void {
+  const isRelease = plan.requests.some(({ request }) => request.change.kind === 'release')
+  const prior = isRelease && findPriorCancellation(group, key)
+  if (!prior) return
+  throw new OfficeError(
+    'change-invalid',
+    `nothing was signed, because the waiting cancellation of ${electionName(prior.record)} would undo this release. ` +
+      shell`Sign it first: psephos change sign ${group.id} ${prior.id} --key REGISTRAR.key --home DIR`,
   )
 }
 

@@ -43,7 +43,9 @@ describe('the package', () => {
       .filter((entry) => entry.isFile())
       .map((entry) => relative(dist, join(entry.parentPath, entry.name)))
     const isExpected = (name: string): boolean =>
-      /^(?:pages|desk)\//.test(name) ? /\.(?:html|js|css|svg|br)$/.test(name) : /\.(?:js|d\.ts)$/.test(name)
+      /^(?:pages|desk|operator)\//.test(name)
+        ? /\.(?:html|js|css|svg|br)$/.test(name)
+        : /\.(?:js|d\.ts)$/.test(name)
     const strange = files.filter((name) => !isExpected(name))
     assert.deepEqual(strange.sort(), [
       'bom.cdx.json',

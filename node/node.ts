@@ -2,6 +2,12 @@
  * Assembles a node from its ports (its interfaces to the outside world): clock, transport, storage,
  * randomness and logger. The daemon passes in the real implementations. Tests and simulators run the same
  * code with a manual clock and in-memory implementations.
+ *
+ * A validator signs only while three parts agree. Each tells the next through a callback:
+ * 1. `BlockSync`: the node has all blocks that it knows of (`onMayVote`).
+ * 2. `DoubleSignGate`: the node's disk is not older than its key's last signature (`onMayAct`).
+ * 3. `ClockCheck`, if the node has one: the clock is plausible (`onMayAct`).
+ * The last of them calls `setMayAct` on consensus and on the other parts that sign.
  */
 import { reasonOf, toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
@@ -261,7 +267,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     publish,
     ownTransactions,
     meter,
-    takeOver: (slot) => recovery.tryRecoverFrom(slot),
+    tryRecoverFrom: (slot) => doubleSignGate.tryRecoverFrom(slot),
   })
 
   const lastStop = await ports.guards?.loadStop()
@@ -274,7 +280,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   })
 
   const onMayAct = (mayAct: boolean): void => {
-    for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
+    for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
   }
   const clockCheck: ClockCheck | undefined =
     guardedClock &&
@@ -282,7 +288,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
       { hasKeys: (keys.validator ?? keys.trusteeSeed) !== undefined },
       { ...common, clock: guardedClock, machineTime, validatorSets, peers, onMayAct },
     )
-  const recovery: DoubleSignGate = new DoubleSignGate(network, {
+  const doubleSignGate: DoubleSignGate = new DoubleSignGate(network, {
     ...common,
     guards: ports.guards,
     findRunning: ports.findRunning,
@@ -290,7 +296,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     copies,
     consensus,
     random,
-    onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.allow(mayAct),
+    onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.setMayAct(mayAct),
     onUnlocked: () => rest.callForBlocks(),
     onCopied: () => trustee?.refreshDuties(),
   })
@@ -328,7 +334,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     consensus,
     copies,
     homeGuards: ports.guards,
-    recovery,
+    doubleSignGate,
     clockCheck,
     trustee,
     sealer,
@@ -408,7 +414,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
-  parts.recovery.applyRules()
+  parts.doubleSignGate.applyRules()
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.
   parts.heights.afterCommit(committed)
@@ -422,9 +428,9 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
 }
 
 async function startParts(parts: Parts): Promise<void> {
-  const { chain, consensus, ownTransactions, sync, rest, recovery, trustee, recheck, transport } = parts
+  const { chain, consensus, ownTransactions, sync, rest, doubleSignGate, trustee, recheck, transport } = parts
   const { clockCheck } = parts
-  const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
+  const needsAnswers = (): boolean => doubleSignGate.needsAnswers || clockCheck?.doubt !== undefined
 
   chain.onCommit((committed) => afterCommit(parts, committed))
   logChanges(chain, parts.logger)
@@ -432,7 +438,7 @@ async function startParts(parts: Parts): Promise<void> {
   ownTransactions.start()
 
   await clockCheck?.start()
-  await recovery.start()
+  await doubleSignGate.start()
   await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
@@ -447,22 +453,22 @@ async function startParts(parts: Parts): Promise<void> {
   })
 
   sync.start({
-    // Start `consensus`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
-    // considered caught up, because a faulty validator could delay that moment.
+    // Tell the gate and `recheck` as soon as the node may vote. Do not wait until the node is considered
+    // caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
-      recovery.setCaughtUp(mayVote)
-      recheck.allow(mayVote)
+      doubleSignGate.setCaughtUp(mayVote)
+      recheck.setMayAct(mayVote)
     },
     isResting: () => rest.isResting && !needsAnswers(),
     isFlowing: () => parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
     onPoll: () => {
       parts.releases?.queryNewPeers()
       clockCheck?.recheck()
-      recovery.applyRules()
+      doubleSignGate.applyRules()
     },
-    onNode: (peer, status, signal) => {
+    onPeerStatus: (peer, status, signal) => {
       clockCheck?.recordPeerTime(peer, status.time)
-      return recovery.queryPeer(peer, status, signal)
+      return doubleSignGate.queryPeer(peer, status, signal)
     },
   })
   trustee?.start()
@@ -475,7 +481,7 @@ async function stopParts(parts: Parts): Promise<void> {
   await parts.trustee?.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()
-  await parts.recovery.stop()
+  await parts.doubleSignGate.stop()
   await parts.recheck.stop()
   parts.ownTransactions.stop()
   await parts.consensus.stop()
@@ -546,7 +552,7 @@ function createCountingParts(
   }
   const trustee: Trustee | undefined =
     seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })
-  // Pause the trustee until `BlockSync` reports that the node may vote.
-  trustee?.allow(false)
+  // Pause the trustee until the node may sign (`onMayAct`).
+  trustee?.setMayAct(false)
   return { reviewer, trustee }
 }

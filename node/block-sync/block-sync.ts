@@ -65,7 +65,7 @@ export interface BlockSyncListener {
    * Called for each node that answers a status request. The callback can send that node any further requests
    * that must be answered before this node votes.
    */
-  readonly onNode: (
+  readonly onPeerStatus: (
     peer: PeerName,
     status: PeerHead & { readonly time: number },
     signal: AbortSignal,
@@ -354,7 +354,7 @@ export class BlockSync {
 
         const { height, blockId: id } = status.value
         this.#peerHeights.noteStatus(peer, status.value, askedAt)
-        await this.#listener?.onNode(peer, status.value, signal)
+        await this.#listener?.onPeerStatus(peer, status.value, signal)
         if (height > chain.height()) this.#wakeFetcher()
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
         // block to find out.

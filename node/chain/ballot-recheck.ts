@@ -57,7 +57,7 @@ export class BallotRecheck {
     this.#startIfBehind()
   }
 
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.#startIfBehind()
   }

@@ -78,7 +78,7 @@ export class CountReviewer {
     this.#dependencies = dependencies
   }
 
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.advanceReviews()
   }

@@ -108,7 +108,7 @@ export class BlockPacer {
     this.#intervalMs = computeBlockIntervalMs(transactions.length, this.#parameters(), recentBallots)
   }
 
-  awaitHeight(height: number): void {
+  setAwaitedHeight(height: number): void {
     this.#awaitedHeight = height
     this.scheduleHeight()
   }

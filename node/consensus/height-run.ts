@@ -145,7 +145,7 @@ export class HeightRun {
   async takePart(): Promise<void> {
     if (this.isOver || this.#isActive) return
     this.#isActive = true
-    this.#signer?.start()
+    this.#signer?.startRepeating()
     this.#dependencies.meter.enterConsensusStep(phaseOf(this.#state))
     await this.#carryOutEffects([])
   }
@@ -154,12 +154,12 @@ export class HeightRun {
   pause(): void {
     this.#isActive = false
     this.#dependencies.meter.enterConsensusStep(undefined)
-    this.#signer?.stop()
+    this.#signer?.stopRepeating()
   }
 
   end(): void {
     this.#isActive = false
-    this.#signer?.stop()
+    this.#signer?.stopRepeating()
     this.#roundTimer?.cancel()
     this.#ended.abort()
   }
@@ -287,7 +287,7 @@ export class HeightRun {
         // Sign nothing if this height is already final. A peer may have delivered the final block while the
         // current input was being processed, and this `HeightRun` cannot end until that input is done.
         const isFinal = this.#dependencies.chain.height() >= this.height
-        const message = isFinal ? undefined : await this.#signer.sign(request.draft)
+        const message = isFinal ? undefined : await this.#signer.signAndPublish(request.draft)
         if (message === undefined) this.#pendingEffects.drop(request)
         return message
       }
@@ -315,7 +315,7 @@ export class HeightRun {
   }
 
   async #buildBlock(round: number): Promise<void> {
-    const block = await this.#dependencies.proposer.propose()
+    const block = await this.#dependencies.proposer.buildBlock()
     this.#dependencies.enqueue(async () => {
       await this.feed({ type: 'blockBuilt', round, blockId: block.id }, block)
     })

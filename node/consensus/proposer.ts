@@ -43,7 +43,7 @@ export class Proposer {
    * Builds the next block. If the ledger rejects a transaction permanently, removes that transaction from the
    * mempool.
    */
-  async propose(): Promise<ExecutedBlock> {
+  async buildBlock(): Promise<ExecutedBlock> {
     const { chain, mempool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.flush()

@@ -50,7 +50,7 @@ export interface ConsensusReactorDependencies
   readonly sync: BlockSync
   readonly transport: Transport
   readonly ownTransactions: OwnTransactions
-  readonly takeOver: TwinDetectorDependencies['takeOver']
+  readonly tryRecoverFrom: TwinDetectorDependencies['tryRecoverFrom']
 }
 
 export class ConsensusReactor {
@@ -63,8 +63,8 @@ export class ConsensusReactor {
   readonly #assembly: BlockAssembly
   readonly #preparedFetches: PreparedFetches
   readonly #runner: ConsensusRunner
-  /** When each message was last forwarded, by the hash of the message without its envelope. */
-  readonly #passedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
+  /** When each message was last fed to the runner, by the hash of the message without its envelope. */
+  readonly #fedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
   readonly #knownStatements = new KnownStatements()
   readonly #peerLimits: PeerRateLimits
   readonly #signerLimits: SignerRateLimits
@@ -108,14 +108,14 @@ export class ConsensusReactor {
     })
   }
 
-  /** Recovers the current height from the WAL. The node sends no vote until `allow(true)` is called. */
+  /** Recovers the current height from the WAL. The node sends no vote until `setMayAct(true)` is called. */
   async start(store: Pick<ChainStore, 'height' | 'loadBlock'>): Promise<void> {
     await this.#latestVotes.loadRecentVotes(store, this.#dependencies.wal)
     await this.#runner.start()
   }
 
   /** Turns this node's voting on or off. */
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#runner.allowVoting(isAllowed)
     if (isAllowed) this.#acceptance?.submit()
   }
@@ -141,8 +141,8 @@ export class ConsensusReactor {
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
     const hash = sha256Hex(envelope.value.message)
-    const passedAt = this.#passedAt.get(hash)
-    if (passedAt !== undefined && clock.monotonic() - passedAt < REPEAT_INTERVAL_MS) return 'ignore'
+    const fedAt = this.#fedAt.get(hash)
+    if (fedAt !== undefined && clock.monotonic() - fedAt < REPEAT_INTERVAL_MS) return 'ignore'
 
     const decoded = decodeMessage(envelope.value.message)
     if (!decoded.ok) return 'reject'
@@ -272,7 +272,7 @@ export class ConsensusReactor {
     round: number,
   ): Promise<ValidationResult> {
     const { signed } = message
-    this.#passedAt.set(hash, this.#dependencies.clock.monotonic())
+    this.#fedAt.set(hash, this.#dependencies.clock.monotonic())
     this.#latestVotes.noteHeard(signed)
 
     const outcome = await this.#runner.receive(message, block)
@@ -285,6 +285,7 @@ export class ConsensusReactor {
     this.#twinDetector.checkEvidence(evidence)
   }
 
+  /** Fills in a block's transactions. Returns false if they are wrong, and undefined if some are missing. */
   completeBlock(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     return this.#assembly.complete(block, from)
   }

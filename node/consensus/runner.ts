@@ -61,7 +61,7 @@ export class ConsensusRunner {
       chain,
       workDueAt: () => mempool.blockDueAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
-      onWork: (height) => this.#announceWork(height),
+      onWork: (height) => this.#beginHeight(height),
     })
 
     rest.onWake(() => this.#pacer.scheduleHeight())
@@ -107,7 +107,7 @@ export class ConsensusRunner {
     return this.#isAllowed
   }
 
-  #announceWork(height: number): void {
+  #beginHeight(height: number): void {
     void this.#enqueue(async () => {
       if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
     })
@@ -260,7 +260,7 @@ export class ConsensusRunner {
     if (run === undefined || run.isOver) return
     await run.takePart()
 
-    this.#pacer.awaitHeight(run.height)
+    this.#pacer.setAwaitedHeight(run.height)
     for (const { message, block } of this.#futureMessages.take(run.height)) {
       await run.feed({ type: 'message', message }, block)
     }

@@ -34,7 +34,7 @@ export interface TwinDetectorDependencies {
   readonly transport: Transport
   readonly logger: Logger
   /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
-  readonly takeOver: (slot: SigningSlot) => boolean
+  readonly tryRecoverFrom: (slot: SigningSlot) => boolean
   /** Called with a fatal error. The function must stop the node immediately. */
   readonly onFailure: (error: NodeError) => void
 }
@@ -80,7 +80,7 @@ export class TwinDetector {
     const highest = this.#highestHeard
     if (highest === undefined || compareSlots(slot, slotOf(highest)) > 0) this.#highestHeard = statement
 
-    if (this.#isUnknown(statement) && !this.#dependencies.takeOver(slot)) this.#stopNode(slot)
+    if (this.#isUnknown(statement) && !this.#dependencies.tryRecoverFrom(slot)) this.#stopNode(slot)
   }
 
   /**

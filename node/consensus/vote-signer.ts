@@ -61,7 +61,7 @@ export class VoteSigner {
    * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
    * this validator signed a later statement before a crash.
    */
-  async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
+  async signAndPublish(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
     const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
@@ -99,7 +99,7 @@ export class VoteSigner {
   }
 
   /** Starts to repeat our latest messages, twice a round. */
-  start(): void {
+  startRepeating(): void {
     this.#timer?.cancel()
     this.#timer = this.#dependencies.clock.setTimer(this.#options.timing.roundTimeoutMs / 2, () => {
       const rounds = [...this.#ownMessages.values()].map((message) => message.signed.statement.round)
@@ -110,11 +110,11 @@ export class VoteSigner {
         if (message.signed.statement.round < latestRound - 1) this.#ownMessages.delete(key)
         else this.repeat(message)
       }
-      this.start()
+      this.startRepeating()
     })
   }
 
-  stop(): void {
+  stopRepeating(): void {
     this.#timer?.cancel()
     this.#timer = undefined
   }

@@ -63,7 +63,8 @@ async function receiveTransactions(
   // for each peer. So a node reads transactions no faster than it can verify them.
   await mempool.waitForRoom()
   await transport.takeTurn?.(from, 'transactions')
-  const outcomes = await mempool.addMany(batch.value, from, false)
+  const isOurs = false
+  const outcomes = await mempool.addMany(batch.value, from, isOurs)
 
   const invalid = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,

@@ -26,7 +26,7 @@ export interface OwnTransactionsDependencies {
   /**
    * The mempool of waiting transactions. A transaction that is no longer in the mempool is not sent again.
    */
-  readonly mempool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
+  readonly mempool: Pick<Mempool, 'findWaiting' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
 
@@ -143,7 +143,7 @@ export class OwnTransactions {
     let settled = 0
     let newestSettledAt = Number.NEGATIVE_INFINITY
     for (const [id, { firstAt }] of this.#sent) {
-      if (mempool.get(id) !== undefined) continue
+      if (mempool.findWaiting(id) !== undefined) continue
       this.#sent.delete(id)
       settled++
       newestSettledAt = Math.max(newestSettledAt, firstAt)
@@ -155,7 +155,7 @@ export class OwnTransactions {
       if (due.length >= Math.min(max, MAX_REPUBLISHED_TRANSACTIONS)) break
       const mayBeLost = settled === 0 || firstAt <= newestSettledAt
       if (!mayBeLost || at + pauseMs > now) continue
-      const entry = mempool.get(id)
+      const entry = mempool.findWaiting(id)
       assert(entry !== undefined, 'settled transactions were removed above')
       due.push(entry)
     }

@@ -75,7 +75,7 @@ export class ClockCheck {
   }
 
   /** Records whether the node's other guards let it sign. */
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.#applyRules()
   }

@@ -188,7 +188,7 @@ interface Sources extends VitalsSources {
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
-  readonly recovery: DoubleSignGate
+  readonly doubleSignGate: DoubleSignGate
 }
 
 const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
@@ -217,7 +217,8 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
 }
 
 export function buildDiagnostics(sources: Sources): Diagnostics {
-  const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, recovery } = sources
+  const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, doubleSignGate } =
+    sources
   const state = chain.state()
   const heightReport = consensus.reportHeight()?.report
   const waitingElections = listWaitingElections(state)
@@ -227,7 +228,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
   const situations = listConditions({
     timing: genesis.parameters,
     vitals,
-    restored: recovery.waiting,
+    restored: doubleSignGate.waiting,
     report: heightReport,
     isBehindWal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
@@ -263,8 +264,8 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: recovery.copies().map((copy) => assessCopy(copy, vitals)),
-    awaitsConsent: recovery.awaitsConsent,
+    liveCopies: doubleSignGate.copies().map((copy) => assessCopy(copy, vitals)),
+    awaitsConsent: doubleSignGate.awaitsConsent,
     nearLimits: measureLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifying },
     ...summariseElections(state),

@@ -96,7 +96,7 @@ export class RestScheduler {
   }
 
   /** Turns this node's pulses on or off, together with its voting. */
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.callForBlocks()
   }

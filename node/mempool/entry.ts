@@ -75,7 +75,7 @@ export function keepAcceleratorIfSizeFits(
  * it. They must also be ballots of different voters in one election, because such ballots leave the mempool
  * at about the same time.
  */
-export function mayShareMessage(entries: readonly MempoolEntry[]): boolean {
+export function mayKeepMessageBuffer(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
 

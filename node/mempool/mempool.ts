@@ -4,6 +4,11 @@
  * the ledger's cheap rules. Only then does a transaction enter the bounded queue in which proofs are verified
  * (T10). The mempool tells the chain which ballots it has verified, so a ballot is not verified again when it
  * is proposed or executed.
+ *
+ * A transaction goes through `addMany`, `#precheck`, `verification.ts` and `#admitOrRefuse`, and then waits in
+ * `transaction-store.ts`. `onAdded` tells `../consensus/runner.ts` that a block is due. The proposer takes the
+ * transaction with `selectCandidates`, and `afterCommit` removes it once `../chain/chain.ts` has stored the
+ * block.
  */
 import { assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -20,7 +25,7 @@ import {
   keepAcceleratorIfSizeFits,
   type MempoolEntry,
   type MempoolOutcome,
-  mayShareMessage,
+  mayKeepMessageBuffer,
   type QuotaClaim,
   slotOf,
   withAccelerator,
@@ -82,7 +87,7 @@ export class Mempool {
     this.#store = new MempoolStore({ ...LIMITS, ...options }, dependencies)
     this.#space = this.#store.space
     this.#rateLimits = new TransactionRateLimits(this.#space.minimum.count, dependencies.clock)
-    this.#chain.setVerifiedLookup((id) => this.get(id)?.transaction.kind === 'ballot')
+    this.#chain.setVerifiedLookup((id) => this.findWaiting(id)?.transaction.kind === 'ballot')
   }
 
   get size(): number {
@@ -155,7 +160,8 @@ export class Mempool {
     this.#store.onAdopted(listener)
   }
 
-  get(id: string): MempoolEntry | undefined {
+  /** Finds a transaction that is verified and waits for a block. */
+  findWaiting(id: string): MempoolEntry | undefined {
     return this.#store.find(id)?.link?.value
   }
 
@@ -213,6 +219,7 @@ export class Mempool {
   /**
    * Offers encoded transactions to the mempool, and returns their outcomes in order. The transactions count
    * towards the rate limit of the peer `from`. `from` is undefined for this node's own transactions.
+   * `isOurs` means that they come from a client or from this node, which must then gossip them.
    */
   addMany(
     transactions: readonly OfferedTransaction[],
@@ -296,6 +303,8 @@ export class Mempool {
   ): PrecheckResult {
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     const hasRoom = isWithinRate && this.#space.hasRoomToVerify(transaction, bytes.length, from, isOurs)
+
+    // Without common room, the transaction can still use its group's minimum, which is guaranteed (`space.ts`).
     const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumGroup !== undefined) {
       const hasMinimum = this.#space.hasGuaranteedRoom(minimumGroup, from)
@@ -312,7 +321,8 @@ export class Mempool {
     const { id } = decoded
     const earlier = this.#store.find(id)
     if (isOurs && earlier !== undefined) this.#store.adoptForGossip(earlier)
-    const knownOutcome = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
+    const isWaiting = earlier?.link !== undefined
+    const knownOutcome = isWaiting ? KNOWN : this.#refused.get(id)
     if (knownOutcome !== undefined) return knownOutcome
     if (earlier !== undefined) return { duplicateOf: earlier }
 
@@ -348,15 +358,15 @@ export class Mempool {
     results: readonly TransactionVerification[],
     from: string | undefined,
   ): void {
-    const sharesMessage =
+    const keepsMessageBuffer =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
       batch.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
-      mayShareMessage(batch.map(({ entry }) => entry))
+      mayKeepMessageBuffer(batch.map(({ entry }) => entry))
 
     for (const [i, held] of batch.entries()) {
       const result = results[i]
       assert(result !== undefined, 'each transaction has a result')
-      held.outcome = this.#admitOrRefuse(held, result, from, sharesMessage)
+      held.outcome = this.#admitOrRefuse(held, result, from, keepsMessageBuffer)
     }
   }
 
@@ -365,10 +375,10 @@ export class Mempool {
     held: HeldTransaction,
     verification: TransactionVerification,
     from: TransactionSender,
-    sharesMessage: boolean,
+    keepsMessageBuffer: boolean,
   ): MempoolOutcome {
     const { fault } = verification
-    const entry = sharesMessage ? held.entry : this.#space.markRepeat(held.entry)
+    const entry = keepsMessageBuffer ? held.entry : this.#space.markRepeat(held.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
 
     const hasNewBlock = this.#chain.height() !== held.height
@@ -378,7 +388,7 @@ export class Mempool {
 
     if (outcome.code === 'accepted') {
       const accelerator = verification.accelerator === 'right' ? entry.accelerator : verification.made
-      const kept = sharesMessage
+      const kept = keepsMessageBuffer
         ? withAccelerator(entry, accelerator)
         : copyEntry(entry, accelerator, this.#findElection)
       this.#store.addVerified(held, kept)

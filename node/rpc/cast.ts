@@ -25,7 +25,7 @@ import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.t
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
-  readonly mempool: Pick<Mempool, 'get' | 'blockDueAt'>
+  readonly mempool: Pick<Mempool, 'findWaiting' | 'blockDueAt'>
   readonly submissions: Pick<SubmissionQueue, 'submit'>
   readonly slackMs: () => number
 }
@@ -45,10 +45,10 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
 
     const id = toHex(computeReplacingBallotId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
-      mempool.get(id) === undefined || clock.monotonic() >= deadline || signal.aborted
+      mempool.findWaiting(id) === undefined || clock.monotonic() >= deadline || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
     // by naming a ballot that stays in the mempool.
-    const entry = mempool.get(id)
+    const entry = mempool.findWaiting(id)
     const isDue =
       entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.blockDueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)

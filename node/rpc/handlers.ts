@@ -57,7 +57,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
   readonly copies: Pick<LiveCopies, 'noteMissing'>
-  readonly recovery: { readonly mayAct: boolean }
+  readonly doubleSignGate: { readonly mayAct: boolean }
   readonly envelopes: EnvelopeHandler
   readonly diagnostics: () => Diagnostics
 }
@@ -213,7 +213,7 @@ function serveNode(dependencies: RpcDependencies): void {
     const { nonce } = requireWellFormed(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
     const self = validatorSets.selfAt(head.height + 1)
-    const isCurrent = sync.isCaughtUp && dependencies.recovery.mayAct
+    const isCurrent = sync.isCaughtUp && dependencies.doubleSignGate.mayAct
     if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.last(), head.height)) return
 
     // The certificate is missing while the last block is damaged.

@@ -161,7 +161,7 @@ export function createChainBoard({
       return decoded?.ok === true ? decoded.value : undefined
     },
     submit: (bytes) => mempool.add(bytes, undefined, true),
-    isWaiting: (id) => mempool.get(id) !== undefined,
+    isWaiting: (id) => mempool.findWaiting(id) !== undefined,
     hasLeft: async (publicKey) => hasLeftOffice(chain.state(), 'trustee', publicKey, chain.height() + 1),
   }
 }

@@ -133,7 +133,7 @@ export class Trustee {
    * Allows or forbids the trustee to act. Acting is allowed by default. A node forbids it while the node's
    * chain might be out of date.
    */
-  allow(isAllowed: boolean): void {
+  setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
     this.refreshDuties()
   }

@@ -248,7 +248,7 @@ describe('a count that has failed', () => {
     ledger.runUntil(chain, draft.closesAt + 2000)
     const record = ledger.recordOf(chain, uuid)
     assert.deepEqual([statusOf(record), record.review?.waiting.length], ['failed', 1])
-    reviewer.allow(true)
+    reviewer.setMayAct(true)
     await clock.advance(60_000)
     await reviewer.stop()
     assert.equal(jobs, 0)

@@ -176,7 +176,8 @@ describe('gossip at a node', () => {
     await network.run(50)
     for (const { node } of network.running.values()) {
       assert.ok(
-        node.mempool.get(toHex(ballotId(good))) !== undefined || node.chain.isVerified(toHex(ballotId(good))),
+        node.mempool.findWaiting(toHex(ballotId(good))) !== undefined ||
+          node.chain.isVerified(toHex(ballotId(good))),
       )
     }
     for (let seed = 0; seed < 6; seed++) {

@@ -14,16 +14,16 @@ export const RESTS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: '    this.#pacer.awaitHeight(run.height)',
+        find: '    this.#pacer.setAwaitedHeight(run.height)',
         replace: `    const { rest, proposer } = this.#dependencies
-    if (rest.isResting) proposer.held = await proposer.propose()
-    this.#pacer.awaitHeight(run.height)`,
+    if (rest.isResting) proposer.held = await proposer.buildBlock()
+    this.#pacer.setAwaitedHeight(run.height)`,
       },
       {
         file: 'node/consensus/proposer.ts',
-        find: '  async propose(): Promise<ExecutedBlock> {',
+        find: '  async buildBlock(): Promise<ExecutedBlock> {',
         replace: `  held: ExecutedBlock | undefined
-  async propose(): Promise<ExecutedBlock> {
+  async buildBlock(): Promise<ExecutedBlock> {
     if (this.held?.header.height === this.#dependencies.chain.height()) return this.held`,
       },
       {

@@ -48,7 +48,7 @@ function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
 describe('the pace of blocks', () => {
   it('is the heartbeat when there is nothing to do', async () => {
     const { on, pace, works } = await aPace()
-    pace.awaitHeight(1)
+    pace.setAwaitedHeight(1)
     await on.clock.advance(999)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -59,7 +59,7 @@ describe('the pace of blocks', () => {
 
   it('is the block interval when something waits, and at once when that is over', async () => {
     const { on, pace, works, waiting } = await aPace()
-    pace.awaitHeight(1)
+    pace.setAwaitedHeight(1)
     await on.clock.advance(50)
     waiting.isThere = true
     pace.scheduleHeight()
@@ -69,7 +69,7 @@ describe('the pace of blocks', () => {
     assert.deepEqual(works, [[1, 100]])
     await on.extend([])
     await on.clock.advance(300)
-    pace.awaitHeight(2)
+    pace.setAwaitedHeight(2)
     assert.deepEqual(works.at(-1), [2, 300])
   })
 
@@ -85,7 +85,7 @@ describe('the pace of blocks', () => {
       await on.clock.advance(tookMs)
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
-      pace.awaitHeight(2)
+      pace.setAwaitedHeight(2)
       await on.clock.advance(waitMs - 1)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
@@ -103,7 +103,7 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(2000, bytes) })
-      pace.awaitHeight(2)
+      pace.setAwaitedHeight(2)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[2, waitMs]])
     }
@@ -112,7 +112,7 @@ describe('the pace of blocks', () => {
   for (const jumpMs of [-600_000, 600_000])
     it(`does not change when the wall clock jumps by ${jumpMs / 60_000} minutes`, async () => {
       const { on, pace, works, waiting } = await aPace()
-      pace.awaitHeight(1)
+      pace.setAwaitedHeight(1)
       on.clock.jump(jumpMs)
       waiting.isThere = true
       pace.scheduleHeight()
@@ -129,7 +129,7 @@ describe('the pace of blocks', () => {
     await on.extend([first])
     assert.equal(findNextOpeningOrClosing(elections(on.chain.state())), draft.opensAt)
     await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
-    pace.awaitHeight(on.chain.height() + 1)
+    pace.setAwaitedHeight(on.chain.height() + 1)
     await on.clock.advance(400)
     assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
     await on.extend([])
@@ -154,7 +154,7 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
-      pace.awaitHeight(4)
+      pace.setAwaitedHeight(4)
       assert.equal(pace.slackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[4, waitMs]])
@@ -177,7 +177,7 @@ describe('the pace of blocks', () => {
     await on.extend([first])
     await on.extend([...keys, ...chunks])
     const interval = 100 + keys.length + chunks.length
-    pace.awaitHeight(3)
+    pace.setAwaitedHeight(3)
     await on.clock.advance(interval - 1)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -200,7 +200,7 @@ describe('the pace of blocks', () => {
       await on.extend([])
       pace.afterCommit({ block })
       const before = works.length
-      pace.awaitHeight(on.chain.height() + 1)
+      pace.setAwaitedHeight(on.chain.height() + 1)
       while (works.length === before) await on.clock.advance(1)
       return works[before]![1]
     }
@@ -213,7 +213,7 @@ describe('the pace of blocks', () => {
 
   it('does not begin a height that is not the next one', async () => {
     const { on, pace, works } = await aPace()
-    pace.awaitHeight(2)
+    pace.setAwaitedHeight(2)
     await on.clock.advance(5000)
     assert.deepEqual(works, [])
   })

@@ -35,7 +35,7 @@ describe('a proposer', () => {
       clock,
       ownTransactions: { flush: () => {} },
     })
-    const size = async (): Promise<number> => (await proposer.propose()).transactions.length
+    const size = async (): Promise<number> => (await proposer.buildBlock()).transactions.length
     assert.equal(await size(), voters)
     tookMs = 500
     assert.equal(await size(), voters)
@@ -57,11 +57,11 @@ describe('a proposer', () => {
       true,
     )
     const proposer = new Proposer(() => TIMES, { ...on, ownTransactions: { flush: () => {} } })
-    const block = await proposer.propose()
+    const block = await proposer.buildBlock()
     assert.equal(block.transactions.length, voters)
     const sizeAfter = async (tookMs: number, round: number): Promise<number> => {
       proposer.afterCommit({ block, round }, on.clock.monotonic() - tookMs)
-      return (await proposer.propose()).transactions.length
+      return (await proposer.buildBlock()).transactions.length
     }
     assert.equal(await sizeAfter(1000, 0), voters / 2)
     assert.equal(await sizeAfter(60_000, 0), MIN_PROPOSED_TRANSACTIONS)
@@ -73,7 +73,7 @@ describe('a proposer', () => {
     await sizeAfter(60_000, 0)
     for (const tookMs of [100, 60_000]) {
       proposer.afterCommit({ block: small, round: 0 }, on.clock.monotonic() - tookMs)
-      assert.equal((await proposer.propose()).transactions.length, voters, 'a small block only raises it')
+      assert.equal((await proposer.buildBlock()).transactions.length, voters, 'a small block only raises it')
     }
   })
 })

@@ -66,7 +66,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
       lastSigned: record,
       transport,
       logger: SILENT,
-      takeOver: () => false,
+      tryRecoverFrom: () => false,
       onFailure: (error) => failures.push(error),
     },
   )

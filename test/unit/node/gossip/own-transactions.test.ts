@@ -33,7 +33,7 @@ function anOutlet(): Outlet {
   const sent: (readonly OfferedTransaction[])[] = []
   let add: Outlet['add'] = () => {}
   const mempool: ConstructorParameters<typeof OwnTransactions>[0]['mempool'] = {
-    get: (id) => waiting.get(id),
+    findWaiting: (id) => waiting.get(id),
     onAdded: (listener) => {
       add = listener
     },

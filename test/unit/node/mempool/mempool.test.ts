@@ -55,7 +55,7 @@ describe('the mempool', () => {
     message.set(bytes, 7)
     assert.equal((await on.mempool.add(message.subarray(7, 7 + bytes.length), 'a', false)).code, 'accepted')
     message.fill(0)
-    const kept = on.mempool.get(id)!
+    const kept = on.mempool.findWaiting(id)!
     assert.equal(kept.bytes.buffer.byteLength, bytes.length)
     assert.deepEqual([kept.bytes, encodeTransaction(kept.transaction)], [bytes, bytes])
   })
@@ -368,7 +368,7 @@ describe('the mempool', () => {
     await on.mempool.addMany([ours], undefined, true)
     await on.mempool.addMany([heard], 'a', false)
     assert.deepEqual(
-      [ours, heard].map(({ id }) => on.mempool.get(id)?.accelerator),
+      [ours, heard].map(({ id }) => on.mempool.findWaiting(id)?.accelerator),
       [Uint8Array.of(7), undefined],
     )
   })
@@ -393,7 +393,7 @@ describe('the mempool', () => {
       ],
     )
     assert.deepEqual(
-      ballots.map(({ id }) => on.mempool.get(id)?.accelerator),
+      ballots.map(({ id }) => on.mempool.findWaiting(id)?.accelerator),
       [Uint8Array.of(0), undefined, undefined],
     )
     // Three transactions and what the wrong accelerator cost are gone.
@@ -422,7 +422,7 @@ describe('the mempool', () => {
     const { bytes, id } = ballotOn(on, uuid, 0)
     assert.equal(on.mempool.find(id), undefined)
     const adding = on.mempool.add(bytes, 'a', false)
-    assert.equal(on.mempool.get(id), undefined)
+    assert.equal(on.mempool.findWaiting(id), undefined)
     assert.deepEqual(on.mempool.find(id)?.bytes, bytes)
     assert.equal(
       on.mempool.find(id),

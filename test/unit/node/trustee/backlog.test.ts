@@ -82,7 +82,7 @@ describe('a trustee with a backlog of decryptions', () => {
     let sent: number | undefined
     decryptions.record = (one) => {
       if (one.election === UUIDS[2]) {
-        trustee.allow(false)
+        trustee.setMayAct(false)
         sent = waitingOn(on).length
       }
       return record(one)
@@ -90,7 +90,7 @@ describe('a trustee with a backlog of decryptions', () => {
     const trustee = startTrusteeOn(on, 'A', { decryptions })
     await on.clock.settle()
     assert.equal(waitingOn(on).length, sent)
-    trustee.allow(true)
+    trustee.setMayAct(true)
     await finaliseWaiting(on)
     assertCounted(on)
   })

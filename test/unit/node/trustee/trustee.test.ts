@@ -260,11 +260,11 @@ describe('the trustee', () => {
   it('does nothing while it may not act, and then what is to be done', async () => {
     const on = await aNodeChain()
     const trustee = startTrusteeOn(on, 'A')
-    trustee.allow(false)
+    trustee.setMayAct(false)
     await aDraftOn(on, ABC)
     await on.clock.advance(3 * RETRY_MS)
     assert.deepEqual(waitingOn(on), [])
-    trustee.allow(true)
+    trustee.setMayAct(true)
     await on.clock.settle()
     assert.equal(waitingOf(on, 'A').kind, 'ceremonyCertificate')
     await trustee.stop()

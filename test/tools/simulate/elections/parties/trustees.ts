@@ -28,7 +28,7 @@ export function startTrustees(world: ElectionWorld, dice: Dice): PartyStep {
   const reviewers = world.plan.isReviewed ? VALIDATORS.map((name) => startReviewer(world, name)) : []
   const trustees = [...mandatory, ...members].map((name) => startTrustee(world, name, reviewers[0]))
   return () => {
-    for (const reviewer of reviewers) reviewer.allow(true)
+    for (const reviewer of reviewers) reviewer.setMayAct(true)
     // The order decides whose decryptions are needed.
     const first = dice.between(0, trustees.length - 1)
     for (const trustee of [...trustees.slice(first), ...trustees.slice(0, first)]) trustee.refreshDuties()

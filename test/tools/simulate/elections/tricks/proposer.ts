@@ -19,7 +19,7 @@ export const proposer: Trick = {
         if (kept.length < candidates.length) world.stayAwake()
         const all = [...world.seen.values()]
         const neverFinal = all.filter(
-          ({ id }) => !world.site.final.has(id) && !world.site.node.mempool.get(id),
+          ({ id }) => !world.site.final.has(id) && !world.site.node.mempool.findWaiting(id),
         )
         const smuggled = [...neverFinal.slice(-MAX_SMUGGLED), ...choose(dice, all, MAX_SMUGGLED)]
         return [...kept, ...smuggled]

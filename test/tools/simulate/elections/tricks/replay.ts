@@ -15,7 +15,7 @@ export const replay: Trick = {
         const all = [...world.seen.values()].filter(({ id }) => (times.get(id) ?? 0) < MAX_REPLAYS)
         const promising = all.filter(
           ({ id, transaction }) =>
-            world.site.node.mempool.get(id) === undefined &&
+            world.site.node.mempool.findWaiting(id) === undefined &&
             checkTransaction(world.state, transaction, world.clock.now()).ok,
         )
         const any = all.length === 0 ? [] : [dice.pick(all)]

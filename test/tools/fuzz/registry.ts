@@ -67,6 +67,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/reading/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
   'node/system/log/writer.ts openStderr': 'nothing: it only writes',
   'node/system/process/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
+  'node/system/time/machine-time.ts parseNtpState': 'nothing foreign: two lines from timedatectl',
   'apps/office/plans/changes/subjects.ts readGroupForActs': 'decodeElectionProof',
   'apps/desk/model/listing.ts readOutline': 'decodeElectionProof',
   'apps/desk/model/listing.ts readListedGroups': 'decodeElectionProof',

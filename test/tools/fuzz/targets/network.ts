@@ -450,6 +450,15 @@ export function responses(): readonly FuzzTarget[] {
       },
       (text) => declared(NetworkError, () => parseAddress(text)),
     ),
+    ofText(
+      {
+        name: 'id as the subject of a request',
+        covers: 'network/messages/queries.ts decodeIdSubject',
+        form: 'text',
+        samples: [network.encodeIdSubject(hash(1))],
+      },
+      (text) => network.decodeIdSubject(text),
+    ),
   ]
 }
 

@@ -43,13 +43,13 @@ export {
   unlessUnknown,
 } from './error.ts'
 export {
+  checkpointHeadOrGenesis,
   compareCheckpoints,
   lastValidatorChangeOf,
   NO_CHANGES,
-  trustedStart,
   verifyAgainstCheckpoint,
 } from './light/checkpoint.ts'
-export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
+export { encodeCheckpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
 export { encodeForkFile, verifyForkFile } from './light/fork-file.ts'
 export {
   type Checkpoint,
@@ -107,7 +107,12 @@ export * from './records/trustees.ts'
 export type * from './records/types.ts'
 export * from './result/index.ts'
 export { createSemaphore } from './rpc/semaphore.ts'
-export { knownValidators, pageAt, validatorAddresses, validatorPages } from './rpc/validator-addresses.ts'
+export {
+  checkpointOrGenesisValidators,
+  interleaveValidatorAddresses,
+  listValidatorPageUrls,
+  multiaddrToPageUrl,
+} from './rpc/validator-addresses.ts'
 export type * from './types.ts'
 export { type BallotName, ballotName, isBallotName, parseBallotName } from './voting/ballot-name.ts'
 export { verifyChallenge } from './voting/challenge.ts'

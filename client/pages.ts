@@ -5,7 +5,7 @@
 import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'
 import { isWebAddress } from '../network/index.ts'
-import { openSharedDatabase } from '../storage/browser.ts'
+import { openSharedIndexedDatabase } from '../storage/browser.ts'
 import type * as api from './api.ts'
 import { SECRETS_WAIT_MS } from './limits.ts'
 import { type ClientPlatform, openLightClient, openVoter } from './voter.ts'
@@ -22,7 +22,7 @@ const BROWSER: ClientPlatform = {
   createTransport: createPageTransport,
   // No Web Locks here, because a lock would stop a second tab from opening the store. Sharing is safe: each
   // write is one transaction, and each entry is checked when it is read.
-  openDatabase: openSharedDatabase,
+  openDatabase: openSharedIndexedDatabase,
   // Without the WebAssembly kernel, the first multiplication by a secret scalar takes half a second on a
   // phone. The wait for the kernel is limited, because the web server may never send it.
   loadSecrets: (needsBoth = false) =>

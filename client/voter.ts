@@ -18,7 +18,7 @@ import {
   parseGenesis,
   provisionsOf,
 } from '../core/ledger/index.ts'
-import { webAddress } from '../network/index.ts'
+import { normaliseWebAddress } from '../network/index.ts'
 import type { Database } from '../storage/index.ts'
 import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, Voter } from './api.ts'
 import { type ConnectDependencies, connect } from './connection/connect.ts'
@@ -38,7 +38,7 @@ import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
 import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
 import type { CertifiedElectionList } from './queries/elections.ts'
 import { readExchanges } from './queries/exchanges.ts'
-import { knownValidators, validatorAddresses } from './rpc/validator-addresses.ts'
+import { checkpointOrGenesisValidators, interleaveValidatorAddresses } from './rpc/validator-addresses.ts'
 import type { CertifiedElection, TrustRoot } from './types.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
@@ -274,7 +274,7 @@ async function openSession(
 ) {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
-  const named = peers ?? validatorAddresses(knownValidators(trust))
+  const named = peers ?? interleaveValidatorAddresses(checkpointOrGenesisValidators(trust))
   const dialled = named.filter(canDial)
   if (dialled.length === 0)
     throw new PsephosError(
@@ -288,7 +288,7 @@ async function openSession(
       peers: dialled,
       canDial: peers === undefined ? canDial : undefined,
       trustingPeriodMs,
-      ownNode: ownNode && (webAddress(ownNode) ?? ownNode),
+      ownNode: ownNode && (normaliseWebAddress(ownNode) ?? ownNode),
     },
     {
       wallClock: () => Date.now(),

@@ -4,9 +4,9 @@
  * local state, so all validators reach the same result.
  */
 import { maxFaulty, proposerOf, quorum } from './quorum.ts'
-import { preparedKey, type State } from './state.ts'
+import { preparedCertificateKey, type State } from './state.ts'
 import type { BlockId, Message, Signed } from './types.ts'
-import { countDistinct, sortByValidator, votesOf } from './vote-counting.ts'
+import { countDistinctSigners, sortByValidator, votesOf } from './vote-counting.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
 
@@ -52,7 +52,7 @@ export function findProposalError(message: Message & { kind: 'proposal' }, n: nu
       return 'a round change prepared in a round that is not below the new one'
     }
   }
-  const count = countDistinct(roundChanges, n)
+  const count = countDistinctSigners(roundChanges, n)
   if (count < quorum(n)) return `${count} round changes, ${quorum(n)} needed`
 
   const highest = findHighestPrepared(roundChanges)
@@ -94,7 +94,7 @@ export function buildJustification(state: State, round: number): Justification |
   const roundChanges = sortByValidator(witness === undefined ? others : [witness, ...others])
   return {
     roundChanges,
-    prepares: state.certificates.get(preparedKey(highest)) ?? [],
+    prepares: state.certificates.get(preparedCertificateKey(highest)) ?? [],
     blockId: highest.blockId,
   }
 }
@@ -126,7 +126,7 @@ export function findRoundToFollow(state: State): number | undefined {
  * Whether a quorum of validators is known to have asked for this round or a higher one [R13]. Always true for
  * round 0.
  */
-export function hasSupport(state: State, round: number): boolean {
+export function hasQuorumReachedRound(state: State, round: number): boolean {
   return round === 0 || state.askedRounds.filter((asked) => asked >= round).length >= quorum(state.n)
 }
 
@@ -139,6 +139,6 @@ function findCertificateError(
   for (const { statement: vote } of prepares)
     if (vote.height !== height || vote.round !== claim.round || vote.blockId !== claim.blockId)
       return 'a prepare for something else than the prepared block'
-  const count = countDistinct(prepares, n)
+  const count = countDistinctSigners(prepares, n)
   return count < quorum(n) ? `${count} prepares, ${quorum(n)} needed` : undefined
 }

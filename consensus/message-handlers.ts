@@ -1,21 +1,21 @@
 /** Handles received proposals [R6], prepares and commits [R11]. */
 import { findProposalError } from './justification.ts'
 import { MAX_ROUNDS_AHEAD } from './limits.ts'
-import { isSigned } from './message.ts'
+import { isStatementOfKind } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import type { RoundVotes } from './state.ts'
 import {
-  admitStatement,
   beginHeight,
+  checkStatementIsFirstInSlot,
   enterRound,
-  fire,
   noteRequestedRound,
+  recordBlockCheckStatus,
+  recordFiredRules,
   refuseMessage,
-  rememberBlock,
   type StepContext,
 } from './step-context.ts'
 import type { Certificate, Message, Signed } from './types.ts'
-import { findQuorumBlock, votesOf, withEntry, withVotes } from './vote-counting.ts'
+import { copyMapWithEntry, findQuorumBlock, votesOf, withRoundVotes } from './vote-counting.ts'
 
 /**
  * Accepts the first justified proposal of a round. The round may be any distance ahead of ours, because the
@@ -40,8 +40,8 @@ export function onProposal(
     return
   }
 
-  if (!admitStatement(context, signed)) return
-  fire(context, 'R2', 'R6')
+  if (!checkStatementIsFirstInSlot(context, signed)) return
+  recordFiredRules(context, 'R2', 'R6')
   const error = findProposalError(message, n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-proposal', error)
@@ -52,21 +52,25 @@ export function onProposal(
   // [R13].
   for (const roundChange of message.roundChanges) noteRequestedRound(context, roundChange)
   if (round > context.state.round) {
-    fire(context, 'R16')
+    recordFiredRules(context, 'R16')
     enterRound(context, round)
   }
 
   const standing = classifyProposal(message, isLate)
-  if (standing === 'late') fire(context, 'R23')
+  if (standing === 'late') recordFiredRules(context, 'R23')
   const votes: RoundVotes = { ...votesOf(context.state, round), proposal: signed }
-  context.state = withVotes(context.state, round, standing === undefined ? votes : { ...votes, standing })
+  context.state = withRoundVotes(
+    context.state,
+    round,
+    standing === undefined ? votes : { ...votes, standing },
+  )
 
   if (round < context.state.round) return
   beginHeight(context)
   if (context.state.blocks.has(blockId)) return
 
-  fire(context, 'R7')
-  rememberBlock(context, blockId, 'checking')
+  recordFiredRules(context, 'R7')
+  recordBlockCheckStatus(context, blockId, 'checking')
   context.effects.push({ type: 'checkBlock', blockId })
 }
 
@@ -84,19 +88,19 @@ export function onVote(context: StepContext, signed: Signed<'prepare'> | Signed<
   const { round } = signed.statement
   const { state } = context
   if (round > state.round + MAX_ROUNDS_AHEAD) {
-    fire(context, 'R19')
+    recordFiredRules(context, 'R19')
     refuseMessage(context, signed, 'round-too-far', `round ${round} while we are in round ${state.round}`)
     return
   }
-  if (!admitStatement(context, signed)) return
+  if (!checkStatementIsFirstInSlot(context, signed)) return
 
   const votes = votesOf(state, round)
-  if (isSigned('prepare', signed)) {
-    const prepares = withEntry(votes.prepares, signed.validator, signed)
-    context.state = withVotes(state, round, { ...votes, prepares })
+  if (isStatementOfKind('prepare', signed)) {
+    const prepares = copyMapWithEntry(votes.prepares, signed.validator, signed)
+    context.state = withRoundVotes(state, round, { ...votes, prepares })
   } else {
-    const commits = withEntry(votes.commits, signed.validator, signed)
-    context.state = withVotes(state, round, { ...votes, commits })
+    const commits = copyMapWithEntry(votes.commits, signed.validator, signed)
+    context.state = withRoundVotes(state, round, { ...votes, commits })
     finaliseIfDecided(context, round)
   }
 }
@@ -110,7 +114,7 @@ function finaliseIfDecided(context: StepContext, round: number): void {
   const decided = findQuorumBlock(votesOf(state, round).commits, quorum(state.n))
   if (decided === undefined) return
 
-  fire(context, 'R1', 'R11')
+  recordFiredRules(context, 'R1', 'R11')
   const signatures = decided.votes.map(({ validator, signature }) => ({ validator, signature }))
   const certificate: Certificate = { height: state.height, round, blockId: decided.blockId, signatures }
   context.state = { ...state, finalised: certificate }

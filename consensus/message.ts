@@ -56,25 +56,28 @@ const messages: ssz.SszCodec<Message> = ssz.codecOf(
 export const encodeMessage: ssz.SszEncode<Message> = messages.encode
 export const decodeMessage: ssz.SszDecode<Message> = messages.decode
 
-export function isSigned<K extends StatementKind>(kind: K, signed: Signed): signed is Signed<K> {
+export function isStatementOfKind<K extends StatementKind>(kind: K, signed: Signed): signed is Signed<K> {
   return signed.statement.kind === kind
 }
 
 function assembleMessage({ signed, ...lists }: Parts): Message {
-  const roundChanges = requireKind('roundChange', lists.roundChanges)
-  const prepares = requireKind('prepare', lists.prepares)
-  if (isSigned('proposal', signed)) return { kind: 'proposal', signed, roundChanges, prepares }
+  const roundChanges = requireStatementsOfKind('roundChange', lists.roundChanges)
+  const prepares = requireStatementsOfKind('prepare', lists.prepares)
+  if (isStatementOfKind('proposal', signed)) return { kind: 'proposal', signed, roundChanges, prepares }
   if (roundChanges.length > 0) throw new ssz.SszDecodeError('only a proposal carries round changes')
-  if (isSigned('roundChange', signed)) return { kind: 'roundChange', signed, prepares }
+  if (isStatementOfKind('roundChange', signed)) return { kind: 'roundChange', signed, prepares }
   if (prepares.length > 0) throw new ssz.SszDecodeError('only proposals and round changes carry prepares')
-  return isSigned('prepare', signed)
+  return isStatementOfKind('prepare', signed)
     ? { kind: 'prepare', signed }
     : { kind: 'commit', signed: signed as Signed<'commit'> }
 }
 
-function requireKind<K extends StatementKind>(kind: K, list: readonly Signed[]): readonly Signed<K>[] {
+function requireStatementsOfKind<K extends StatementKind>(
+  kind: K,
+  list: readonly Signed[],
+): readonly Signed<K>[] {
   return list.map((signed) => {
-    if (!isSigned(kind, signed)) throw new ssz.SszDecodeError(`not a ${kind} in the list of them`)
+    if (!isStatementOfKind(kind, signed)) throw new ssz.SszDecodeError(`not a ${kind} in the list of them`)
     return signed
   })
 }

@@ -4,20 +4,20 @@
  */
 import { findRoundChangeError } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
-import { preparedKey } from './state.ts'
+import { preparedCertificateKey } from './state.ts'
 import {
-  admitStatement,
+  checkStatementIsFirstInSlot,
   dropUnneededCertificates,
   enterRound,
-  fire,
   noteRequestedRound,
+  recordFiredRules,
   refuseMessage,
   type StepContext,
   sendRoundChange,
   startTimer,
 } from './step-context.ts'
 import type { Message, Signed } from './types.ts'
-import { votesOf, withEntry, withVotes } from './vote-counting.ts'
+import { copyMapWithEntry, votesOf, withRoundVotes } from './vote-counting.ts'
 
 /**
  * Stores a round change if it is justified. For rounds more than `MAX_ROUNDS_AHEAD` ahead of ours, we keep
@@ -26,8 +26,8 @@ import { votesOf, withEntry, withVotes } from './vote-counting.ts'
 export function onRoundChange(context: StepContext, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
   const { round } = signed.statement
-  if (!admitStatement(context, signed)) return
-  fire(context, 'R14')
+  if (!checkStatementIsFirstInSlot(context, signed)) return
+  recordFiredRules(context, 'R14')
   const error = findRoundChangeError(message, context.state.n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-round-change', error)
@@ -47,19 +47,19 @@ export function onRoundChange(context: StepContext, message: Message & { kind: '
 function storeNearRoundChange(context: StepContext, signed: Signed<'roundChange'>): boolean {
   const { validator, statement } = signed
   const votes = votesOf(context.state, statement.round)
-  const roundChanges = withEntry(votes.roundChanges, validator, signed)
-  context.state = withVotes(context.state, statement.round, { ...votes, roundChanges })
+  const roundChanges = copyMapWithEntry(votes.roundChanges, validator, signed)
+  context.state = withRoundVotes(context.state, statement.round, { ...votes, roundChanges })
   return true
 }
 
 function storeFarRoundChange(context: StepContext, signed: Signed<'roundChange'>): boolean {
-  fire(context, 'R19')
+  recordFiredRules(context, 'R19')
   const { validator, statement } = signed
   const before = context.state.farRoundChanges.get(validator)
   if (before !== undefined && before.statement.round > statement.round) return false
   context.state = {
     ...context.state,
-    farRoundChanges: withEntry(context.state.farRoundChanges, validator, signed),
+    farRoundChanges: copyMapWithEntry(context.state.farRoundChanges, validator, signed),
   }
   return true
 }
@@ -70,8 +70,12 @@ function storeFarRoundChange(context: StepContext, signed: Signed<'roundChange'>
  */
 function storePreparedCertificate(context: StepContext, message: Message & { kind: 'roundChange' }): void {
   const { prepared } = message.signed.statement
-  if (prepared !== undefined && !context.state.certificates.has(preparedKey(prepared))) {
-    const certificates = withEntry(context.state.certificates, preparedKey(prepared), message.prepares)
+  if (prepared !== undefined && !context.state.certificates.has(preparedCertificateKey(prepared))) {
+    const certificates = copyMapWithEntry(
+      context.state.certificates,
+      preparedCertificateKey(prepared),
+      message.prepares,
+    )
     context.state = { ...context.state, certificates }
   }
   context.state = dropUnneededCertificates(context.state)
@@ -91,19 +95,20 @@ export function onTimeout(context: StepContext, round: number): void {
 
   const ownRoundChange = votesOf(state, round).roundChanges.get(state.self)
   if ((!state.isSupported && ownRoundChange !== undefined) || round === MAX_ROUND) {
-    fire(context, 'R13')
+    recordFiredRules(context, 'R13')
     if (ownRoundChange !== undefined) resendRoundChange(context, ownRoundChange)
     startTimer(context)
     return
   }
 
-  fire(context, 'R12')
+  recordFiredRules(context, 'R12')
   enterRound(context, round + 1)
   sendRoundChange(context)
 }
 
 function resendRoundChange(context: StepContext, signed: Signed<'roundChange'>): void {
   const { prepared } = signed.statement
-  const prepares = prepared === undefined ? [] : (context.state.certificates.get(preparedKey(prepared)) ?? [])
+  const prepares =
+    prepared === undefined ? [] : (context.state.certificates.get(preparedCertificateKey(prepared)) ?? [])
   context.effects.push({ type: 'resend', message: { kind: 'roundChange', signed, prepares } })
 }

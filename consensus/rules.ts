@@ -3,11 +3,11 @@
  * input. The state records which effects the rules have already requested, so that none is requested twice
  * [R17].
  */
-import { buildJustification, findRoundToFollow, hasSupport } from './justification.ts'
+import { buildJustification, findRoundToFollow, hasQuorumReachedRound } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import {
   enterRound,
-  fire,
+  recordFiredRules,
   requestSignature,
   type StepContext,
   sendRoundChange,
@@ -19,10 +19,10 @@ import { findQuorumBlock, votesOf } from './vote-counting.ts'
 export function applyRules(context: StepContext): void {
   if (context.state.finalised !== undefined) return
   followToLaterRound(context)
-  noticeSupport(context)
+  restartTimerOnRoundQuorum(context)
   proposeIfDue(context)
   prepareIfDue(context)
-  noticePrepared(context)
+  storeCertificateIfPrepared(context)
   commitIfDue(context)
 }
 
@@ -33,7 +33,7 @@ export function applyRules(context: StepContext): void {
 function followToLaterRound(context: StepContext): void {
   const round = findRoundToFollow(context.state)
   if (round === undefined) return
-  fire(context, 'R1', 'R15')
+  recordFiredRules(context, 'R1', 'R15')
   enterRound(context, round)
   sendRoundChange(context)
 }
@@ -42,10 +42,10 @@ function followToLaterRound(context: StepContext): void {
  * [R13] Restarts the round's timer once a quorum has reached our round. This makes the timers of all honest
  * validators start at about the same moment.
  */
-function noticeSupport(context: StepContext): void {
+function restartTimerOnRoundQuorum(context: StepContext): void {
   const { state } = context
-  if (state.isSupported || !hasSupport(state, state.round)) return
-  fire(context, 'R1', 'R13')
+  if (state.isSupported || !hasQuorumReachedRound(state, state.round)) return
+  recordFiredRules(context, 'R1', 'R13')
   context.state = { ...state, isSupported: true }
   startTimer(context)
 }
@@ -86,7 +86,7 @@ export function mayPropose(context: StepContext): boolean {
 /** [R4] [R5] Asks the node to sign our proposal for this round, and attaches the proposal's justification. */
 export function proposeBlock(context: StepContext, blockId: BlockId): void {
   const { height, round } = context.state
-  fire(context, 'R2', round === 0 ? 'R4' : 'R5')
+  recordFiredRules(context, 'R2', round === 0 ? 'R4' : 'R5')
   const justification = round === 0 ? undefined : buildJustification(context.state, round)
   context.state = { ...context.state, isBuilding: false }
   requestSignature(context, {
@@ -111,12 +111,12 @@ function prepareIfDue(context: StepContext): void {
   // We committed before the proposal arrived. A validator never signs a prepare after its commit in the same
   // round.
   if (signedKinds.has('commit')) {
-    fire(context, 'R17')
+    recordFiredRules(context, 'R17')
     return
   }
   if (standing === 'late') return
 
-  fire(context, 'R8')
+  recordFiredRules(context, 'R8')
   requestSignature(context, { kind: 'prepare', statement: { kind: 'prepare', height, round, blockId } })
 }
 
@@ -125,13 +125,13 @@ function prepareIfDue(context: StepContext): void {
  * other block can then become final in this round. Does nothing until we have received the block in a
  * proposal, because we must send the block along with our later round changes.
  */
-function noticePrepared(context: StepContext): void {
+function storeCertificateIfPrepared(context: StepContext): void {
   const { n, round, prepared, blocks } = context.state
   if (prepared?.round === round) return
   const decided = findQuorumBlock(votesOf(context.state, round).prepares, quorum(n))
   if (decided === undefined || !blocks.has(decided.blockId)) return
 
-  fire(context, 'R1', 'R9')
+  recordFiredRules(context, 'R1', 'R9')
   const prepares = decided.votes.slice(0, quorum(n))
   context.state = { ...context.state, prepared: { round, blockId: decided.blockId, prepares } }
 }
@@ -143,6 +143,6 @@ function commitIfDue(context: StepContext): void {
   const { blockId } = prepared
   if (blocks.get(blockId) !== 'valid') return
 
-  fire(context, 'R10')
+  recordFiredRules(context, 'R10')
   requestSignature(context, { kind: 'commit', statement: { kind: 'commit', height, round, blockId } })
 }

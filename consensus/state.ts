@@ -4,7 +4,7 @@
  */
 import { assert, equalBytes } from '../core/base/index.ts'
 import { MAX_HEIGHT, MAX_TIMEOUT_MS, MAX_VALIDATORS } from './limits.ts'
-import { isWithin } from './statement.ts'
+import { isIntegerInRange } from './statement.ts'
 import type {
   BlockId,
   Certificate,
@@ -65,7 +65,7 @@ export interface State {
   readonly farRoundChanges: ReadonlyMap<number, Signed<'roundChange'>>
   /** The highest round that each validator (by index) asked to enter; 0 if it asked for none. */
   readonly askedRounds: readonly number[]
-  /** The prepares that justify the stored round changes, keyed by `preparedKey`. */
+  /** The prepares that justify the stored round changes, keyed by `preparedCertificateKey`. */
   readonly certificates: ReadonlyMap<string, readonly Signed<'prepare'>[]>
   readonly blocks: ReadonlyMap<BlockId, BlockCheckStatus>
   /**
@@ -87,13 +87,13 @@ export function createState(options: HeightOptions): State {
   const { height, validators, self, timing } = options
   const n = validators.keys.length
   assertValidators(validators)
-  assert(isWithin(height, 0, MAX_HEIGHT), 'a height is an integer up to 2^53 - 1')
+  assert(isIntegerInRange(height, 0, MAX_HEIGHT), 'a height is an integer up to 2^53 - 1')
   assert(
     self === undefined || validators.keys[self] !== undefined,
     'we are in the validator set, or an observer',
   )
   for (const time of [timing.roundTimeoutMs, timing.roundTimeoutStepMs, timing.roundTimeoutCapMs])
-    assert(isWithin(time, 0, MAX_TIMEOUT_MS), 'a timeout is a number of milliseconds')
+    assert(isIntegerInRange(time, 0, MAX_TIMEOUT_MS), 'a timeout is a number of milliseconds')
   assert(timing.roundTimeoutMs > 0, 'the first timeout is positive')
   assert(timing.roundTimeoutMs <= timing.roundTimeoutCapMs, 'the first timeout is within the cap')
 
@@ -121,7 +121,10 @@ export function timeoutMs(timing: Timing, round: number): number {
   return Math.min(timing.roundTimeoutMs + round * timing.roundTimeoutStepMs, timing.roundTimeoutCapMs)
 }
 
-export function preparedKey(prepared: { readonly round: number; readonly blockId: BlockId }): string {
+export function preparedCertificateKey(prepared: {
+  readonly round: number
+  readonly blockId: BlockId
+}): string {
   return `${prepared.round}/${prepared.blockId}`
 }
 

@@ -35,8 +35,8 @@ const FIELDS: ssz.SszFields<AllFields> = {
 
 export const STATEMENT: ssz.SszSchema<Statement> = ssz.converted(
   ssz.container<AllFields>(FIELDS),
-  toFields,
-  fromFields,
+  statementToSszFields,
+  statementFromSszFields,
 )
 
 export const STATEMENT_BYTES = 50
@@ -64,7 +64,7 @@ domain.set(utf8(STATEMENT_DOMAIN))
  */
 export function statementBytes(networkId: Uint8Array, statement: Statement): Uint8Array {
   assert(networkId.length === 32, 'a network id has 32 bytes')
-  return signedForm.encode({ domain, networkId, ...toFields(statement) })
+  return signedForm.encode({ domain, networkId, ...statementToSszFields(statement) })
 }
 
 export function isBlockId(text: BlockId): boolean {
@@ -79,8 +79,8 @@ export function blockIdBytes(id: BlockId): Uint8Array {
 
 export function findStatementError(statement: Statement): string | undefined {
   const { height, round } = statement
-  if (!isWithin(height, 0, MAX_HEIGHT)) return 'the height is out of range'
-  if (!isWithin(round, 0, MAX_ROUND)) return 'the round is out of range'
+  if (!isIntegerInRange(height, 0, MAX_HEIGHT)) return 'the height is out of range'
+  if (!isIntegerInRange(round, 0, MAX_ROUND)) return 'the round is out of range'
   if (statement.kind !== 'roundChange') {
     return isBlockId(statement.blockId) ? undefined : 'the block id is not 32 bytes of hexadecimal'
   }
@@ -89,10 +89,12 @@ export function findStatementError(statement: Statement): string | undefined {
   const { prepared } = statement
   if (prepared === undefined) return undefined
   if (!isBlockId(prepared.blockId)) return 'the prepared block id is not 32 bytes of hexadecimal'
-  return isWithin(prepared.round, 0, round - 1) ? undefined : 'the prepared round is not below the new one'
+  return isIntegerInRange(prepared.round, 0, round - 1)
+    ? undefined
+    : 'the prepared round is not below the new one'
 }
 
-export function isWithin(value: number, lowest: number, highest: number): boolean {
+export function isIntegerInRange(value: number, lowest: number, highest: number): boolean {
   return Number.isSafeInteger(value) && value >= lowest && value <= highest
 }
 
@@ -106,7 +108,7 @@ export function isSameStatement(a: Statement, b: Statement): boolean {
   )
 }
 
-function toFields(statement: Statement): AllFields {
+function statementToSszFields(statement: Statement): AllFields {
   assert(findStatementError(statement) === undefined, 'only a well-formed statement is encoded')
   const { kind, height, round } = statement
   const prepared = kind === 'roundChange' ? statement.prepared : undefined
@@ -121,7 +123,7 @@ function toFields(statement: Statement): AllFields {
   }
 }
 
-function fromFields(fields: AllFields): Statement {
+function statementFromSszFields(fields: AllFields): Statement {
   const { kind, height, round, isPrepared, preparedRound } = fields
   const blockId = toHex(fields.blockId)
   if (isPrepared && kind !== 'roundChange')

@@ -3,13 +3,13 @@
  * it. `context.state` is replaced, never changed in place.
  */
 import { type CodedError, refuse } from '../core/base/index.ts'
-import { hasSupport } from './justification.ts'
+import { hasQuorumReachedRound } from './justification.ts'
 import { MAX_BLOCKS_REMEMBERED, MAX_ROUNDS_AHEAD, MAX_ROUNDS_BEHIND } from './limits.ts'
 import type { Rule } from './rule-numbers.ts'
-import { type BlockCheckStatus, preparedKey, type State, timeoutMs } from './state.ts'
+import { type BlockCheckStatus, preparedCertificateKey, type State, timeoutMs } from './state.ts'
 import { isSameStatement } from './statement.ts'
 import type { BlockId, Draft, Effect, MessageRefusalCode, Signed } from './types.ts'
-import { findEarlierStatement, votesOf, withEntry } from './vote-counting.ts'
+import { copyMapWithEntry, findEarlierStatement, votesOf } from './vote-counting.ts'
 
 export interface StepContext {
   state: State
@@ -18,7 +18,7 @@ export interface StepContext {
 }
 
 /** Records that these rules fired. The record is used only for traces and test coverage. */
-export function fire(context: StepContext, ...rules: readonly Rule[]): void {
+export function recordFiredRules(context: StepContext, ...rules: readonly Rule[]): void {
   for (const rule of rules) context.fired.add(rule)
 }
 
@@ -37,9 +37,9 @@ export function refuseMessage(
  * Returns whether a statement counts: its round is not too old [R19], and it is its author's first statement
  * of this kind in that round. If it contradicts that first statement, reports both as evidence [R18].
  */
-export function admitStatement(context: StepContext, signed: Signed): boolean {
+export function checkStatementIsFirstInSlot(context: StepContext, signed: Signed): boolean {
   if (signed.statement.round < context.state.round - MAX_ROUNDS_BEHIND) {
-    fire(context, 'R19')
+    recordFiredRules(context, 'R19')
     return false
   }
 
@@ -55,7 +55,7 @@ export function admitStatement(context: StepContext, signed: Signed): boolean {
  */
 function reportEvidence(context: StepContext, first: Signed, second: Signed): void {
   const key = `${second.statement.kind}/${second.validator}`
-  fire(context, 'R18')
+  recordFiredRules(context, 'R18')
   if (context.state.convicted.has(key)) return
   context.state = { ...context.state, convicted: new Set(context.state.convicted).add(key) }
   context.effects.push({ type: 'evidence', evidence: { first, second } })
@@ -82,7 +82,11 @@ export function requestSignature(context: StepContext, draft: Draft): void {
  * Records the status of a block's check. Forgets the oldest blocks if more than `MAX_BLOCKS_REMEMBERED` are
  * stored [R7].
  */
-export function rememberBlock(context: StepContext, blockId: BlockId, status: BlockCheckStatus): void {
+export function recordBlockCheckStatus(
+  context: StepContext,
+  blockId: BlockId,
+  status: BlockCheckStatus,
+): void {
   const blocks = new Map(context.state.blocks)
   blocks.delete(blockId)
   blocks.set(blockId, status)
@@ -97,17 +101,17 @@ export function rememberBlock(context: StepContext, blockId: BlockId, status: Bl
 export function startTimer(context: StepContext): void {
   const { self, timing, round } = context.state
   if (self === undefined) {
-    fire(context, 'R20')
+    recordFiredRules(context, 'R20')
     return
   }
-  fire(context, 'R22')
+  recordFiredRules(context, 'R22')
   context.effects.push({ type: 'setTimer', round, afterMs: timeoutMs(timing, round) })
 }
 
 /** Begins the height in round 0 [R3]. Does nothing if the height has already begun. */
 export function beginHeight(context: StepContext): void {
   if (context.state.isBegun) return
-  fire(context, 'R3')
+  recordFiredRules(context, 'R3')
   context.state = { ...context.state, isBegun: true }
   startTimer(context)
 }
@@ -123,7 +127,7 @@ export function enterRound(context: StepContext, round: number): void {
     round,
     signedKinds: new Set(),
     isBuilding: false,
-    isSupported: hasSupport(context.state, round),
+    isSupported: hasQuorumReachedRound(context.state, round),
   })
   startTimer(context)
 }
@@ -135,7 +139,7 @@ export function enterRound(context: StepContext, round: number): void {
 export function sendRoundChange(context: StepContext): void {
   const { self, height, round, prepared } = context.state
   if (self === undefined) {
-    fire(context, 'R20')
+    recordFiredRules(context, 'R20')
     return
   }
 
@@ -158,7 +162,7 @@ function moveRoundWindow(state: State): State {
       farRoundChanges.set(validator, signed)
     } else if (asked >= round - MAX_ROUNDS_BEHIND) {
       const votes = votesOf({ ...state, rounds }, asked)
-      rounds.set(asked, { ...votes, roundChanges: withEntry(votes.roundChanges, validator, signed) })
+      rounds.set(asked, { ...votes, roundChanges: copyMapWithEntry(votes.roundChanges, validator, signed) })
     }
   }
 
@@ -169,7 +173,7 @@ function moveRoundWindow(state: State): State {
 export function dropUnneededCertificates(state: State): State {
   const needed = new Set<string>()
   const noteNeeded = ({ statement }: Signed<'roundChange'>): void => {
-    if (statement.prepared !== undefined) needed.add(preparedKey(statement.prepared))
+    if (statement.prepared !== undefined) needed.add(preparedCertificateKey(statement.prepared))
   }
   for (const votes of state.rounds.values()) votes.roundChanges.forEach(noteNeeded)
   state.farRoundChanges.forEach(noteNeeded)

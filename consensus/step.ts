@@ -9,7 +9,13 @@ import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'
 import { isBlockId } from './statement.ts'
-import { beginHeight, fire, refuseMessage, rememberBlock, type StepContext } from './step-context.ts'
+import {
+  beginHeight,
+  recordBlockCheckStatus,
+  recordFiredRules,
+  refuseMessage,
+  type StepContext,
+} from './step-context.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
 /**
@@ -73,14 +79,14 @@ function onBlockBuilt(context: StepContext, round: number, blockId: BlockId): vo
   const { state } = context
   if (round !== state.round || !state.isBuilding || !mayPropose(context)) return
 
-  fire(context, 'R7')
-  rememberBlock(context, blockId, 'valid')
+  recordFiredRules(context, 'R7')
+  recordBlockCheckStatus(context, blockId, 'valid')
   proposeBlock(context, blockId)
 }
 
 /** [R7] Records the first answer to `checkBlock` for a block, and ignores later answers. */
 function onBlockChecked(context: StepContext, blockId: BlockId, isValid: boolean): void {
   if (context.state.blocks.get(blockId) !== 'checking') return
-  fire(context, 'R7')
-  rememberBlock(context, blockId, isValid ? 'valid' : 'invalid')
+  recordFiredRules(context, 'R7')
+  recordBlockCheckStatus(context, blockId, isValid ? 'valid' : 'invalid')
 }

@@ -3,7 +3,7 @@
  * statement becomes evidence [R18].
  */
 
-import { preparedKey, type RoundVotes, type State } from './state.ts'
+import { preparedCertificateKey, type RoundVotes, type State } from './state.ts'
 import type { BlockId, Signed } from './types.ts'
 
 const NO_VOTES: RoundVotes = { prepares: new Map(), commits: new Map(), roundChanges: new Map() }
@@ -24,7 +24,7 @@ export function findEarlierStatement(state: State, signed: Signed): Signed | und
   return votes.roundChanges.get(validator) ?? (far?.statement.round === statement.round ? far : undefined)
 }
 
-export function withEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
+export function copyMapWithEntry<K, V>(map: ReadonlyMap<K, V>, key: K, value: V): ReadonlyMap<K, V> {
   return new Map(map).set(key, value)
 }
 
@@ -43,14 +43,14 @@ export function wasPrepared(state: State, blockId: BlockId): boolean {
 export function preparesFor(state: State, { statement }: Signed): readonly Signed<'prepare'>[] | undefined {
   if (statement.kind !== 'roundChange' || statement.height !== state.height || !statement.prepared)
     return undefined
-  const key = preparedKey(statement.prepared)
-  return state.prepared && preparedKey(state.prepared) === key
+  const key = preparedCertificateKey(statement.prepared)
+  return state.prepared && preparedCertificateKey(state.prepared) === key
     ? state.prepared.prepares
     : state.certificates.get(key)
 }
 
-export function withVotes(state: State, round: number, votes: RoundVotes): State {
-  return { ...state, rounds: withEntry(state.rounds, round, votes) }
+export function withRoundVotes(state: State, round: number, votes: RoundVotes): State {
+  return { ...state, rounds: copyMapWithEntry(state.rounds, round, votes) }
 }
 
 /**
@@ -82,6 +82,6 @@ export function sortByValidator<S extends Signed>(votes: Iterable<S>): readonly 
 }
 
 /** Counts the distinct validators that signed these votes. Ignores indexes outside the validator set. */
-export function countDistinct(votes: readonly Signed[], n: number): number {
+export function countDistinctSigners(votes: readonly Signed[], n: number): number {
   return new Set(votes.map((vote) => vote.validator).filter((validator) => validator < n)).size
 }

@@ -6,7 +6,7 @@ import { NetworkError } from './types.ts'
 /** Calls `callback` once after `afterMs` milliseconds, unless the timer is cancelled. */
 export type DeadlineTimer = (afterMs: number, callback: () => void) => { cancel(): void }
 
-export const systemTimer: DeadlineTimer = (afterMs, callback) => {
+export const setSystemTimer: DeadlineTimer = (afterMs, callback) => {
   const timer = setTimeout(callback, afterMs)
   return { cancel: () => clearTimeout(timer) }
 }
@@ -38,7 +38,7 @@ export type CreateDeadline = (
 
 export const createDeadline: CreateDeadline = createDeadlineFactory()
 
-export function createDeadlineFactory(setTimer: DeadlineTimer = systemTimer): CreateDeadline {
+export function createDeadlineFactory(setTimer: DeadlineTimer = setSystemTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
@@ -89,7 +89,7 @@ export function toAbortError(signal: AbortSignal | undefined, what: string): Net
 }
 
 /** Waits for the promise. Rejects with the signal's reason if the signal is aborted first. */
-export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
+export function awaitUnlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     const onAbort = (): void => reject(signal.reason)
     if (signal.aborted) onAbort()
@@ -102,13 +102,16 @@ export function orAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<
  * Yields the items of a source. Throws the signal's reason if the signal is aborted, even if the source
  * hangs.
  */
-export async function* untilAborted<T>(source: AsyncIterable<T>, signal: AbortSignal): AsyncGenerator<T> {
+export async function* iterateUntilAborted<T>(
+  source: AsyncIterable<T>,
+  signal: AbortSignal,
+): AsyncGenerator<T> {
   const iterator = source[Symbol.asyncIterator]()
   let isDone = false
   try {
     while (true) {
       signal.throwIfAborted()
-      const item = await orAborted(iterator.next(), signal)
+      const item = await awaitUnlessAborted(iterator.next(), signal)
       if (item.done === true) {
         isDone = true
         return
@@ -121,7 +124,11 @@ export async function* untilAborted<T>(source: AsyncIterable<T>, signal: AbortSi
   }
 }
 
-export function sleep(ms: number, signal: AbortSignal, setTimer: DeadlineTimer = systemTimer): Promise<void> {
+export function sleep(
+  ms: number,
+  signal: AbortSignal,
+  setTimer: DeadlineTimer = setSystemTimer,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const onAbort = (): void => {
       timer.cancel()

@@ -30,7 +30,7 @@ const DIAL_FAULTS: ErrorList = [
 ]
 
 function explainError(faults: ErrorList, error: unknown, what: string): NetworkError {
-  const text = joinMessages(error)
+  const text = joinNestedErrorMessages(error)
   const fault = faults.find(([shown]) => shown.test(text))
   assert(fault !== undefined, 'the last pattern matches any text')
   const [, code, advice] = fault
@@ -38,10 +38,10 @@ function explainError(faults: ErrorList, error: unknown, what: string): NetworkE
 }
 
 /** Joins the messages of an error, of its causes and, for an AggregateError, of its parts. */
-function joinMessages(error: unknown): string {
+function joinNestedErrorMessages(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
-  const parts = error instanceof AggregateError ? error.errors.map(joinMessages) : []
-  const cause = error.cause === undefined ? '' : joinMessages(error.cause)
+  const parts = error instanceof AggregateError ? error.errors.map(joinNestedErrorMessages) : []
+  const cause = error.cause === undefined ? '' : joinNestedErrorMessages(error.cause)
   return [error.name, error.message, ...parts, cause].join('\n')
 }
 
@@ -52,7 +52,7 @@ function joinMessages(error: unknown): string {
 export function explainStartError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')
   // libp2p puts each failed address on a separate line, before its error.
-  const line = joinMessages(error)
+  const line = joinNestedErrorMessages(error)
     .split('\n')
     .find((text) => text.includes('EADDRINUSE'))
   if (line === undefined) return explainError(START_FAULTS, error, addresses)

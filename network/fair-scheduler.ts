@@ -18,7 +18,7 @@
 import { assert, LruMap } from '../core/base/index.ts'
 import { toAbortError } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SCHEDULER_QUEUES, MAX_SLICE_MS, MIN_SLICE_MS } from './limits.ts'
-import { monotonic } from './tuning.ts'
+import { monotonicNowMs } from './tuning.ts'
 import type { FairScheduler, IsPersistentPeer } from './types.ts'
 
 interface WorkQueue {
@@ -104,7 +104,7 @@ class QueueGroup {
  */
 export function createFairScheduler(
   isPersistent: IsPersistentPeer,
-  now: () => number = monotonic,
+  now: () => number = monotonicNowMs,
 ): FairScheduler {
   const persistent = new QueueGroup()
   const others = new QueueGroup()

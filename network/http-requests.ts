@@ -2,4 +2,9 @@
  * Exports the HTTP helpers that a web page's first script uses to query a node before the client library has
  * loaded.
  */
-export { type Fetch, post, requestPath, webAddress } from './http/requests.ts'
+export {
+  buildPostOptions,
+  buildProtocolPathFromTag,
+  type Fetch,
+  normaliseWebAddress,
+} from './http/requests.ts'

@@ -4,9 +4,9 @@
  */
 export {
   isWebSocket,
-  listenSocket,
-  peerAt,
+  parseListenHostAndPort,
+  preferNonWebSocketAddresses,
+  requirePeerIdInAddress,
   type SocketAddress,
-  usableAddresses,
-  withoutWebSockets,
+  selectDialableAddresses,
 } from './peers/addresses.ts'

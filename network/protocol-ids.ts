@@ -4,17 +4,17 @@
  * the whole id.
  */
 import { assert, toHex } from '../core/base/index.ts'
-import { requestPath } from './http/requests.ts'
+import { buildProtocolPathFromTag } from './http/requests.ts'
 import type { Protocol, Topic } from './types.ts'
 
 /** Returns the part of every name that identifies the network: 16 hexadecimal digits. */
-export function networkTag(networkId: Uint8Array): string {
+export function networkIdHexPrefix(networkId: Uint8Array): string {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return toHex(networkId.subarray(0, 8))
 }
 
 export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
-  return `/${requestPath(networkTag(networkId), protocol)}`
+  return `/${buildProtocolPathFromTag(networkIdHexPrefix(networkId), protocol)}`
 }
 
 /**
@@ -25,10 +25,10 @@ export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
 const TOPIC_VERSION = 2
 
 export function topicName(networkId: Uint8Array, topic: Topic | 'direct'): string {
-  return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`
+  return `psephos/${networkIdHexPrefix(networkId)}/${topic}/${TOPIC_VERSION}`
 }
 
 /** Returns a protocol's URL path, relative to a node's base address. */
-export function webPath(networkId: Uint8Array, protocol: Protocol): string {
-  return requestPath(networkTag(networkId), protocol)
+export function buildProtocolUrlPath(networkId: Uint8Array, protocol: Protocol): string {
+  return buildProtocolPathFromTag(networkIdHexPrefix(networkId), protocol)
 }

@@ -55,7 +55,7 @@ const MIB = 1024 * 1024
  * Returns the limits for a response of one chunk. The defaults suit a short response that is read from
  * memory.
  */
-function singleResponse(
+function createSingleResponseLimits(
   requestBytes: number,
   chunkBytes: number,
   more: Partial<ProtocolLimits> = {},
@@ -68,7 +68,7 @@ function singleResponse(
  * Returns the limits for a response that is a list of large items read from disk. Only a few requests run at
  * once. An oversized answer is cut short, and the peer can then ask for the rest.
  */
-function listResponse(
+function createListResponseLimits(
   requestBytes: number,
   chunkBytes: number,
   chunks: number,
@@ -80,84 +80,95 @@ function listResponse(
 
 /** The limits of every protocol. The compiler reports a protocol that has no entry. */
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
-  status: singleResponse(0, blocks.STATUS.maxBytes),
-  statement: singleResponse(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
+  status: createSingleResponseLimits(0, blocks.STATUS.maxBytes),
+  statement: createSingleResponseLimits(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
   // Allow only a few requests at once, because each response costs a signature, and only validators that were
   // restored from a backup send this request.
-  reached: singleResponse(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, {
+  reached: createSingleResponseLimits(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, {
     streams: 8,
     streamsPerPeer: 2,
   }),
   // Each request makes the node ask its neighbours. A chunk has the responses of one of up to 256 validators.
-  around: listResponse(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
+  around: createListResponseLimits(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
     responseBytes: 4 * MIB,
     idleMs: 10_000,
     streams: 4,
     streamsPerPeer: 2,
   }),
   // Enough for the prepares of 256 validators and the ids of a block's transactions.
-  prepared: singleResponse(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
-  blocks: listResponse(
+  prepared: createSingleResponseLimits(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
+  blocks: createListResponseLimits(
     blocks.BLOCKS_REQUEST.maxBytes,
     blocks.CERTIFIED_BLOCK.maxBytes,
     limits.MAX_BLOCKS_PER_REQUEST,
   ),
-  transactions: listResponse(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
+  transactions: createListResponseLimits(
+    IDS.maxBytes,
+    limits.MAX_TRANSACTION_BYTES,
+    limits.MAX_BATCH_TRANSACTIONS,
+  ),
   // Enough for one block's transactions (1 MiB), plus 3 MiB of data that speeds up their verification.
-  offered: listResponse(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
+  offered: createListResponseLimits(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
     responseBytes: 8 * MIB,
   }),
   // The response comes only after the ballots' proofs are verified, so it may take a while.
-  submit: singleResponse(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
+  submit: createSingleResponseLimits(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
-  elections: listResponse(queries.ELECTIONS_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, 4096, {
-    responseBytes: 16 * MIB,
-    idleMs: 10_000,
+  elections: createListResponseLimits(
+    queries.ELECTIONS_REQUEST.maxBytes,
+    queries.MAX_SMALL_RESPONSE_BYTES,
+    4096,
+    {
+      responseBytes: 16 * MIB,
+      idleMs: 10_000,
+    },
+  ),
+  summary: createSingleResponseLimits(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  growth: createSingleResponseLimits(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  validators: createSingleResponseLimits(0, queries.MAX_SMALL_RESPONSE_BYTES),
+  governance: createSingleResponseLimits(0, queries.CERTIFIED_RESPONSE.maxBytes),
+  election: createSingleResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+    idleMs: 20_000,
   }),
-  summary: singleResponse(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  growth: singleResponse(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  validators: singleResponse(0, queries.MAX_SMALL_RESPONSE_BYTES),
-  governance: singleResponse(0, queries.CERTIFIED_RESPONSE.maxBytes),
-  election: singleResponse(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
-  ballot: singleResponse(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  ballot: createSingleResponseLimits(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
   // Each voter gets a copy of the election. A larger one is read by `election`, whose response voters share.
-  voter: singleResponse(VOTER_REQUEST.maxBytes, MIB / 4, {
+  voter: createSingleResponseLimits(VOTER_REQUEST.maxBytes, MIB / 4, {
     chunks: 3,
     responseBytes: MIB / 2,
     idleMs: 20_000,
   }),
   // These two hold their responses back, so many of them are open at once.
-  cast: singleResponse(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
+  cast: createSingleResponseLimits(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
     responseBytes: 2 * queries.MAX_SMALL_RESPONSE_BYTES,
     idleMs: 60_000,
     streams: 256,
   }),
-  watch: singleResponse(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
+  watch: createSingleResponseLimits(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
     chunks: 4,
     responseBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
     idleMs: limits.MAX_WATCH_MS + 10_000,
     streams: 256,
   }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
-  envelopes: singleResponse(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
+  envelopes: createSingleResponseLimits(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
-  acts: singleResponse(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
+  acts: createSingleResponseLimits(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
     streams: 16,
     streamsPerPeer: 4,
   }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).
-  archive: singleResponse(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+  archive: createSingleResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     responseBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
     streams: 32,
     streamsPerPeer: 2,
   }),
-  'left-out': listResponse(
+  'left-out': createListResponseLimits(
     queries.PAGE_REQUEST.maxBytes,
     queries.INDEXED_BALLOT.maxBytes,
     limits.MAX_BATCH_TRANSACTIONS,
@@ -167,13 +178,13 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     },
   ),
   // Answers are kept short, because reading a header from disk means reading its whole block.
-  light: singleResponse(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
+  light: createSingleResponseLimits(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
     responseBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
     streams: 32,
     streamsPerPeer: 4,
   }),
-  diagnostics: singleResponse(0, MIB, { streams: 4, streamsPerPeer: 2 }),
+  diagnostics: createSingleResponseLimits(0, MIB, { streams: 4, streamsPerPeer: 2 }),
 }
 
 /**

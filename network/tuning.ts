@@ -18,7 +18,7 @@ export interface TransportTuning {
   readonly shareOfHost?: number
   /**
    * The clock that is used to score peers and to detect duplicate messages, in milliseconds. It must never
-   * run backwards. Default: `monotonic`.
+   * run backwards. Default: `monotonicNowMs`.
    */
   readonly now?: () => number
   /**
@@ -29,7 +29,7 @@ export interface TransportTuning {
 }
 
 /** Milliseconds since some moment in the past. Changes of the wall clock do not affect it. */
-export const monotonic = (): number => performance.now()
+export const monotonicNowMs = (): number => performance.now()
 
 /** The limits of a protocol, with the timer that measures its time limit. */
 export type TunedLimits = ProtocolLimits & { readonly setTimer?: DeadlineTimer | undefined }
@@ -39,6 +39,6 @@ export function protocolLimits(tuning: TransportTuning | undefined, protocol: Pr
 }
 
 /** Returns the part of a limit of connections that `socketShare` allows. */
-export function socketLimit(tuning: TransportTuning | undefined, limit: number): number {
+export function scaleSocketLimit(tuning: TransportTuning | undefined, limit: number): number {
   return Math.ceil(limit * (tuning?.socketShare ?? 1))
 }

@@ -5,7 +5,7 @@
 
 import { readFile } from 'node:fs/promises'
 import os from 'node:os'
-import { pageAt, validatorAddresses } from '../client/index.ts'
+import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../client/index.ts'
 import { assert, equalBytes } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
@@ -16,11 +16,11 @@ import {
   type Libp2pTransport,
   withHttpResponder,
 } from '../network/index.ts'
-import { usableAddresses } from '../network/multiaddrs.ts'
+import { selectDialableAddresses } from '../network/multiaddrs.ts'
 import {
+  createMemoryLastSigned,
+  createMemoryWal,
   loadLastHeight,
-  memoryLastSigned,
-  memoryWal,
   openFileDatabase,
   openLevelDatabase,
   systemFiles,
@@ -30,40 +30,45 @@ import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
-import { watchIncidents } from './health/incidents.ts'
-import { type MachineReadings, watchMachine } from './health/machine.ts'
+import { createIncidentReader } from './health/incidents.ts'
+import { type MachineReadings, startDiskAndLagMonitor } from './health/machine.ts'
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
-import { createDamageNote, loadNote } from './home/notes.ts'
-import { createReload } from './home/reload.ts'
-import { withDefaults } from './home/settings.ts'
-import { openDecryptions } from './home/trustee-decryptions.ts'
+import { loadHomeNote, openDamageRecorder } from './home/notes.ts'
+import { createSettingsReloader } from './home/reload.ts'
+import { applyDefaultSettings } from './home/settings.ts'
+import { openDecryptionRecords } from './home/trustee-decryptions.ts'
 import { readHttpToken } from './keys/keys.ts'
 import type { RunningHistory } from './metrics/history.ts'
 import { NO_METER } from './metrics/meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
 import { DASHBOARD } from './operator-api/dashboard.ts'
-import { createNodeEndpoints } from './operator-api/endpoints.ts'
-import { type HttpServer, startHttpServer } from './operator-api/server.ts'
-import { findRunning } from './repair/peer-heads.ts'
+import { createOperatorEndpoints } from './operator-api/endpoints.ts'
+import { type HttpServer, startOperatorHttpServer } from './operator-api/server.ts'
+import { findReachableAddress } from './repair/peer-heads.ts'
 import { HomeGuards } from './repair/restored-home.ts'
 import { portableFiles } from './system/files/portable-files.ts'
-import { fileScratch } from './system/files/scratch.ts'
+import { createFileScratchSpace } from './system/files/scratch.ts'
 import type { RootLogger } from './system/log/logger.ts'
-import { fitHeapTo } from './system/process/garbage-collection.ts'
-import { createLifetime, nodeError, type ServiceLifetime, stopOnAbort } from './system/process/lifetime.ts'
-import { hashNatively } from './system/process/native-hasher.ts'
-import { computeSocketShares, readFileLimit } from './system/process/open-file-limit.ts'
+import { keepHeapSmallForLargeShuffle } from './system/process/garbage-collection.ts'
+import {
+  createLifetime,
+  type ServiceLifetime,
+  stopOnAbort,
+  toNodeErrorWithAdvice,
+} from './system/process/lifetime.ts'
+import { tryEnableNativeHasher } from './system/process/native-hasher.ts'
+import { computeConnectionLimitShares, readFileLimit } from './system/process/open-file-limit.ts'
 import { systemRandom } from './system/random.ts'
 import { startThread } from './system/threads/start-thread.ts'
 import { type Clock, systemClock } from './system/time/clock.ts'
 import { fetchNtpState, type MachineTime } from './system/time/machine-time.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { refuseApiWhileBehind } from './web/api/catching-up.ts'
-import { chooseOtherHosts } from './web/hosts.ts'
-import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
+import { chooseOtherNodeWebAddresses } from './web/hosts.ts'
+import { parseListenAddress, type RunningWeb, startWebServer } from './web/index.ts'
 import { STOP_GRACE_MS } from './web/limits.ts'
 import { PortOpener } from './web/port-opener.ts'
 
@@ -100,8 +105,12 @@ export async function startDaemon(options: {
   let { settings, genesis } = home
   const checkpoints = await CheckpointUpdater.open(home, logger)
   const listPersistentPeers = (height: number): readonly string[] => {
-    const later = checkpoints.addressesAbove(height).map((listed) => ({ addresses: usableAddresses(listed) }))
-    const others = validatorAddresses(later).filter((address) => !address.endsWith(`/p2p/${home.peerId}`))
+    const later = checkpoints
+      .validatorAddressesIfAhead(height)
+      .map((listed) => ({ addresses: selectDialableAddresses(listed) }))
+    const others = interleaveValidatorAddresses(later).filter(
+      (address) => !address.endsWith(`/p2p/${home.peerId}`),
+    )
     return listBootstrapAddresses({ ...home, settings, genesis }, logger, [
       ...(options.peers ?? []),
       ...others,
@@ -114,9 +123,9 @@ export async function startDaemon(options: {
   let history: RunningHistory | undefined
   let web: RunningWeb | undefined
   const clock = systemClock
-  const shares = computeSocketShares(await readFileLimit(), settings)
+  const shares = computeConnectionLimitShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
-  const { close: closeNote, ...damage } = await createDamageNote(directory, clock)
+  const { close: closeNote, ...damage } = await openDamageRecorder(directory, clock)
 
   const close = async (hasFailed: boolean): Promise<void> => {
     history?.stop()
@@ -134,13 +143,13 @@ export async function startDaemon(options: {
   try {
     let earlyFailure: { readonly error: unknown } | undefined
     const token = await readHttpToken(home)
-    if (!(await hashNatively())) logger.debug('Merkle trees are hashed without a native library')
+    if (!(await tryEnableNativeHasher())) logger.debug('Merkle trees are hashed without a native library')
     const fail = (error: unknown): void => {
       if (node === undefined) earlyFailure ??= { error }
       else lifetime.fail(error)
     }
 
-    const address = settings.httpListen === undefined ? undefined : parseHttpListen(settings.httpListen)
+    const address = settings.httpListen === undefined ? undefined : parseListenAddress(settings.httpListen)
     const metrics = address && createMetrics()
     const daemonState: DaemonState = {
       clock,
@@ -149,14 +158,14 @@ export async function startDaemon(options: {
       validators: () => validatorsForGossip(genesis.validators),
       isResting: () => node?.isResting() === true,
     }
-    ports = await openPorts(home, daemonState, logger, fail, metrics)
+    ports = await openNodeAdapters(home, daemonState, logger, fail, metrics)
 
-    const readDaemon = createDaemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web })
+    const readDaemon = createDaemonFaultReader(shares.pages < 1, { clock, logger, opener, web: () => web })
     const machine = { ...ports.machine, readings: () => ({ ...ports.machine.readings(), ...readDaemon() }) }
     const watching = { machine, releases: new PeerReleases(ports), ...damage }
     node = await startNode(
-      { ...home, ...settings, releaseName, pin: checkpoints.pin() },
-      { ...ports, peers: () => settings.peers, machineTime: createMachineTime(home), ...watching },
+      { ...home, ...settings, releaseName, pin: checkpoints.createBlockConstraint() },
+      { ...ports, peers: () => settings.peers, machineTime: createMachineTimePort(home), ...watching },
       fail,
     )
     await checkpoints.update(node)
@@ -167,41 +176,41 @@ export async function startDaemon(options: {
       history = metrics.startHistory(node, clock)
       const endpoints = [
         DASHBOARD,
-        ...createNodeEndpoints(node, loadHome),
+        ...createOperatorEndpoints(node, loadHome),
         metrics.createEndpoint(node, ports, loadHome),
         history.endpoint,
       ]
       await opener.open('httpListen', settings.httpListen, async () => {
-        http = await startHttpServer({ address, token }, endpoints)
+        http = await startOperatorHttpServer({ address, token }, endpoints)
         logger.info('serving HTTP', { url: http.url })
       })
     }
 
     if (settings.pages !== undefined) {
-      const pages = { ...settings.pages, hosts: chooseOtherHosts(settings.pages, genesis) }
+      const pages = { ...settings.pages, hosts: chooseOtherNodeWebAddresses(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
       const parts = { startThread, registry: metrics?.registry, socketShare: shares.pages }
-      web = await startWeb({
+      web = await startWebServer({
         ...home,
         ...ports,
         ...parts,
         answer: refuseApiWhileBehind(ports.answer, node.isProvenBehind),
         settings: pages,
         genesis: file,
-        checkpoint: checkpoints.file(),
+        checkpoint: checkpoints.encodeCheckpointFile(),
       })
     }
   } catch (error) {
     await close(true)
-    throw nodeError(error, directory)
+    throw toNodeErrorWithAdvice(error, directory)
   }
 
   const running = node
   const { chain, diagnostics } = node
   const keepConnected = (): void => {
     const next = listPersistentPeers(chain.height())
-    ports.keep(next)
-    // Update `addresses` only after `keep`, because the log lines about disconnected peers need the old
+    ports.setPersistentPeers(next)
+    // Update `addresses` only after `setPersistentPeers`, because the log lines about disconnected peers need the old
     // addresses.
     addresses = next
   }
@@ -215,14 +224,17 @@ export async function startDaemon(options: {
     const tellPages = (): void => {
       if (web === undefined) return
       assert(settings.pages !== undefined, 'only a node with the setting pages serves them')
-      web.setValidators({ hosts: chooseOtherHosts(settings.pages, genesis), checkpoint: checkpoints.file() })
+      web.setValidators({
+        hosts: chooseOtherNodeWebAddresses(settings.pages, genesis),
+        checkpoint: checkpoints.encodeCheckpointFile(),
+      })
     }
     checkpoints.update(running).then(tellPages, lifetime.fail)
   }
 
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
-  chain.onCommit(({ state }) => fitHeapTo(state))
+  chain.onCommit(({ state }) => keepHeapSmallForLargeShuffle(state))
   chain.onCommit(() => web?.afterCommit())
 
   const keepPeers = (peers: readonly string[]): void => {
@@ -240,24 +252,24 @@ export async function startDaemon(options: {
     diagnostics,
     onBlock: (listener) =>
       chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
-    reload: createReload(home, { logger, keepPeers }),
+    reload: createSettingsReloader(home, { logger, keepPeers }),
     stop: lifetime.stop,
     done: lifetime.done,
   }
 }
 
 /** A practice network has nothing to lose, so it believes its clock whatever that shows. */
-function createMachineTime({ genesis, directory }: Home): MachineTime | undefined {
+function createMachineTimePort({ genesis, directory }: Home): MachineTime | undefined {
   if (genesis.practice === true) return undefined
   return {
     fetchNtpState,
-    loadConfirmation: async () => (await loadNote(directory, 'clock'))?.at,
+    loadConfirmation: async () => (await loadHomeNote(directory, 'clock'))?.at,
     uptimeMs: () => 1000 * os.uptime(),
   }
 }
 
 /** Returns a function that reads the state of the daemon's parts outside the node. */
-function createDaemonReadings(
+function createDaemonFaultReader(
   isShortOfFiles: boolean,
   parts: {
     readonly clock: Clock
@@ -268,7 +280,7 @@ function createDaemonReadings(
 ): () => MachineReadings {
   const { logger, opener, web } = parts
   const droppedLogLines = (): number => logger.droppedLines?.() ?? 0
-  const faults = watchIncidents({
+  const faults = createIncidentReader({
     ...parts,
     isShortOfFiles,
     droppedLogLines,
@@ -293,7 +305,7 @@ interface DaemonState {
 
 type DaemonPorts = NodePorts &
   Required<Pick<NodePorts, 'machine'>> &
-  Pick<Libp2pTransport, 'keep'> & { readonly answer: HttpResponder }
+  Pick<Libp2pTransport, 'setPersistentPeers'> & { readonly answer: HttpResponder }
 
 /**
  * Opens the node's I/O dependencies (the "ports"): the database, the transport and so on. If one of them
@@ -303,7 +315,7 @@ type DaemonPorts = NodePorts &
  * The only node of a practice network must also run on Windows, which cannot sync a directory, and without
  * native code. So it uses `portableFiles`, and keeps its chain in one file.
  */
-async function openPorts(
+async function openNodeAdapters(
   home: Home,
   { clock, socketShare, addresses, validators, isResting }: DaemonState,
   logger: RootLogger,
@@ -324,7 +336,7 @@ async function openPorts(
     const database = closeOnFailure(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
     const homeGuards =
       home.keys.validator && (await HomeGuards.open(home.directory, await loadLastHeight(database), files))
-    const { wal, lastSigned } = homeGuards ?? { wal: memoryWal(), lastSigned: memoryLastSigned() }
+    const { wal, lastSigned } = homeGuards ?? { wal: createMemoryWal(), lastSigned: createMemoryLastSigned() }
     closeOnFailure(wal)
     closeOnFailure(lastSigned)
 
@@ -337,20 +349,20 @@ async function openPorts(
       tuning: { socketShare },
       validators,
       log: (message, fields, level) => {
-        const loggedFields = withoutClients(fields, addresses())
+        const loggedFields = redactClientPeerIds(fields, addresses())
         logger[loggedFields.peer === undefined ? 'debug' : level](message, loggedFields)
       },
       ...metrics?.host,
     })
     const { transport, answer } = withHttpResponder(libp2p)
 
-    const { verifierThreads: threads } = withDefaults(home.settings)
+    const { verifierThreads: threads } = applyDefaultSettings(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
-    const machine = await watchMachine(home.directory, clock, isResting)
-    const decryptions = openDecryptions(home.directory, files)
+    const machine = await startDiskAndLagMonitor(home.directory, clock, isResting)
+    const decryptions = openDecryptionRecords(home.directory, files)
     const system = {
-      findRunning: (ownAddresses: readonly string[]) => findRunning(home.networkId, ownAddresses),
+      findRunning: (ownAddresses: readonly string[]) => findReachableAddress(home.networkId, ownAddresses),
       clock,
       random: systemRandom,
       decryptions,
@@ -358,12 +370,17 @@ async function openPorts(
     const diskCaches = isPractice
       ? {}
       : {
-          scratch: fileScratch(paths.scratch),
+          scratch: createFileScratchSpace(paths.scratch),
           startCache: createStartCacheFile(paths.startCache, systemFiles),
         }
     const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
     const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
-    return { ...ports, ...metrics?.instrumentPorts(ports), keep: (peers) => transport.keep(peers), answer }
+    return {
+      ...ports,
+      ...metrics?.instrumentPorts(ports),
+      setPersistentPeers: (peers) => transport.setPersistentPeers(peers),
+      answer,
+    }
   } catch (error) {
     for (const port of opened.reverse()) await port.close().catch(() => undefined)
     throw error
@@ -385,20 +402,22 @@ function listBootstrapAddresses(
   )
 
   const usable = others.map(({ name, addresses: listed }) => {
-    const addresses = usableAddresses(listed)
-    const unusable = listed.filter((address) => !addresses.includes(address) && pageAt(address) === undefined)
+    const addresses = selectDialableAddresses(listed)
+    const unusable = listed.filter(
+      (address) => !addresses.includes(address) && multiaddrToPageUrl(address) === undefined,
+    )
     for (const address of unusable)
       logger.warn('unusable address of a validator is skipped', { validator: name, address })
     return { addresses }
   })
-  return [...new Set([...more, ...settings.peers, ...validatorAddresses(usable)])]
+  return [...new Set([...more, ...settings.peers, ...interleaveValidatorAddresses(usable)])]
 }
 
 /**
  * Removes clients' peer ids from the fields of a network log line, but keeps the peer ids of nodes. The log
  * must never link a client's connection to the arrival of a ballot (T38).
  */
-export function withoutClients(
+export function redactClientPeerIds(
   fields: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
 ): Readonly<Record<string, unknown>> {

@@ -25,8 +25,8 @@ import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.t
 import { BallotRecheck } from './chain/ballot-recheck.ts'
 import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
 import { CountReviewer } from './chain/count-reviewer.ts'
-import { unlessDamaged } from './chain/damaged-block.ts'
-import { logChanges } from './chain/election-log.ts'
+import { catchDamagedBlock } from './chain/damaged-block.ts'
+import { watchAndLogChainChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { mergeStoredTurnouts, openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
@@ -35,17 +35,17 @@ import { StoredBlocks } from './chain/stored-blocks.ts'
 import { ConsensusReactor } from './consensus/reactor.ts'
 import { ValidatorSets } from './consensus/validator-sets.ts'
 import { NodeError } from './error.ts'
-import { announceBlock, subscribeToGossip } from './gossip/handlers.ts'
+import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
-import { createPublisher } from './gossip/publish.ts'
-import { watchReadiness } from './health/checks.ts'
+import { createGossipPublisher } from './gossip/publish.ts'
+import { startLoggingReadiness } from './health/checks.ts'
 import { ClockCheck } from './health/clock-check.ts'
 import { buildDiagnostics, type Diagnostics } from './health/diagnostics.ts'
-import { watchHeights } from './health/heights.ts'
+import { createHeightTimingTracker } from './health/heights.ts'
 import type { MachineMonitor } from './health/machine.ts'
 import type { PeerReleases } from './health/peer-releases.ts'
 import { measureVitals, type Vitals } from './health/vitals.ts'
-import { type DecryptionRecords, memoryDecryptions } from './home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords, type DecryptionRecords } from './home/trustee-decryptions.ts'
 import { RestScheduler } from './idle/rest-scheduler.ts'
 import type { HomeKeys } from './keys/keys.ts'
 import { Mempool } from './mempool/mempool.ts'
@@ -55,14 +55,14 @@ import { LiveCopies } from './repair/live-copies.ts'
 import type { HomeGuards } from './repair/restored-home.ts'
 import { registerRpcHandlers } from './rpc/handlers.ts'
 import { loadLightBlock } from './rpc/light-blocks.ts'
-import { memoryScratch, type ScratchSpace } from './system/files/scratch.ts'
+import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
 import type { Clock } from './system/time/clock.ts'
-import { guardClock } from './system/time/guarded-clock.ts'
+import { createJumpGuardedClock } from './system/time/guarded-clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
-import { createChainBoard } from './trustee/board.ts'
+import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
-import { type Mixer, mixOnThread } from './trustee/mixer.ts'
+import { type Mixer, runMixJobOnThread } from './trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
 import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
@@ -165,7 +165,7 @@ export async function startNode(
     failure = { error }
     // Closing the guards waits for this write. If it fails, the first error is still the one to report.
     if (error instanceof NodeError && error.code === 'key-in-use')
-      ports.guards?.markKeyInUse().catch(() => undefined)
+      ports.guards?.markKeyUsedElsewhere().catch(() => undefined)
     if (isStarted) onFailure(error)
   }
 
@@ -192,15 +192,16 @@ async function assembleNode(
   ports: NodePorts,
   onFailure: (error: unknown) => void,
 ): Promise<RunningNode> {
-  const parts = await createParts(options, ports, onFailure)
+  const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
-  const vitals = (): Vitals => measureVitals({ ...parts, ...currentSeatsOf(parts) })
+  const vitals = (): Vitals => measureVitals({ ...parts, ...getGenesisAndOwnIndex(parts) })
   const isTrustee = parts.trustee !== undefined
-  const diagnostics = (): Diagnostics => buildDiagnostics({ ...parts, ...currentSeatsOf(parts), isTrustee })
+  const diagnostics = (): Diagnostics =>
+    buildDiagnostics({ ...parts, ...getGenesisAndOwnIndex(parts), isTrustee })
 
   registerRpcHandlers({ ...parts, diagnostics })
-  await startParts(parts)
-  const stopWatching = watchReadiness({ clock, logger }, vitals)
+  await startNodeComponents(parts)
+  const stopWatching = startLoggingReadiness({ clock, logger }, vitals)
 
   let stopping: Promise<void> | undefined
   return {
@@ -211,19 +212,23 @@ async function assembleNode(
     chain,
     mempool,
     lightBlock: (height) => loadLightBlock(height, parts),
-    queues: () => listQueues(parts),
+    queues: () => listQueueFillLevels(parts),
     stop: () => {
       stopWatching()
-      stopping ??= stopParts(parts)
+      stopping ??= stopNodeComponents(parts)
       return stopping
     },
   }
 }
 
-type Parts = Awaited<ReturnType<typeof createParts>>
+type Parts = Awaited<ReturnType<typeof createNodeComponents>>
 
 /** Creates all parts of a node, each after the parts that it depends on. */
-async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (error: unknown) => void) {
+async function createNodeComponents(
+  options: NodeOptions,
+  ports: NodePorts,
+  onFailure: (error: unknown) => void,
+) {
   const { name, networkId, keys, pin } = options
   const {
     machineTime,
@@ -234,11 +239,11 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     verifier,
     meter = NO_METER,
     sealer = new ThreadSealer(),
-    decryptions = memoryDecryptions(),
+    decryptions = createMemoryDecryptionRecords(),
     peers = () => [],
   } = ports
 
-  const guardedClock = machineTime && guardClock(ports.clock, machineTime.uptimeMs)
+  const guardedClock = machineTime && createJumpGuardedClock(ports.clock, machineTime.uptimeMs)
   const clock = guardedClock ?? ports.clock
   const logger = ports.logger.child({ node: name })
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, ports, logger)
@@ -253,7 +258,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     { chain, verifier, clock: guardedClock ? { ...guardedClock, now } : clock, meter, transport },
   )
   const common = { clock, chain, mempool, transport, logger, onFailure }
-  const publish = createPublisher(transport, logger)
+  const publish = createGossipPublisher(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
 
   const sync = new BlockSync(network, { ...common, blocks })
@@ -267,12 +272,12 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     publish,
     ownTransactions,
     meter,
-    tryRecoverFrom: (slot) => doubleSignGate.tryRecoverFrom(slot),
+    tryRecoverFrom: (slot) => doubleSignGate.tryRecoverFromUnknownVote(slot),
   })
 
-  const lastStop = await ports.guards?.loadStop()
+  const lastStop = await ports.guards?.loadCleanStop()
   const copies = new LiveCopies(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
-  const { reviewer, trustee } = createCountingParts(options, ports, {
+  const { reviewer, trustee } = createReviewerAndTrustee(options, ports, {
     ...common,
     ballots,
     decryptions,
@@ -297,7 +302,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     consensus,
     random,
     onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.setMayAct(mayAct),
-    onUnlocked: () => rest.callForBlocks(),
+    onUnlocked: () => rest.wakeNetworkUntilHeight(),
     onCopied: () => trustee?.refreshDuties(),
   })
 
@@ -344,7 +349,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     ),
     reviewer,
     recheck,
-    heights: watchHeights(validatorSets, { clock, consensus, logger }),
+    heights: createHeightTimingTracker(validatorSets, { clock, consensus, logger }),
   }
 }
 
@@ -357,7 +362,7 @@ async function openChain(
   const { clock, verifier, startCache } = ports
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
-  const awaitMend = (height: number): Promise<boolean> => blocks.awaitMend(height)
+  const awaitMend = (height: number): Promise<boolean> => blocks.waitForBlockRefetch(height)
 
   const onDamage = (damage: ListDamage): void => {
     const { uuid: election, reason } = damage
@@ -391,7 +396,7 @@ async function openChain(
   /** For the parts to which a damaged block is the same as a missing one. */
   const soundBlocks = {
     height: () => chain.height(),
-    loadBlock: (height: number) => unlessDamaged(blocks.loadBlock(height)),
+    loadBlock: (height: number) => catchDamagedBlock(blocks.loadBlock(height)),
   }
   return { store: store as Omit<ChainStore, 'loadBlock'>, ballots, chain, blocks, soundBlocks }
 }
@@ -400,7 +405,7 @@ async function openChain(
  * Tells the node's parts, in order, that a block has become final. The metrics and the daemon have their own
  * listeners (`Chain.onCommit`), which run afterwards.
  */
-function afterCommit(parts: Parts, committed: CommittedBlock): void {
+function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length
   parts.logger[transactions === 0 ? 'debug' : 'info']('finalised', {
@@ -414,7 +419,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
-  parts.doubleSignGate.applyRules()
+  parts.doubleSignGate.reevaluate()
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.
   parts.heights.afterCommit(committed)
@@ -424,16 +429,16 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.reviewer.advanceReviews()
   parts.trustee?.refreshDuties()
   parts.envelopes.afterCommit(committed)
-  announceBlock(committed, parts, parts.publish)
+  announceBlockIfProposer(committed, parts, parts.publish)
 }
 
-async function startParts(parts: Parts): Promise<void> {
+async function startNodeComponents(parts: Parts): Promise<void> {
   const { chain, consensus, ownTransactions, sync, rest, doubleSignGate, trustee, recheck, transport } = parts
   const { clockCheck } = parts
-  const needsAnswers = (): boolean => doubleSignGate.needsAnswers || clockCheck?.doubt !== undefined
+  const needsAnswers = (): boolean => doubleSignGate.needsPeerPolling || clockCheck?.doubt !== undefined
 
-  chain.onCommit((committed) => afterCommit(parts, committed))
-  logChanges(chain, parts.logger)
+  chain.onCommit((committed) => notifyComponentsOfCommit(parts, committed))
+  watchAndLogChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
   ownTransactions.start()
 
@@ -446,7 +451,7 @@ async function startParts(parts: Parts): Promise<void> {
   parts.logger.info('started', {
     release: parts.releaseName,
     arithmetic: arithmetic().kind,
-    role: currentSeatsOf(parts).self === undefined ? 'observer' : 'validator',
+    role: getGenesisAndOwnIndex(parts).self === undefined ? 'observer' : 'validator',
     height: chain.height(),
     networkId: toHex(parts.networkId),
     addresses: transport.addresses(),
@@ -460,21 +465,22 @@ async function startParts(parts: Parts): Promise<void> {
       recheck.setMayAct(mayVote)
     },
     isResting: () => rest.isResting && !needsAnswers(),
-    isFlowing: () => parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
+    isFlowing: () =>
+      parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
     onPoll: () => {
       parts.releases?.queryNewPeers()
       clockCheck?.recheck()
-      doubleSignGate.applyRules()
+      doubleSignGate.reevaluate()
     },
     onPeerStatus: (peer, status, signal) => {
       clockCheck?.recordPeerTime(peer, status.time)
-      return doubleSignGate.queryPeer(peer, status, signal)
+      return doubleSignGate.queryPeerForOwnVotes(peer, status, signal)
     },
   })
   trustee?.start()
 }
 
-async function stopParts(parts: Parts): Promise<void> {
+async function stopNodeComponents(parts: Parts): Promise<void> {
   parts.clockCheck?.stop()
   parts.rest.stop()
   parts.blocks.stop()
@@ -489,7 +495,7 @@ async function stopParts(parts: Parts): Promise<void> {
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
-  await parts.homeGuards?.saveStop(parts.copies.buildCleanStopRecord())
+  await parts.homeGuards?.saveCleanStop(parts.copies.buildCleanStopRecord())
   await parts.lastSigned.close()
   await parts.wal.close()
   await mergeStoredTurnouts(parts.store).catch((error: unknown) =>
@@ -502,14 +508,17 @@ async function stopParts(parts: Parts): Promise<void> {
   parts.logger.info('stopped', { height: parts.chain.height() })
 }
 
-function currentSeatsOf({ validatorSets, chain }: Parts): {
+function getGenesisAndOwnIndex({ validatorSets, chain }: Parts): {
   readonly genesis: Genesis
   readonly self: number | undefined
 } {
-  return { genesis: validatorSets.genesis(), self: validatorSets.selfAt(chain.height() + 1)?.index }
+  return {
+    genesis: validatorSets.currentAmendedGenesis(),
+    self: validatorSets.ownSeatAt(chain.height() + 1)?.index,
+  }
 }
 
-function listQueues({
+function listQueueFillLevels({
   mempool,
   verifier,
   ownTransactions,
@@ -521,17 +530,17 @@ function listQueues({
   return [
     ...mempool.queues(),
     { queue: 'verifier', length: verifier.countPending(), limit: MAX_VERIFIER_JOBS },
-    ownTransactions.queue(),
+    ownTransactions.batchQueueFill(),
     ...consensus.queues(),
-    envelopes.queue(),
+    envelopes.sealingQueueFill(),
     { queue: 'journal bytes', length: walBytes, limit: MAX_WAL_BYTES },
   ]
 }
 
 /** Creates the parts that count elections. A node has a trustee only if it has a trustee's seed. */
-function createCountingParts(
+function createReviewerAndTrustee(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
-  { random, mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
+  { random, mixer = runMixJobOnThread, scratch = withMemoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
     readonly mempool: Mempool
     readonly ballots: BoardArchive
@@ -547,8 +556,8 @@ function createCountingParts(
     onChange: () => trustee?.refreshDuties(),
   })
   const board = {
-    ...createChainBoard({ ...dependencies, reviewer }),
-    copied: (name: string) => dependencies.copies.copied(name),
+    ...createLocalTrusteeBoard({ ...dependencies, reviewer }),
+    copied: (name: string) => dependencies.copies.pollReplicationStatus(name),
   }
   const trustee: Trustee | undefined =
     seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })

@@ -8,7 +8,7 @@
  * zlib's fastest level compresses as well as its slower levels. A 2 kB zlib window is large enough to reach
  * the previous ballot, and is twice as fast as the largest window.
  *
- * `unpack` accepts any input. It returns undefined if the input is not a packed value or would unpack to more
+ * `decompressBlock` accepts any input. It returns undefined if the input is not a packed value or would unpack to more
  * than the size limit.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
@@ -19,7 +19,7 @@ const PLAIN = 0
 const DEFLATED = 1
 
 /** Compresses bytes if that is worthwhile. The result is at most one byte longer than the input. */
-export function pack(bytes: Uint8Array): Uint8Array {
+export function compressBlock(bytes: Uint8Array): Uint8Array {
   const deflated =
     bytes.length > MAX_DEFLATED_BYTES ? bytes : deflateRawSync(bytes, { level: 1, windowBits: 11 })
   return deflated.length < bytes.length
@@ -28,7 +28,10 @@ export function pack(bytes: Uint8Array): Uint8Array {
 }
 
 /** Unpacks bytes; undefined if they are not a packed value of at most `maxBytes`. Never throws. */
-export function unpack(packed: Uint8Array, maxBytes: number = MAX_VALUE_BYTES): Uint8Array | undefined {
+export function decompressBlock(
+  packed: Uint8Array,
+  maxBytes: number = MAX_VALUE_BYTES,
+): Uint8Array | undefined {
   const content = packed.subarray(1)
   if (packed[0] === PLAIN) return content.length > maxBytes ? undefined : content.slice()
   if (packed[0] !== DEFLATED) return undefined

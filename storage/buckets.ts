@@ -40,32 +40,32 @@ export const BUCKET = {
 
 export type KeyBucket = (typeof BUCKET)[keyof typeof BUCKET]
 
-export function keyIn(bucket: KeyBucket, ...parts: readonly Uint8Array[]): Uint8Array {
+export function buildBucketKey(bucket: KeyBucket, ...parts: readonly Uint8Array[]): Uint8Array {
   return concat(Uint8Array.of(bucket), ...parts)
 }
 
-export function rangeOf(bucket: KeyBucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
+export function bucketKeyRangeOf(bucket: KeyBucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
   return { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
 }
 
-export function uint32(value: number): Uint8Array {
+export function encodeUint32(value: number): Uint8Array {
   assert(Number.isSafeInteger(value) && value >= 0 && value < 2 ** 32, 'a stored count fits 32 bits')
   return Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value)
 }
 
-export function uint64(value: number): Uint8Array {
+export function encodeUint64(value: number): Uint8Array {
   assert(Number.isSafeInteger(value) && value >= 0, 'a stored height is a safe non-negative integer')
   const bytes = new Uint8Array(8)
   new DataView(bytes.buffer).setBigUint64(0, BigInt(value))
   return bytes
 }
 
-export function fromUint32(bytes: Uint8Array): number | undefined {
+export function decodeUint32(bytes: Uint8Array): number | undefined {
   if (bytes.length !== 4) return undefined
   return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0)
 }
 
-export function fromUint64(bytes: Uint8Array): number | undefined {
+export function decodeUint64(bytes: Uint8Array): number | undefined {
   if (bytes.length !== 8) return undefined
   const value = new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(0)
   return value <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(value) : undefined

@@ -5,26 +5,26 @@
  *
  * The store treats blocks, certificates and state changes as opaque bytes, so the caller must have verified
  * them. On opening, the store checks the schema version and the network id. It allows no gaps between
- * heights, and fails with `damaged` if a required entry is missing.
+ * heights, and fails with `createDamagedDatabaseError` if a required entry is missing.
  *
  * If its log is damaged, LevelDB can lose the last writes without reporting an error. The node therefore
  * checks the root of the stored state when it starts.
  */
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
-import { pack, unpack } from './block-compression.ts'
+import { compressBlock, decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
-  fromUint32,
-  fromUint64,
+  bucketKeyRangeOf,
+  buildBucketKey,
+  decodeUint32,
+  decodeUint64,
+  encodeUint32,
+  encodeUint64,
   type KeyBucket,
-  keyIn,
-  rangeOf,
   SCHEMA_VERSION,
-  uint32,
-  uint64,
 } from './buckets.ts'
-import { damaged, StorageError } from './errors.ts'
-import { loadSchemaVersion, type MigrationHooks, migrate, OLDEST_SCHEMA } from './migrations.ts'
+import { createDamagedDatabaseError, StorageError } from './errors.ts'
+import { loadSchemaVersion, type MigrationHooks, migrateDatabaseSchema, OLDEST_SCHEMA } from './migrations.ts'
 import type {
   BatchOperation,
   ChainStore,
@@ -56,28 +56,29 @@ export async function openChainStore(
 ): Promise<ChainStore> {
   assert(networkId.length === ID_BYTES, 'a network id has 32 bytes')
 
-  if (await isEmpty(database)) {
+  if (await isDatabaseEmpty(database)) {
     await database.write([
-      { type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(SCHEMA_VERSION) },
-      { type: 'put', key: keyIn(BUCKET.networkId), value: networkId },
-      { type: 'put', key: keyIn(BUCKET.lastHeight), value: uint64(0) },
-      { type: 'put', key: keyIn(BUCKET.proofsVerified), value: uint64(0) },
+      { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(SCHEMA_VERSION) },
+      { type: 'put', key: buildBucketKey(BUCKET.networkId), value: networkId },
+      { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: encodeUint64(0) },
+      { type: 'put', key: buildBucketKey(BUCKET.proofsVerified), value: encodeUint64(0) },
     ])
     return new DatabaseChainStore(database, 0, 0)
   }
 
-  const version = await checkSchema(database, upgrade)
-  await checkNetwork(database, networkId)
-  if (upgrade !== undefined && version < SCHEMA_VERSION) await migrate(database, version, upgrade)
+  const version = await loadSupportedSchemaVersion(database, upgrade)
+  await requireStoredNetworkId(database, networkId)
+  if (upgrade !== undefined && version < SCHEMA_VERSION)
+    await migrateDatabaseSchema(database, version, upgrade)
 
-  const height = await loadHeight(database, BUCKET.lastHeight, 'the height of the last block')
-  const verifiedTo = await loadHeight(
+  const height = await loadHeightFromBucket(database, BUCKET.lastHeight, 'the height of the last block')
+  const verifiedTo = await loadHeightFromBucket(
     database,
     BUCKET.proofsVerified,
     'the height of the last verified proofs',
   )
   if (verifiedTo > height) {
-    throw damaged(
+    throw createDamagedDatabaseError(
       `proofs are marked as verified up to height ${verifiedTo}, but the last height is ${height}`,
     )
   }
@@ -85,16 +86,16 @@ export async function openChainStore(
   const store = new DatabaseChainStore(database, height, verifiedTo)
   // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.loadBlock(height)
-  if ((await database.get(keyIn(BUCKET.block, uint64(height + 1)))) !== undefined) {
-    throw damaged(`there is a block above the recorded height ${height}`)
+  if ((await database.get(buildBucketKey(BUCKET.block, encodeUint64(height + 1)))) !== undefined) {
+    throw createDamagedDatabaseError(`there is a block above the recorded height ${height}`)
   }
   return store
 }
 
 /** Returns the height of the last block in a database, or 0 if it is empty. Checks nothing else. */
 export async function loadLastHeight(database: Database): Promise<number> {
-  if (await isEmpty(database)) return 0
-  return loadHeight(database, BUCKET.lastHeight, 'the height of the last block')
+  if (await isDatabaseEmpty(database)) return 0
+  return loadHeightFromBucket(database, BUCKET.lastHeight, 'the height of the last block')
 }
 
 class DatabaseChainStore implements ChainStore {
@@ -126,8 +127,8 @@ class DatabaseChainStore implements ChainStore {
 
     this.#isAppending = true
     try {
-      const operations = heights.flatMap(buildHeightOperations)
-      if (isVerifiedFurther) operations.push(buildVerifiedMark(verifiedTo))
+      const operations = heights.flatMap(buildFinalisedHeightWrites)
+      if (isVerifiedFurther) operations.push(buildProofsVerifiedWrite(verifiedTo))
       await this.#database.write(operations)
       this.#height = lastHeight
       if (isVerifiedFurther) this.#verifiedTo = verifiedTo
@@ -144,7 +145,7 @@ class DatabaseChainStore implements ChainStore {
     assert(height <= this.#height, 'only stored blocks have verified proofs')
     if (height <= this.#verifiedTo) return
 
-    await this.#database.write([buildVerifiedMark(height)])
+    await this.#database.write([buildProofsVerifiedWrite(height)])
     this.#verifiedTo = height
   }
 
@@ -154,48 +155,53 @@ class DatabaseChainStore implements ChainStore {
     if (!Number.isSafeInteger(height) || height < 1 || height > this.#height) return undefined
 
     const [block, certificate] = await Promise.all([
-      this.#database.get(keyIn(BUCKET.block, uint64(height))),
-      this.#database.get(keyIn(BUCKET.certificate, uint64(height))),
+      this.#database.get(buildBucketKey(BUCKET.block, encodeUint64(height))),
+      this.#database.get(buildBucketKey(BUCKET.certificate, encodeUint64(height))),
     ])
-    if (block === undefined) throw damaged(`the block of height ${height} is missing`)
-    if (certificate === undefined) throw damaged(`the certificate of height ${height} is missing`)
+    if (block === undefined) throw createDamagedDatabaseError(`the block of height ${height} is missing`)
+    if (certificate === undefined)
+      throw createDamagedDatabaseError(`the certificate of height ${height} is missing`)
 
-    const unpacked = unpack(block)
-    if (unpacked === undefined) throw damaged(`the block of height ${height} cannot be unpacked`)
+    const unpacked = decompressBlock(block)
+    if (unpacked === undefined)
+      throw createDamagedDatabaseError(`the block of height ${height} cannot be unpacked`)
     return { block: unpacked, certificate }
   }
 
-  async replace(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
+  async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
     assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    await this.#database.write(buildBlockOperations(uint64(height), stored))
+    await this.#database.write(buildBlockWrites(encodeUint64(height), stored))
   }
 
   async rewriteState(changes: FinalisedHeight['changes']): Promise<void> {
     assert(!this.#isAppending, 'the state is rewritten between blocks')
-    await this.#database.write(changes.map(buildStateOperation))
+    await this.#database.write(changes.map(buildStateChangeWrite))
   }
 
-  async findLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
-    return id.length === ID_BYTES ? this.#readLocations(indexRangeOf(id), id) : []
+  async findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
+    return id.length === ID_BYTES ? this.#readTransactionLocations(transactionIndexRangeOf(id), id) : []
   }
 
   async findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]> {
     assert(prefix.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
-    const from = keyIn(BUCKET.transaction, prefix)
+    const from = buildBucketKey(BUCKET.transaction, prefix)
     const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
 
-    const locations = await this.#readLocations({ from, to, limit }, prefix)
+    const locations = await this.#readTransactionLocations({ from, to, limit }, prefix)
     return locations.map(({ height }) => height).sort((a, b) => a - b)
   }
 
-  async #readLocations(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
+  async #readTransactionLocations(
+    range: DatabaseRange,
+    id: Uint8Array,
+  ): Promise<readonly TransactionLocation[]> {
     const locations: TransactionLocation[] = []
     for await (const [key] of this.#database.entries(range)) {
       const location = key.subarray(1 + INDEXED_BYTES)
-      const height = fromUint64(location.subarray(0, 8))
-      const index = fromUint32(location.subarray(8))
+      const height = decodeUint64(location.subarray(0, 8))
+      const index = decodeUint32(location.subarray(8))
       if (height === undefined || index === undefined) {
-        throw damaged(`the place of transaction ${toHex(id)} is not 12 bytes`)
+        throw createDamagedDatabaseError(`the place of transaction ${toHex(id)} is not 12 bytes`)
       }
       locations.push({ height, index })
     }
@@ -205,25 +211,26 @@ class DatabaseChainStore implements ChainStore {
   async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
     if (subject.length !== ID_BYTES) return []
     const range = {
-      from: keyIn(BUCKET.subject, subject, uint64(from)),
-      to: keyIn(BUCKET.subject, subject, AFTER_ALL_HEIGHTS),
+      from: buildBucketKey(BUCKET.subject, subject, encodeUint64(from)),
+      to: buildBucketKey(BUCKET.subject, subject, AFTER_ALL_HEIGHTS),
       limit,
     }
 
     const heights: number[] = []
     for await (const [key] of this.#database.entries(range)) {
-      const height = fromUint64(key.subarray(1 + ID_BYTES))
-      if (height === undefined) throw damaged(`an entry of subject ${toHex(subject)} has no height`)
+      const height = decodeUint64(key.subarray(1 + ID_BYTES))
+      if (height === undefined)
+        throw createDamagedDatabaseError(`an entry of subject ${toHex(subject)} has no height`)
       heights.push(height)
     }
     return heights
   }
 
   async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    const wholeState = rangeOf(BUCKET.state)
+    const wholeState = bucketKeyRangeOf(BUCKET.state)
     const range = {
-      from: from ? keyIn(BUCKET.state, from) : wholeState.from,
-      to: to ? keyIn(BUCKET.state, to) : wholeState.to,
+      from: from ? buildBucketKey(BUCKET.state, from) : wholeState.from,
+      to: to ? buildBucketKey(BUCKET.state, to) : wholeState.to,
     }
     for await (const [key, value] of this.#database.entries(range)) {
       yield [key.subarray(1), value]
@@ -237,42 +244,42 @@ class DatabaseChainStore implements ChainStore {
 
 const NO_VALUE = new Uint8Array(0)
 
-function buildBlockOperations(
+function buildBlockWrites(
   height: Uint8Array,
   { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
 ): BatchOperation[] {
   return [
-    { type: 'put', key: keyIn(BUCKET.block, height), value: pack(block) },
-    { type: 'put', key: keyIn(BUCKET.certificate, height), value: certificate },
+    { type: 'put', key: buildBucketKey(BUCKET.block, height), value: compressBlock(block) },
+    { type: 'put', key: buildBucketKey(BUCKET.certificate, height), value: certificate },
   ]
 }
 
-function buildHeightOperations(finalised: FinalisedHeight): BatchOperation[] {
-  const height = uint64(finalised.height)
+function buildFinalisedHeightWrites(finalised: FinalisedHeight): BatchOperation[] {
+  const height = encodeUint64(finalised.height)
   const operations: BatchOperation[] = [
-    { type: 'put', key: keyIn(BUCKET.lastHeight), value: height },
-    ...buildBlockOperations(height, finalised),
+    { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: height },
+    ...buildBlockWrites(height, finalised),
   ]
 
-  for (const key of buildLocationKeys(finalised.transactionIds, height))
+  for (const key of buildTransactionIndexKeys(finalised.transactionIds, height))
     operations.push({ type: 'put', key, value: NO_VALUE })
   for (const [index, id] of finalised.otherIds ?? []) {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const key = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, uint32(index))
+    const key = buildBucketKey(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, encodeUint32(index))
     operations.push({ type: 'put', key, value: NO_VALUE })
   }
 
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
-    operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: NO_VALUE })
+    operations.push({ type: 'put', key: buildBucketKey(BUCKET.subject, subject, height), value: NO_VALUE })
   }
 
-  for (const change of finalised.changes) operations.push(buildStateOperation(change))
+  for (const change of finalised.changes) operations.push(buildStateChangeWrite(change))
   return operations
 }
 
-function buildStateOperation({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
-  const storedKey = keyIn(BUCKET.state, key)
+function buildStateChangeWrite({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
+  const storedKey = buildBucketKey(BUCKET.state, key)
   return value === undefined ? { type: 'remove', key: storedKey } : { type: 'put', key: storedKey, value }
 }
 
@@ -280,8 +287,8 @@ function buildStateOperation({ key, value }: FinalisedHeight['changes'][number])
  * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
  * arrays would each need their own buffer allocated when they are passed to LevelDB.
  */
-function buildLocationKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
-  const template = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
+function buildTransactionIndexKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
+  const template = buildBucketKey(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, encodeUint32(0))
   const keys = new Uint8Array(ids.length * template.length)
   const view = new DataView(keys.buffer)
 
@@ -295,16 +302,16 @@ function buildLocationKeys(ids: readonly Uint8Array[], height: Uint8Array): read
   })
 }
 
-function indexRangeOf(id: Uint8Array): DatabaseRange {
-  const from = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES))
+function transactionIndexRangeOf(id: Uint8Array): DatabaseRange {
+  const from = buildBucketKey(BUCKET.transaction, id.subarray(0, INDEXED_BYTES))
   return { from, to: concat(from, AFTER_ALL_HEIGHTS) }
 }
 
-function buildVerifiedMark(height: number): BatchOperation {
-  return { type: 'put', key: keyIn(BUCKET.proofsVerified), value: uint64(height) }
+function buildProofsVerifiedWrite(height: number): BatchOperation {
+  return { type: 'put', key: buildBucketKey(BUCKET.proofsVerified), value: encodeUint64(height) }
 }
 
-async function isEmpty(database: Database): Promise<boolean> {
+async function isDatabaseEmpty(database: Database): Promise<boolean> {
   // Every key begins with a bucket number, and all bucket numbers are far below 255.
   for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
     return false
@@ -314,7 +321,10 @@ async function isEmpty(database: Database): Promise<boolean> {
 /**
  * Returns the database's schema version. Throws if this release can neither read nor upgrade that version.
  */
-async function checkSchema(database: Database, upgrade: MigrationHooks | undefined): Promise<number> {
+async function loadSupportedSchemaVersion(
+  database: Database,
+  upgrade: MigrationHooks | undefined,
+): Promise<number> {
   const version = await loadSchemaVersion(database)
   const oldest = upgrade === undefined ? SCHEMA_VERSION : OLDEST_SCHEMA
   if (version !== undefined && version >= oldest && version <= SCHEMA_VERSION) return version
@@ -328,9 +338,9 @@ async function checkSchema(database: Database, upgrade: MigrationHooks | undefin
   )
 }
 
-async function checkNetwork(database: Database, networkId: Uint8Array): Promise<void> {
-  const stored = await database.get(keyIn(BUCKET.networkId))
-  if (stored === undefined) throw damaged('the network id is missing')
+async function requireStoredNetworkId(database: Database, networkId: Uint8Array): Promise<void> {
+  const stored = await database.get(buildBucketKey(BUCKET.networkId))
+  if (stored === undefined) throw createDamagedDatabaseError('the network id is missing')
   if (equalBytes(stored, networkId)) return
 
   throw new StorageError(
@@ -340,9 +350,9 @@ async function checkNetwork(database: Database, networkId: Uint8Array): Promise<
   )
 }
 
-async function loadHeight(database: Database, bucket: KeyBucket, what: string): Promise<number> {
-  const stored = await database.get(keyIn(bucket))
-  const height = stored === undefined ? undefined : fromUint64(stored)
-  if (height === undefined) throw damaged(`${what} is missing`)
+async function loadHeightFromBucket(database: Database, bucket: KeyBucket, what: string): Promise<number> {
+  const stored = await database.get(buildBucketKey(bucket))
+  const height = stored === undefined ? undefined : decodeUint64(stored)
+  if (height === undefined) throw createDamagedDatabaseError(`${what} is missing`)
   return height
 }

@@ -26,7 +26,7 @@ export interface GuardPaths {
  * Opens a validator's WAL and last-signed record, or creates them in a new home directory. Rejects with
  * `missing` or `damaged`.
  */
-export async function openGuards(
+export async function openDoubleSignGuards(
   paths: GuardPaths,
   chainHeight: number,
   files: DurableFiles = systemFiles,
@@ -37,9 +37,9 @@ export async function openGuards(
   const journalHeight = journal === undefined ? 0 : journal.height
   const isNewHome = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
   if (!isNewHome && record === undefined)
-    throw createMissingError(paths.lastSigned, 'what this validator signed last')
+    throw createMissingGuardFileError(paths.lastSigned, 'what this validator signed last')
   if (!isNewHome && journal === undefined)
-    throw createMissingError(paths.journal, 'what this validator knew when it signed last')
+    throw createMissingGuardFileError(paths.journal, 'what this validator knew when it signed last')
 
   // The WAL advances to a height before the validator signs anything at that height. So if the last
   // signature is at a greater height than the WAL, the WAL is outdated. A damaged WAL is reported
@@ -47,7 +47,7 @@ export async function openGuards(
   const signedHeight = record?.recorded?.slot.height ?? 0
   if (journal?.ok && signedHeight > journal.height) {
     const file = `${paths.journal} of height ${signedHeight}`
-    throw createMissingError(file, 'what this validator knew when it signed last')
+    throw createMissingGuardFileError(file, 'what this validator knew when it signed last')
   }
 
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
@@ -60,7 +60,7 @@ export async function openGuards(
   }
 }
 
-function createMissingError(file: string, purpose: string): StorageError {
+function createMissingGuardFileError(file: string, purpose: string): StorageError {
   return new StorageError(
     'missing',
     `${file} is missing. It records ${purpose}; without it, this validator could ` +

@@ -37,6 +37,6 @@ export class StorageError extends Error {
 }
 
 /** Returns the error for a database whose content is inconsistent. */
-export function damaged(what: string): StorageError {
+export function createDamagedDatabaseError(what: string): StorageError {
   return new StorageError('damaged', `the database does not add up: ${what}`)
 }

@@ -9,13 +9,13 @@
 import { mkdir, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
-import { checkBatch } from './argument-checks.ts'
+import { assertDatabaseBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { systemFiles, withStorageErrors } from './files.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
-import { memoryDatabase } from './memory-database.ts'
+import { createMemoryDatabase } from './memory-database.ts'
 import type { BatchOperation, Database, OpenFile } from './types.ts'
-import { decodeWal, encodeFrame, encodeHeader } from './wal-format.ts'
+import { decodeWal, encodeWalFrame, encodeWalHeader } from './wal-format.ts'
 
 const KEY_OFFSET = 5
 
@@ -24,11 +24,11 @@ export async function openFileDatabase(
   path: string,
   maxBytes: number = MAX_FILE_DATABASE_BYTES,
 ): Promise<Database> {
-  const memory = memoryDatabase()
+  const memory = createMemoryDatabase()
   const stored = await systemFiles.read(path, maxBytes)
-  const content = decodeWal(stored?.length ? stored : encodeHeader(0))
+  const content = decodeWal(stored?.length ? stored : encodeWalHeader(0))
   if (!content.ok) throw new StorageError('damaged', `${path}: ${content.what}`)
-  for (const record of content.records) await memory.write([decodeOperation(record)])
+  for (const record of content.records) await memory.write([decodeBatchOperation(record)])
 
   let length = content.intactBytes
   const file = await withStorageErrors(path, () => openAndTruncate(path, length))
@@ -53,12 +53,12 @@ export async function openFileDatabase(
     get: (key) => memory.get(key),
     entries: (range) => memory.entries(range),
     write: async (batch) => {
-      checkBatch(batch)
-      const records = batch.map(encodeOperation)
+      assertDatabaseBatch(batch)
+      const records = batch.map(encodeBatchOperation)
       await mutex.runExclusive(async () => {
         if (!isOpen) throw new StorageError('closed', `${path} is closed`)
-        if (records.length > 0) await withStorageErrors(path, () => appendFrame(encodeFrame(records)))
-        await memory.write(records.map(decodeOperation))
+        if (records.length > 0) await withStorageErrors(path, () => appendFrame(encodeWalFrame(records)))
+        await memory.write(records.map(decodeBatchOperation))
       })
     },
     close: () =>
@@ -76,12 +76,12 @@ async function openAndTruncate(path: string, length: number): Promise<OpenFile> 
   await (await open(path, 'a', 0o600)).close()
 
   const file = await systemFiles.open(path)
-  await file.write(encodeHeader(0), 0)
+  await file.write(encodeWalHeader(0), 0)
   await file.truncate(length)
   return file
 }
 
-function encodeOperation(operation: BatchOperation): Uint8Array {
+function encodeBatchOperation(operation: BatchOperation): Uint8Array {
   const { key } = operation
   const value = operation.type === 'put' ? operation.value : new Uint8Array()
 
@@ -93,7 +93,7 @@ function encodeOperation(operation: BatchOperation): Uint8Array {
   return record
 }
 
-function decodeOperation(record: Uint8Array): BatchOperation {
+function decodeBatchOperation(record: Uint8Array): BatchOperation {
   const valueOffset = KEY_OFFSET + new DataView(record.buffer, record.byteOffset).getUint32(1, true)
   const key = record.subarray(KEY_OFFSET, valueOffset)
   return record[0] === 1 ? { type: 'put', key, value: record.subarray(valueOffset) } : { type: 'remove', key }

@@ -23,7 +23,7 @@ import type { DurableFiles, OpenFile } from './types.ts'
 
 export const systemFiles: DurableFiles = {
   read: readIfPresent,
-  prepare: prepareDirectory,
+  prepare: createAndSyncParentDirectory,
   replace: replaceDurably,
   remove: removeDurably,
   open: async (path) => wrapFileHandle(await open(path, 'r+')),
@@ -44,7 +44,7 @@ export const NO_FILES: DurableFiles = {
   open: async () => NO_FILE,
 }
 
-async function prepareDirectory(path: string): Promise<void> {
+async function createAndSyncParentDirectory(path: string): Promise<void> {
   const directory = dirname(path)
   const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
   if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
@@ -103,7 +103,7 @@ async function readIfPresent(path: string, maxBytes: number): Promise<Uint8Array
 
 function wrapFileHandle(file: FileHandle): OpenFile {
   return {
-    write: (bytes, position) => writeWhole(file, bytes, position),
+    write: (bytes, position) => writeAllBytes(file, bytes, position),
     truncate: (length) => file.truncate(length),
     sync: () => file.datasync(),
     close: () => file.close(),
@@ -111,7 +111,7 @@ function wrapFileHandle(file: FileHandle): OpenFile {
 }
 
 /** Writes all the bytes at a position, and keeps writing after a partial write. */
-export async function writeWhole(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+export async function writeAllBytes(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
   let written = 0
   while (written < bytes.length) {
     const { bytesWritten } = await file.write(bytes, written, bytes.length - written, position + written)

@@ -3,7 +3,7 @@
  * verified. It hashes keys and values, because LevelDB moves them from file to file.
  */
 import { createHash, type Hash } from 'node:crypto'
-import { BUCKET, type KeyBucket, keyIn, rangeOf, uint64 } from './buckets.ts'
+import { BUCKET, bucketKeyRangeOf, buildBucketKey, encodeUint64, type KeyBucket } from './buckets.ts'
 import type { DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 type Bounds = Pick<DatabaseRange, 'from' | 'to'>
@@ -55,16 +55,16 @@ class EntryHash {
  * Returns for each of the ascending heights a digest of the blocks, certificates and index entries up to it.
  * Reads each entry once.
  */
-export async function digestBlocks(
+export async function digestBlocksUpToHeights(
   database: DatabaseMaintenance,
   heights: readonly number[],
 ): Promise<readonly string[]> {
   const digests = heights.map(() => '')
   for (const bucket of [BUCKET.block, BUCKET.certificate]) {
     const hash = new EntryHash()
-    let { from } = rangeOf(bucket)
+    let { from } = bucketKeyRangeOf(bucket)
     for (const [index, height] of heights.entries()) {
-      const to = keyIn(bucket, uint64(height + 1))
+      const to = buildBucketKey(bucket, encodeUint64(height + 1))
       await database.scan({ from, to }, (key, value) => hash.add(key, value))
       digests[index] += hash.digest()
       from = to
@@ -74,8 +74,8 @@ export async function digestBlocks(
   // The indexes are not sorted by height, so each height needs its own hash.
   const indexHashes = heights.map((maxHeight) => ({ maxHeight, hash: new EntryHash() }))
   for (const [bucket, fromEnd] of HEIGHT_FROM_END)
-    await database.scan(rangeOf(bucket), (key, value) => {
-      const height = readHeightAt(key, key.length - fromEnd)
+    await database.scan(bucketKeyRangeOf(bucket), (key, value) => {
+      const height = decodeHeightFromKey(key, key.length - fromEnd)
       for (const { maxHeight, hash } of indexHashes) if (height <= maxHeight) hash.add(key, value)
     })
 
@@ -83,7 +83,7 @@ export async function digestBlocks(
 }
 
 /** Reads a big-endian height. Bytes outside the key count as zeros. */
-function readHeightAt(key: Uint8Array, offset: number): number {
+function decodeHeightFromKey(key: Uint8Array, offset: number): number {
   let height = 0
   for (let at = offset; at < offset + 8; at++) height = 256 * height + (key[at] ?? 0)
   return height
@@ -93,7 +93,7 @@ function readHeightAt(key: Uint8Array, offset: number): number {
  * Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly
  * adjacent.
  */
-export async function digestState(
+export async function digestStateByGroup(
   database: DatabaseMaintenance,
   ranges: readonly Bounds[],
   groupOf: (key: Uint8Array) => number,
@@ -105,14 +105,17 @@ export async function digestState(
       if (run !== undefined) digests.set(run.group, (digests.get(run.group) ?? '') + run.hash.digest())
     }
 
-    await database.scan({ from: keyIn(BUCKET.state, from), to: keyIn(BUCKET.state, to) }, (key, value) => {
-      const group = groupOf(key.subarray(1))
-      if (run?.group !== group) {
-        endRun()
-        run = { group, hash: new EntryHash() }
-      }
-      run.hash.add(key, value)
-    })
+    await database.scan(
+      { from: buildBucketKey(BUCKET.state, from), to: buildBucketKey(BUCKET.state, to) },
+      (key, value) => {
+        const group = groupOf(key.subarray(1))
+        if (run?.group !== group) {
+          endRun()
+          run = { group, hash: new EntryHash() }
+        }
+        run.hash.add(key, value)
+      },
+    )
     endRun()
   }
   return digests

@@ -4,21 +4,26 @@
  */
 
 export { loadLastHeight, openChainStore } from './chain-store.ts'
-export { type GuardPaths, openGuards } from './double-sign-guards.ts'
+export { type GuardPaths, openDoubleSignGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'
-export { digestBlocks, digestState } from './history-digest.ts'
+export { digestBlocksUpToHeights, digestStateByGroup } from './history-digest.ts'
 export {
   compareSlots,
-  memoryLastSigned,
+  createMemoryLastSigned,
   openLastSigned,
   readLastSigned,
   type SignedSlot,
   saveLastSigned,
 } from './last-signed.ts'
 export { copyLevelDatabase } from './level-copy.ts'
-export { checkLevelTables, mendLevelDatabase, openLevelDatabase, requireUnlocked } from './level-database.ts'
+export {
+  checkLevelTables,
+  openLevelDatabase,
+  repairLevelDatabase,
+  requireDatabaseUnlocked,
+} from './level-database.ts'
 export {
   MAX_BATCH_OPERATIONS,
   MAX_KEY_BYTES,
@@ -26,7 +31,7 @@ export {
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
 } from './limits.ts'
-export { memoryFiles } from './memory-files.ts'
+export { createMemoryFiles } from './memory-files.ts'
 export { type DataKind, measureBlockSizes, measureSizesByKind } from './sizes.ts'
 export type {
   BatchOperation,
@@ -40,4 +45,4 @@ export type {
   SigningSlot,
   WriteAheadLog,
 } from './types.ts'
-export { memoryWal, openWal, readWal, saveWal } from './wal.ts'
+export { createMemoryWal, openWal, readWal, saveWal } from './wal.ts'

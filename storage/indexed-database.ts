@@ -13,7 +13,7 @@
  * to start again without the stored data.
  */
 import { compareBytes, reasonOf } from '../core/base/index.ts'
-import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
+import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'
 import type { BatchOperation, Database, DatabaseRange } from './types.ts'
@@ -31,27 +31,27 @@ const VERSION = 1
  * with `failed` if the browser refuses.
  */
 export async function openIndexedDatabase(name: string, browser: IndexedDb = globalThis): Promise<Database> {
-  const unlock = await lock(name, browser.navigator?.locks)
+  const unlock = await acquireWebLock(name, browser.navigator?.locks)
   try {
     const request = browser.indexedDB.open(name, VERSION)
     request.onupgradeneeded = () => void request.result.createObjectStore(STORE)
-    return new IndexedDatabase(name, await resultOf(request), browser.IDBKeyRange, unlock)
+    return new IndexedDatabase(name, await awaitIndexedDbRequest(request), browser.IDBKeyRange, unlock)
   } catch (error) {
     unlock()
-    throw failure(name, error)
+    throw toIndexedDbStorageError(name, error)
   }
 }
 
 /** Opens a database that several pages may use at once. Rejects with `failed` if there is no IndexedDB. */
-export async function openSharedDatabase(name: string): Promise<Database> {
+export async function openSharedIndexedDatabase(name: string): Promise<Database> {
   try {
     return await openIndexedDatabase(name, { indexedDB, IDBKeyRange })
   } catch (error) {
-    throw failure(name, error)
+    throw toIndexedDbStorageError(name, error)
   }
 }
 
-function lock(name: string, locks: LockManager | undefined): Promise<() => void> {
+function acquireWebLock(name: string, locks: LockManager | undefined): Promise<() => void> {
   if (locks === undefined) return Promise.resolve(() => {})
   return new Promise((resolve, reject) => {
     // A page that is being closed may hold its lock for a moment longer, so wait for it.
@@ -89,28 +89,32 @@ class IndexedDatabase implements Database {
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    checkKey(key)
-    return this.#in('readonly', (store) => resultOf<Uint8Array | undefined>(store.get(copyOf(key))))
+    assertDatabaseKey(key)
+    return this.#runInTransaction('readonly', (store) =>
+      awaitIndexedDbRequest<Uint8Array | undefined>(store.get(copyBytes(key))),
+    )
   }
 
   async write(batch: readonly BatchOperation[]): Promise<void> {
-    checkBatch(batch)
-    await this.#in('readwrite', async (store) => {
+    assertDatabaseBatch(batch)
+    await this.#runInTransaction('readwrite', async (store) => {
       for (const operation of batch) {
-        if (operation.type === 'put') store.put(copyOf(operation.value), copyOf(operation.key))
-        else store.delete(copyOf(operation.key))
+        if (operation.type === 'put') store.put(copyBytes(operation.value), copyBytes(operation.key))
+        else store.delete(copyBytes(operation.key))
       }
     })
   }
 
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    checkRange(range)
+    assertDatabaseRange(range)
     this.#assertOpen()
     const { from, to, limit = Number.POSITIVE_INFINITY } = range
     if (limit === 0 || compareBytes(from, to) >= 0) return
-    const bounds = this.#keyRange.bound(copyOf(from), copyOf(to), false, true)
+    const bounds = this.#keyRange.bound(copyBytes(from), copyBytes(to), false, true)
     const direction = range.reverse === true ? 'prev' : 'next'
-    const found = await this.#in('readonly', (store) => collect(store.openCursor(bounds, direction), limit))
+    const found = await this.#runInTransaction('readonly', (store) =>
+      collectCursorEntries(store.openCursor(bounds, direction), limit),
+    )
     for (const entry of found) {
       this.#assertOpen()
       yield entry
@@ -124,11 +128,14 @@ class IndexedDatabase implements Database {
   }
 
   /** Runs `work` in a transaction and resolves to its result once the transaction is complete. */
-  async #in<T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => Promise<T>): Promise<T> {
+  async #runInTransaction<T>(
+    mode: IDBTransactionMode,
+    work: (store: IDBObjectStore) => Promise<T>,
+  ): Promise<T> {
     this.#assertOpen()
     try {
       const transaction = this.#indexed.transaction(STORE, mode, { durability: 'strict' })
-      const complete = waitForCompletion(transaction)
+      const complete = awaitIndexedDbTransaction(transaction)
       const working = work(transaction.objectStore(STORE)).catch((error: unknown) => {
         if (transaction.error === null) transaction.abort()
         throw error
@@ -136,7 +143,7 @@ class IndexedDatabase implements Database {
       const [found] = await Promise.all([working, complete])
       return found
     } catch (error) {
-      throw failure(this.#name, error)
+      throw toIndexedDbStorageError(this.#name, error)
     }
   }
 
@@ -145,21 +152,21 @@ class IndexedDatabase implements Database {
   }
 }
 
-function resultOf<T>(request: IDBRequest<T>): Promise<T> {
+function awaitIndexedDbRequest<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error)
   })
 }
 
-function waitForCompletion(transaction: IDBTransaction): Promise<void> {
+function awaitIndexedDbTransaction(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve()
     transaction.onabort = () => reject(transaction.error)
   })
 }
 
-function collect(
+function collectCursorEntries(
   request: IDBRequest<IDBCursorWithValue | null>,
   limit: number,
 ): Promise<readonly (readonly [Uint8Array, Uint8Array])[]> {
@@ -176,11 +183,11 @@ function collect(
 }
 
 /** Copies the bytes, because IndexedDB would store the whole buffer behind a view. */
-function copyOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+function copyBytes(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return new Uint8Array(bytes)
 }
 
-function failure(name: string, error: unknown): StorageError {
+function toIndexedDbStorageError(name: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error
   return new StorageError(
     'failed',

@@ -54,7 +54,7 @@ export function readLastSigned(
 ): Promise<LastSignedContent | undefined> {
   return withStorageErrors(path, async () => {
     const bytes = await files.read(path, MAX_LAST_SIGNED_BYTES)
-    return bytes && decodeRecord(bytes, path)
+    return bytes && decodeLastSigned(bytes, path)
   })
 }
 
@@ -66,7 +66,7 @@ export function saveLastSigned(
 ): Promise<void> {
   return withStorageErrors(path, async () => {
     await files.prepare(path)
-    await files.replace(path, encodeRecord(recorded))
+    await files.replace(path, encodeLastSigned(recorded))
   })
 }
 
@@ -81,7 +81,7 @@ export function openLastSigned(path: string, files: DurableFiles = systemFiles):
   })
 }
 
-export function memoryLastSigned(): LastSigned {
+export function createMemoryLastSigned(): LastSigned {
   return new FileLastSigned('memory', NO_FILES, undefined)
 }
 
@@ -133,7 +133,7 @@ class FileLastSigned implements LastSigned {
     })
   }
 
-  last(): SigningSlot | undefined {
+  lastSlot(): SigningSlot | undefined {
     return this.#recorded === undefined ? undefined : { ...this.#recorded.slot }
   }
 
@@ -152,7 +152,7 @@ class FileLastSigned implements LastSigned {
 
   async #saveSlot(next: SignedSlot): Promise<void> {
     try {
-      await this.#files.replace(this.#path, encodeRecord(next))
+      await this.#files.replace(this.#path, encodeLastSigned(next))
     } catch (error) {
       this.#refusal = toStorageError(this.#path, error)
       throw this.#refusal
@@ -168,19 +168,19 @@ export function compareSlots(a: SigningSlot, b: SigningSlot): number {
   return a.height - b.height || a.round - b.round || a.step - b.step
 }
 
-function isCount(value: unknown): value is number {
+function isNonNegativeInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
 }
 
 function assertSlot({ height, round, step }: SigningSlot): void {
-  assert([height, round, step].every(isCount), 'height, round and step of a slot are counts')
+  assert([height, round, step].every(isNonNegativeInteger), 'height, round and step of a slot are counts')
 }
 
 function describeSlot(slot: SigningSlot): string {
   return `height ${slot.height}, round ${slot.round}, step ${slot.step}`
 }
 
-function encodeRecord(recorded: SignedSlot | undefined): Uint8Array {
+function encodeLastSigned(recorded: SignedSlot | undefined): Uint8Array {
   // JSON leaves out undefined fields.
   const { height, round, step } = recorded?.slot ?? {}
   const content = { version: VERSION, height, round, step, hash: recorded && toHex(recorded.hash) }
@@ -188,17 +188,17 @@ function encodeRecord(recorded: SignedSlot | undefined): Uint8Array {
   return utf8(`${JSON.stringify({ ...content, checksum })}\n`)
 }
 
-/** Decodes a record. It must be exactly what `encodeRecord` writes, checksum included. */
-function decodeRecord(bytes: Uint8Array, path: string): LastSignedContent {
-  const recorded = equalBytes(encodeRecord(undefined), bytes) ? undefined : parseRecord(bytes)
-  if (equalBytes(encodeRecord(recorded), bytes)) return { recorded }
+/** Decodes a record. It must be exactly what `encodeLastSigned` writes, checksum included. */
+function decodeLastSigned(bytes: Uint8Array, path: string): LastSignedContent {
+  const recorded = equalBytes(encodeLastSigned(undefined), bytes) ? undefined : parseSignedSlot(bytes)
+  if (equalBytes(encodeLastSigned(recorded), bytes)) return { recorded }
   throw new StorageError(
     'damaged',
     `${path}: not a last-signed record, so what this validator may still sign is unknown`,
   )
 }
 
-function parseRecord(bytes: Uint8Array): SignedSlot | undefined {
+function parseSignedSlot(bytes: Uint8Array): SignedSlot | undefined {
   let value: unknown
   try {
     value = JSON.parse(fromUtf8(bytes) ?? '')
@@ -209,6 +209,12 @@ function parseRecord(bytes: Uint8Array): SignedSlot | undefined {
 
   const { height, round, step, hash } = value as Readonly<Record<string, unknown>>
   const digest = typeof hash === 'string' ? fromHex(hash, 32) : undefined
-  if (!isCount(height) || !isCount(round) || !isCount(step) || digest === undefined) return undefined
+  if (
+    !isNonNegativeInteger(height) ||
+    !isNonNegativeInteger(round) ||
+    !isNonNegativeInteger(step) ||
+    digest === undefined
+  )
+    return undefined
   return { slot: { height, round, step }, hash: digest }
 }

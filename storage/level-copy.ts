@@ -42,7 +42,7 @@ export interface LevelCopy {
  */
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {
-    await stageFiles(from, staging)
+    await stageLevelFiles(from, staging)
 
     const names = await fs.readdir(staging)
     const files = await Promise.all(
@@ -65,13 +65,13 @@ export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }:
   }
 }
 
-async function stageFiles(from: string, staging: string): Promise<void> {
-  await findCurrentManifest(from)
+async function stageLevelFiles(from: string, staging: string): Promise<void> {
+  await readLevelManifestNameAndSize(from)
 
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
     await fs.rm(staging, { recursive: true, force: true })
     await fs.mkdir(staging, { mode: 0o700 })
-    if (await tryStaging(from, staging)) return
+    if (await tryStageLevelFiles(from, staging)) return
   }
 
   throw new StorageError(
@@ -82,8 +82,8 @@ async function stageFiles(from: string, staging: string): Promise<void> {
 }
 
 /** Makes one attempt at a copy. Returns false if LevelDB reorganised the database meanwhile. */
-async function tryStaging(from: string, staging: string): Promise<boolean> {
-  const before = await findCurrentManifest(from)
+async function tryStageLevelFiles(from: string, staging: string): Promise<boolean> {
+  const before = await readLevelManifestNameAndSize(from)
 
   try {
     for (const name of await fs.readdir(from)) {
@@ -95,11 +95,11 @@ async function tryStaging(from: string, staging: string): Promise<boolean> {
     await fs.writeFile(join(staging, before.manifest), manifest, { mode: 0o600 })
     await fs.writeFile(join(staging, 'CURRENT'), `${before.manifest}\n`, { mode: 0o600 })
   } catch (error) {
-    if (isMissingFile(error)) return false
+    if (isMissingFileError(error)) return false
     throw error
   }
 
-  const after = await findCurrentManifest(from)
+  const after = await readLevelManifestNameAndSize(from)
   return after.manifest === before.manifest && after.size === before.size
 }
 
@@ -108,10 +108,10 @@ interface ManifestState {
   readonly size: number
 }
 
-async function findCurrentManifest(path: string): Promise<ManifestState> {
+async function readLevelManifestNameAndSize(path: string): Promise<ManifestState> {
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
     const current = await fs.readFile(join(path, 'CURRENT'), 'utf8').catch((error: unknown) => {
-      throw isMissingFile(error)
+      throw isMissingFileError(error)
         ? new StorageError('missing', `${path}: there is no database yet: start the node first`, error)
         : error
     })
@@ -124,7 +124,7 @@ async function findCurrentManifest(path: string): Promise<ManifestState> {
     } catch (error) {
       // The MANIFEST is gone if the database was reopened after CURRENT was read. Try again to find the new
       // MANIFEST.
-      if (!isMissingFile(error)) throw error
+      if (!isMissingFileError(error)) throw error
     }
   }
   throw new StorageError('damaged', `${path}: the MANIFEST that the file CURRENT names is missing`)
@@ -133,7 +133,7 @@ async function findCurrentManifest(path: string): Promise<ManifestState> {
 /** Hard-links a file, or copies it if the file system has no hard links. */
 async function linkOrCopy(from: string, to: string): Promise<void> {
   await fs.link(from, to).catch((error: unknown) => {
-    if (isMissingFile(error)) throw error
+    if (isMissingFileError(error)) throw error
     return fs.copyFile(from, to)
   })
 }
@@ -151,6 +151,6 @@ async function readFirstBytes(path: string, size: number): Promise<Uint8Array> {
   }
 }
 
-function isMissingFile(error: unknown): boolean {
+function isMissingFileError(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT'
 }

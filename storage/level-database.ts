@@ -12,7 +12,7 @@ import { mkdir, readdir, rename } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../core/base/index.ts'
-import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
+import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { findDamagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
@@ -20,7 +20,7 @@ import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange } fro
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
 export async function openLevelDatabase(path: string): Promise<Database & DatabaseMaintenance> {
-  await requireCurrentFile(path)
+  await requireLevelCurrentFile(path)
 
   const { ClassicLevel } = await import('classic-level')
   const level = new ClassicLevel<Uint8Array, Uint8Array>(path, {
@@ -28,7 +28,7 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
     valueEncoding: 'view',
     maxOpenFiles: MAX_OPEN_FILES,
   })
-  await level.open().catch(createErrorHandler(path))
+  await level.open().catch(createLevelErrorHandler(path))
   return new LevelDatabase(level, path)
 }
 
@@ -38,13 +38,13 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
  * start.
  */
 export async function checkLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
-  await requireUnlocked(path)
+  await requireDatabaseUnlocked(path)
   const [name] = await findDamagedTables(path, sound)
   if (name !== undefined) throw new StorageError('damaged', `${path}: the table ${name} is malformed`)
 }
 
 /** Rejects with `locked` if an existing database is open. LevelDB takes its lock, but reads nothing. */
-export async function requireUnlocked(path: string): Promise<void> {
+export async function requireDatabaseUnlocked(path: string): Promise<void> {
   const { ClassicLevel } = await import('classic-level')
   // One of these two options always makes the attempt fail.
   await new ClassicLevel(path, { createIfMissing: false, errorIfExists: true }).open().catch((cause) => {
@@ -57,9 +57,9 @@ export async function requireUnlocked(path: string): Promise<void> {
  * Rebuilds a database from the files that LevelDB can read. Unreadable files move to the directory `lost`.
  * Check the content afterwards: the latest writes may be lost.
  */
-export async function mendLevelDatabase(path: string): Promise<void> {
+export async function repairLevelDatabase(path: string): Promise<void> {
   const { ClassicLevel } = await import('classic-level')
-  const fail = createErrorHandler(path)
+  const fail = createLevelErrorHandler(path)
 
   for (const name of await findDamagedTables(path)) {
     await mkdir(join(path, 'lost'), { recursive: true }).catch(fail)
@@ -75,17 +75,17 @@ class LevelDatabase implements Database, DatabaseMaintenance {
 
   constructor(level: ClassicLevel<Uint8Array, Uint8Array>, path: string) {
     this.#level = level
-    this.#fail = createErrorHandler(path)
+    this.#fail = createLevelErrorHandler(path)
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
-    checkKey(key)
+    assertDatabaseKey(key)
     const value = await this.#level.get(key).catch(this.#fail)
     return value === undefined ? undefined : toPlainBytes(value)
   }
 
   async write(batch: readonly BatchOperation[]): Promise<void> {
-    checkBatch(batch)
+    assertDatabaseBatch(batch)
     try {
       // A chained batch is three times as fast as passing an array, because the library copies an array's
       // operations one by one.
@@ -101,7 +101,7 @@ class LevelDatabase implements Database, DatabaseMaintenance {
   }
 
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    checkRange(range)
+    assertDatabaseRange(range)
     try {
       const iterator = this.#level.iterator({
         gte: range.from,
@@ -131,7 +131,7 @@ class LevelDatabase implements Database, DatabaseMaintenance {
     }
   }
 
-  async sizeOf({ from, to }: Pick<DatabaseRange, 'from' | 'to'>): Promise<number> {
+  async estimateRangeSize({ from, to }: Pick<DatabaseRange, 'from' | 'to'>): Promise<number> {
     return this.#level.approximateSize(from, to).catch(this.#fail)
   }
 
@@ -155,12 +155,12 @@ function toPlainBytes(bytes: Uint8Array): Uint8Array {
  * Throws if the directory has tables or logs but no file `CURRENT`. LevelDB would delete these tables and
  * logs and start with an empty database.
  */
-async function requireCurrentFile(path: string): Promise<void> {
+async function requireLevelCurrentFile(path: string): Promise<void> {
   let names: readonly string[]
   try {
     names = await readdir(path)
   } catch (error) {
-    if (codeOf(error) === 'ENOENT') return
+    if (errorCodeOf(error) === 'ENOENT') return
     throw new StorageError('failed', `${path}: cannot be read: ${reasonOf(error)}`, error)
   }
 
@@ -178,7 +178,7 @@ const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 /** Matches LevelDB's message about a read beyond the end of a table, which was cut short. */
 const CUT_TABLE = /\.(?:ldb|sst): Invalid argument/
 
-function createErrorHandler(path: string): (error: unknown) => never {
+function createLevelErrorHandler(path: string): (error: unknown) => never {
   return (error) => {
     throw translateLevelError(error, path)
   }
@@ -194,7 +194,7 @@ function translateLevelError(error: unknown, path: string): StorageError {
   const createError = (code: StorageErrorCode, what: string) =>
     new StorageError(code, `${path}: ${what}`, error)
 
-  switch (codeOf(cause)) {
+  switch (errorCodeOf(cause)) {
     case 'LEVEL_LOCKED':
       return createError('locked', 'in use by another process; stop its node first, or use another home')
     case 'LEVEL_DATABASE_NOT_OPEN':
@@ -209,6 +209,6 @@ function translateLevelError(error: unknown, path: string): StorageError {
   }
 }
 
-function codeOf(error: unknown): string | undefined {
+function errorCodeOf(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined
 }

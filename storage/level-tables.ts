@@ -60,14 +60,14 @@ export function isDamagedTable(file: Buffer): boolean {
 
 function checkTableStructure(file: Buffer): void {
   const footer = new Cursor(file.subarray(-FOOTER_BYTES))
-  const [filtersHandle, indexHandle] = [footer.readHandle(file), footer.readHandle(file)]
-  for (const [, value] of decodeTableBlock(file, filtersHandle)) new Cursor(value).readHandle(file)
+  const [filtersHandle, indexHandle] = [footer.readBlockHandle(file), footer.readBlockHandle(file)]
+  for (const [, value] of decodeTableBlock(file, filtersHandle)) new Cursor(value).readBlockHandle(file)
 
   const index = decodeTableBlock(file, indexHandle)
   requireAscendingKeys(index.map(([key]) => key))
 
   for (const [i, [upperLimit, value]] of index.entries()) {
-    const handle = new Cursor(value).readHandle(file)
+    const handle = new Cursor(value).readBlockHandle(file)
     if (hasValidChecksum(file, handle)) continue
 
     // The index has a key between each two blocks, which may equal the last key of the first.
@@ -80,7 +80,7 @@ function checkTableStructure(file: Buffer): void {
 }
 
 /** Like the methods of `Buffer`, all readers in this file report a broken structure as a `RangeError`. */
-function requireWellFormed(isMet: boolean): void {
+function requireWellFormedTable(isMet: boolean): void {
   if (!isMet) throw new RangeError('the table is malformed')
 }
 
@@ -97,7 +97,7 @@ class Cursor {
   }
 
   readBytes(length: number): Buffer {
-    requireWellFormed(this.offset + length <= this.#bytes.length)
+    requireWellFormedTable(this.offset + length <= this.#bytes.length)
     this.offset += length
     return this.#bytes.subarray(this.offset - length, this.offset)
   }
@@ -109,16 +109,16 @@ class Cursor {
 
   readVarint(): number {
     for (let value = 0, unit = 1; ; unit *= 128) {
-      requireWellFormed(unit < 2 ** 35)
+      requireWellFormedTable(unit < 2 ** 35)
       const byte = this.readUint(1)
       value += (byte & 127) * unit
       if (byte < 128) return value
     }
   }
 
-  readHandle(file: Buffer): BlockHandle {
+  readBlockHandle(file: Buffer): BlockHandle {
     const [offset, size] = [this.readVarint(), this.readVarint()]
-    requireWellFormed(offset + size + TRAILER_BYTES <= file.length)
+    requireWellFormedTable(offset + size + TRAILER_BYTES <= file.length)
     return { offset, size }
   }
 }
@@ -127,11 +127,11 @@ class Cursor {
 function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly BlockEntry[] {
   const stored = file.subarray(offset, offset + size)
   const compression = file.readUInt8(offset + size)
-  requireWellFormed(compression <= 1)
+  requireWellFormedTable(compression <= 1)
   const block = compression === 0 ? stored : uncompressSnappy(stored)
 
   const entriesEnd = block.length - 4 - 4 * block.readUInt32LE(block.length - 4)
-  requireWellFormed(entriesEnd >= 0)
+  requireWellFormedTable(entriesEnd >= 0)
 
   const cursor = new Cursor(block.subarray(0, entriesEnd))
   const entries: BlockEntry[] = []
@@ -143,14 +143,14 @@ function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly
       cursor.readVarint(),
       cursor.readVarint(),
     ]
-    requireWellFormed(sharedBytes <= key.length)
+    requireWellFormedTable(sharedBytes <= key.length)
     if (sharedBytes === 0) wholeKeyOffsets.add(start)
     key = Buffer.concat([key.subarray(0, sharedBytes), cursor.readBytes(unsharedBytes)])
     entries.push([key, cursor.readBytes(valueBytes)])
   }
 
   for (let at = entriesEnd; at < block.length - 4; at += 4)
-    requireWellFormed(wholeKeyOffsets.has(block.readUInt32LE(at)))
+    requireWellFormedTable(wholeKeyOffsets.has(block.readUInt32LE(at)))
   return entries
 }
 
@@ -158,12 +158,12 @@ function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly
 function requireAscendingKeys(keys: readonly Buffer[]): void {
   const tagOf = (key: Buffer): bigint => key.readBigUInt64LE(key.length - TAG_BYTES)
   for (const [i, key] of keys.entries()) {
-    requireWellFormed(key.length >= TAG_BYTES)
+    requireWellFormedTable(key.length >= TAG_BYTES)
     const previous = keys[i - 1]
     if (previous === undefined) continue
 
     const order = compareBytes(previous.subarray(0, -TAG_BYTES), key.subarray(0, -TAG_BYTES))
-    requireWellFormed(order < 0 || (order === 0 && tagOf(previous) > tagOf(key)))
+    requireWellFormedTable(order < 0 || (order === 0 && tagOf(previous) > tagOf(key)))
   }
 }
 
@@ -171,7 +171,7 @@ function requireAscendingKeys(keys: readonly Buffer[]): void {
 function uncompressSnappy(bytes: Buffer): Buffer {
   const cursor = new Cursor(bytes)
   const total = cursor.readVarint()
-  requireWellFormed(total <= MAX_EXPANSION * bytes.length)
+  requireWellFormedTable(total <= MAX_EXPANSION * bytes.length)
 
   const plain = Buffer.alloc(total)
   let filled = 0
@@ -188,11 +188,11 @@ function uncompressSnappy(bytes: Buffer): Buffer {
     // The other kinds copy earlier output.
     const length = kind === 1 ? 4 + (rest & 7) : 1 + rest
     const distance = kind === 1 ? 256 * (rest >> 3) + cursor.readUint(1) : cursor.readUint(kind === 2 ? 2 : 4)
-    requireWellFormed(distance > 0 && distance <= filled)
+    requireWellFormedTable(distance > 0 && distance <= filled)
     for (const end = filled + length; filled < end; filled++) plain[filled] = plain[filled - distance]!
   }
 
-  requireWellFormed(filled === total)
+  requireWellFormedTable(filled === total)
   return plain
 }
 

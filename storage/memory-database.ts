@@ -4,12 +4,12 @@
  * thousand entries.
  */
 import { assert, compareBytes, toHex } from '../core/base/index.ts'
-import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
+import { assertDatabaseBatch, assertDatabaseKey, assertDatabaseRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import type { BatchOperation, Database, DatabaseRange } from './types.ts'
 
 /** Creates an empty database in memory. */
-export function memoryDatabase(): Database {
+export function createMemoryDatabase(): Database {
   return new MemoryDatabase()
 }
 
@@ -20,13 +20,13 @@ class MemoryDatabase implements Database {
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
     this.#assertOpen()
-    checkKey(key)
+    assertDatabaseKey(key)
     return this.#values.get(toHex(key))?.slice()
   }
 
   async write(batch: readonly BatchOperation[]): Promise<void> {
     this.#assertOpen()
-    checkBatch(batch)
+    assertDatabaseBatch(batch)
     for (const operation of batch) {
       if (operation.type === 'put') this.#put(operation.key, operation.value)
       else this.#remove(operation.key)
@@ -35,7 +35,7 @@ class MemoryDatabase implements Database {
 
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     this.#assertOpen()
-    checkRange(range)
+    assertDatabaseRange(range)
 
     const keys = this.#keys.slice(this.#findLowerBound(range.from), this.#findLowerBound(range.to))
     if (range.reverse === true) keys.reverse()

@@ -7,7 +7,7 @@ import { StorageError } from './errors.ts'
 import type { DurableFiles } from './types.ts'
 
 /** Creates an empty set of files in memory. */
-export function memoryFiles(): DurableFiles {
+export function createMemoryFiles(): DurableFiles {
   const files = new Map<string, Uint8Array>()
   const requireFile = (path: string): Uint8Array => {
     const bytes = files.get(path)
@@ -36,11 +36,11 @@ export function memoryFiles(): DurableFiles {
       return {
         write: async (bytes, position) =>
           changeFile((before) => {
-            const after = copyWithLength(before, Math.max(before.length, position + bytes.length))
+            const after = copyBytesResized(before, Math.max(before.length, position + bytes.length))
             after.set(bytes, position)
             return after
           }),
-        truncate: async (length) => changeFile((before) => copyWithLength(before, length)),
+        truncate: async (length) => changeFile((before) => copyBytesResized(before, length)),
         sync: async () => {},
         close: async () => {
           isOpen = false
@@ -50,7 +50,7 @@ export function memoryFiles(): DurableFiles {
   }
 }
 
-function copyWithLength(bytes: Uint8Array, length: number): Uint8Array {
+function copyBytesResized(bytes: Uint8Array, length: number): Uint8Array {
   const copy = new Uint8Array(length)
   copy.set(bytes.subarray(0, length))
   return copy

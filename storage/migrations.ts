@@ -9,9 +9,17 @@
  * `test/fixtures` holds a sample database for each schema version that can be upgraded.
  */
 import { assert } from '../core/base/index.ts'
-import { unpack } from './block-compression.ts'
-import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
-import { damaged } from './errors.ts'
+import { decompressBlock } from './block-compression.ts'
+import {
+  BUCKET,
+  buildBucketKey,
+  decodeUint32,
+  decodeUint64,
+  encodeUint32,
+  encodeUint64,
+  SCHEMA_VERSION,
+} from './buckets.ts'
+import { createDamagedDatabaseError } from './errors.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from './limits.ts'
 import type { BatchOperation, Database } from './types.ts'
 
@@ -46,63 +54,71 @@ interface Step {
 }
 
 /** The steps in order, without a gap; the last one leads to `SCHEMA_VERSION`. */
-const STEPS: readonly [Step, ...Step[]] = [{ from: 5, convertChunk: indexSubjects }]
+const STEPS: readonly [Step, ...Step[]] = [{ from: 5, convertChunk: buildSubjectIndexWrites }]
 
 /** The oldest schema version from which an upgrade is possible. */
 export const OLDEST_SCHEMA: number = STEPS[0].from
 
 /**
  * Upgrades a database from `version` to `SCHEMA_VERSION`. `version` must be at least `OLDEST_SCHEMA`. Rejects
- * with `damaged` if a block cannot be read.
+ * with `createDamagedDatabaseError` if a block cannot be read.
  */
-export async function migrate(database: Database, version: number, upgrade: MigrationHooks): Promise<void> {
+export async function migrateDatabaseSchema(
+  database: Database,
+  version: number,
+  upgrade: MigrationHooks,
+): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
-  const total = (await loadCount(database, keyIn(BUCKET.lastHeight))) ?? 0
+  const total = (await loadUint64(database, buildBucketKey(BUCKET.lastHeight))) ?? 0
 
   for (const step of STEPS.slice(version - OLDEST_SCHEMA)) {
-    let done = (await loadCount(database, keyIn(BUCKET.migrated))) ?? 0
+    let done = (await loadUint64(database, buildBucketKey(BUCKET.migrated))) ?? 0
     while (done < total) {
       const upTo = Math.min(total, done + BLOCKS_PER_MIGRATION_CHUNK)
       const operations = await step.convertChunk(database, { done, upTo }, upgrade)
-      await database.write([...operations, { type: 'put', key: keyIn(BUCKET.migrated), value: uint64(upTo) }])
+      await database.write([
+        ...operations,
+        { type: 'put', key: buildBucketKey(BUCKET.migrated), value: encodeUint64(upTo) },
+      ])
       done = upTo
       upgrade.onProgress?.({ version: step.from + 1, done, total })
     }
 
     await database.write([
-      { type: 'remove', key: keyIn(BUCKET.migrated) },
-      { type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(step.from + 1) },
+      { type: 'remove', key: buildBucketKey(BUCKET.migrated) },
+      { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(step.from + 1) },
     ])
   }
 }
 
 export async function loadSchemaVersion(database: Database): Promise<number | undefined> {
-  const stored = await database.get(keyIn(BUCKET.schemaVersion))
-  return stored === undefined ? undefined : fromUint32(stored)
+  const stored = await database.get(buildBucketKey(BUCKET.schemaVersion))
+  return stored === undefined ? undefined : decodeUint32(stored)
 }
 
 /** Returns the entries that index these blocks by subject, for the upgrade to schema version 6. */
-async function indexSubjects(
+async function buildSubjectIndexWrites(
   database: Database,
   { done, upTo }: { readonly done: number; readonly upTo: number },
   { subjectsOf }: MigrationHooks,
 ): Promise<readonly BatchOperation[]> {
   const operations: BatchOperation[] = []
   for (let height = done + 1; height <= upTo; height++) {
-    const stored = await database.get(keyIn(BUCKET.block, uint64(height)))
-    const block = stored && unpack(stored)
+    const stored = await database.get(buildBucketKey(BUCKET.block, encodeUint64(height)))
+    const block = stored && decompressBlock(stored)
     const subjects = block && subjectsOf(block)
-    if (subjects === undefined) throw damaged(`the block of height ${height} cannot be read`)
+    if (subjects === undefined)
+      throw createDamagedDatabaseError(`the block of height ${height} cannot be read`)
 
     for (const subject of subjects) {
-      const key = keyIn(BUCKET.subject, subject, uint64(height))
+      const key = buildBucketKey(BUCKET.subject, subject, encodeUint64(height))
       operations.push({ type: 'put', key, value: new Uint8Array(0) })
     }
   }
   return operations
 }
 
-async function loadCount(database: Database, key: Uint8Array): Promise<number | undefined> {
+async function loadUint64(database: Database, key: Uint8Array): Promise<number | undefined> {
   const stored = await database.get(key)
-  return stored === undefined ? undefined : fromUint64(stored)
+  return stored === undefined ? undefined : decodeUint64(stored)
 }

@@ -1,5 +1,5 @@
 /** Measures how much disk space each part of the chain database uses. */
-import { BUCKET, type KeyBucket, keyIn, rangeOf, uint64 } from './buckets.ts'
+import { BUCKET, bucketKeyRangeOf, buildBucketKey, encodeUint64, type KeyBucket } from './buckets.ts'
 import type { DatabaseMaintenance } from './types.ts'
 
 /** The parts of the database, under the names shown to operators. */
@@ -17,7 +17,7 @@ export async function measureSizesByKind(
   database: DatabaseMaintenance,
 ): Promise<Readonly<Record<DataKind, number>>> {
   const sizes = Object.entries(KINDS).map(
-    async ([kind, bucket]) => [kind, await database.sizeOf(rangeOf(bucket))] as const,
+    async ([kind, bucket]) => [kind, await database.estimateRangeSize(bucketKeyRangeOf(bucket))] as const,
   )
   return Object.fromEntries(await Promise.all(sizes)) as Record<DataKind, number>
 }
@@ -27,5 +27,8 @@ export async function measureSizesByKind(
  * (exclusive).
  */
 export function measureBlockSizes(database: DatabaseMaintenance, from: number, to: number): Promise<number> {
-  return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })
+  return database.estimateRangeSize({
+    from: buildBucketKey(BUCKET.block, encodeUint64(from)),
+    to: buildBucketKey(BUCKET.block, encodeUint64(to)),
+  })
 }

@@ -47,7 +47,7 @@ export interface DatabaseMaintenance {
    * Returns the approximate number of bytes on disk used by a range. The latest writes might not be counted
    * yet.
    */
-  sizeOf(range: Pick<DatabaseRange, 'from' | 'to'>): Promise<number>
+  estimateRangeSize(range: Pick<DatabaseRange, 'from' | 'to'>): Promise<number>
   /**
    * Removes overwritten and deleted entries from the files. This is slow, and temporarily needs as much free
    * space as the database uses.
@@ -70,7 +70,7 @@ export interface FinalisedHeight {
   readonly certificate: Uint8Array
   /**
    * The ids (32 bytes each) of the block's transactions, in order. They are indexed for
-   * `ChainStore.findLocations`.
+   * `ChainStore.findTransactionLocations`.
    */
   readonly transactionIds: readonly Uint8Array[]
   /** Further ids under which transactions are indexed, each after its transaction's index in the block. */
@@ -125,13 +125,13 @@ export interface ChainStore {
   /** Changes entries of the saved state durably, all or none. They must still describe the same state. */
   rewriteState(changes: FinalisedHeight['changes']): Promise<void>
   /** Overwrites the block and certificate of a stored height durably, to mend damage. */
-  replace(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
+  replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
   /**
    * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
    * one. The caller must check the full id of the transaction at each position, because the index stores only
    * a prefix of each id.
    */
-  findLocations(id: Uint8Array): Promise<readonly TransactionLocation[]>
+  findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]>
   /**
    * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
    * in ascending order.
@@ -226,7 +226,7 @@ export interface LastSigned {
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
   ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>>
-  last(): SigningSlot | undefined
+  lastSlot(): SigningSlot | undefined
   /**
    * Returns whether these bytes might have been signed in this slot. The result is true for any slot below
    * the last signed slot, and false for any slot above it. For the last signed slot itself, it is true only

@@ -45,10 +45,10 @@ export type WalContent =
       readonly height: number | undefined
     }
 
-export function encodeHeader(height: number): Uint8Array {
+export function encodeWalHeader(height: number): Uint8Array {
   assert(Number.isSafeInteger(height) && height >= 0, 'a journal belongs to a height')
   const bytes = new Uint8Array(HEADER_BYTES)
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   bytes.set(MAGIC)
   view.setUint32(8, VERSION, true)
   view.setBigUint64(12, BigInt(height), true)
@@ -57,11 +57,11 @@ export function encodeHeader(height: number): Uint8Array {
 }
 
 /** Encodes records as one frame. There must be at least one record. */
-export function encodeFrame(records: readonly Uint8Array[]): Uint8Array {
+export function encodeWalFrame(records: readonly Uint8Array[]): Uint8Array {
   assert(records.length > 0, 'a frame has a record')
   const bodyBytes = records.reduce((sum, record) => sum + RECORD_HEADER_BYTES + record.length, 0)
   const bytes = new Uint8Array(FRAME_HEADER_BYTES + bodyBytes)
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
 
   let at = FRAME_HEADER_BYTES
   for (const record of records) {
@@ -77,14 +77,14 @@ export function encodeFrame(records: readonly Uint8Array[]): Uint8Array {
 }
 
 export function decodeWal(bytes: Uint8Array): WalContent {
-  const height = decodeHeader(bytes)
+  const height = decodeWalHeader(bytes)
   if (height === undefined)
     return { ok: false, height, offset: 0, what: 'the header is not that of a journal' }
 
   const records: Uint8Array[] = []
   let at = HEADER_BYTES
   while (at < bytes.length) {
-    const frame = decodeFrame(bytes, at)
+    const frame = decodeWalFrame(bytes, at)
     if (frame.type === 'torn') break
     if (frame.type === 'damaged') return { ok: false, height, offset: at, what: frame.what }
     for (const record of frame.records) records.push(record)
@@ -98,12 +98,12 @@ type Frame =
   | { readonly type: 'torn' }
   | { readonly type: 'damaged'; readonly what: string }
 
-function decodeFrame(bytes: Uint8Array, at: number): Frame {
+function decodeWalFrame(bytes: Uint8Array, at: number): Frame {
   if (bytes.length - at < FRAME_HEADER_BYTES) return { type: 'torn' }
 
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   if (view.getUint32(at + 4, true) !== crc32(bytes.subarray(at, at + 4))) {
-    return isHeaderTorn(bytes, at)
+    return isWalFrameHeaderTorn(bytes, at)
       ? { type: 'torn' }
       : { type: 'damaged', what: 'the length of a frame does not fit its checksum' }
   }
@@ -118,7 +118,7 @@ function decodeFrame(bytes: Uint8Array, at: number): Frame {
       : { type: 'damaged', what: 'a frame does not fit its checksum, and more follows it' }
   }
 
-  const records = decodeBody(body)
+  const records = decodeWalFrameBody(body)
   if (records === undefined) return { type: 'damaged', what: 'the records of a frame do not fill it' }
   return { type: 'intact', records, end }
 }
@@ -127,18 +127,18 @@ function decodeFrame(bytes: Uint8Array, at: number): Frame {
  * Whether a power cut tore the header of the frame at `at`: a sector that holds part of the header was never
  * written, and no intact frame follows.
  */
-function isHeaderTorn(bytes: Uint8Array, at: number): boolean {
+function isWalFrameHeaderTorn(bytes: Uint8Array, at: number): boolean {
   const nextSector = at - (at % SECTOR_BYTES) + SECTOR_BYTES
   const spansTwoSectors = nextSector < at + FRAME_HEADER_BYTES
   const isSectorUnwritten =
     isAllZeros(bytes.subarray(at, nextSector)) ||
     (spansTwoSectors && isAllZeros(bytes.subarray(nextSector, nextSector + SECTOR_BYTES)))
-  return isSectorUnwritten && !hasIntactFrame(bytes, at + 1)
+  return isSectorUnwritten && !hasIntactWalFrameFrom(bytes, at + 1)
 }
 
 /** Whether an intact frame begins at position `from` or later. */
-function hasIntactFrame(bytes: Uint8Array, from: number): boolean {
-  const view = viewOf(bytes)
+function hasIntactWalFrameFrom(bytes: Uint8Array, from: number): boolean {
+  const view = dataViewOf(bytes)
   for (let at = from; at + FRAME_HEADER_BYTES <= bytes.length; at++) {
     const end = at + FRAME_HEADER_BYTES + view.getUint32(at, true)
     if (end > bytes.length || view.getUint32(at + 4, true) !== crc32(bytes.subarray(at, at + 4))) continue
@@ -147,8 +147,8 @@ function hasIntactFrame(bytes: Uint8Array, from: number): boolean {
   return false
 }
 
-function decodeBody(body: Uint8Array): readonly Uint8Array[] | undefined {
-  const view = viewOf(body)
+function decodeWalFrameBody(body: Uint8Array): readonly Uint8Array[] | undefined {
+  const view = dataViewOf(body)
   const records: Uint8Array[] = []
   let at = 0
   while (at < body.length) {
@@ -161,9 +161,9 @@ function decodeBody(body: Uint8Array): readonly Uint8Array[] | undefined {
   return records.length > 0 ? records : undefined
 }
 
-function decodeHeader(bytes: Uint8Array): number | undefined {
+function decodeWalHeader(bytes: Uint8Array): number | undefined {
   if (bytes.length < HEADER_BYTES || !MAGIC.every((byte, i) => bytes[i] === byte)) return undefined
-  const view = viewOf(bytes)
+  const view = dataViewOf(bytes)
   if (view.getUint32(20, true) !== crc32(bytes.subarray(0, 20))) return undefined
   if (view.getUint32(8, true) !== VERSION) return undefined
 
@@ -175,6 +175,6 @@ function isAllZeros(bytes: Uint8Array): boolean {
   return bytes.every((byte) => byte === 0)
 }
 
-function viewOf(bytes: Uint8Array): DataView {
+function dataViewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
 }

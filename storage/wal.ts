@@ -18,8 +18,8 @@ import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
 import type { DurableFiles, OpenFile, WriteAheadLog } from './types.ts'
 import {
   decodeWal,
-  encodeFrame,
-  encodeHeader,
+  encodeWalFrame,
+  encodeWalHeader,
   FRAME_HEADER_BYTES,
   HEADER_BYTES,
   RECORD_HEADER_BYTES,
@@ -34,7 +34,7 @@ export function openWal(path: string, files: DurableFiles = systemFiles): Promis
   return withStorageErrors(path, async () => {
     await files.prepare(path)
     const stored = await files.read(path, MAX_WAL_BYTES)
-    const bytes = stored ?? encodeHeader(0)
+    const bytes = stored ?? encodeWalHeader(0)
     if (stored === undefined) await files.replace(path, bytes)
 
     const content = decodeWal(bytes)
@@ -56,7 +56,7 @@ export function openWal(path: string, files: DurableFiles = systemFiles): Promis
 }
 
 /** Creates a WAL in memory for height 0, for nodes that sign nothing. */
-export function memoryWal(): WriteAheadLog {
+export function createMemoryWal(): WriteAheadLog {
   return new FileWal('memory', NO_FILES, NO_FILE, { height: 0, records: [], intactBytes: HEADER_BYTES })
 }
 
@@ -78,10 +78,10 @@ export async function saveWal(
   records: readonly Uint8Array[],
   files: DurableFiles = systemFiles,
 ): Promise<void> {
-  const header = encodeHeader(height)
+  const header = encodeWalHeader(height)
   await withStorageErrors(path, async () => {
     await files.prepare(path)
-    await files.replace(path, records.length === 0 ? header : concat(header, encodeFrame(records)))
+    await files.replace(path, records.length === 0 ? header : concat(header, encodeWalFrame(records)))
   })
 }
 
@@ -154,7 +154,7 @@ export class FileWal implements WriteAheadLog {
 
   reset(height: number): Promise<void> {
     return this.#runWhileUsable(async () => {
-      const header = encodeHeader(height)
+      const header = encodeWalHeader(height)
       await this.#writeOrDisable(async () => {
         // Close first, because Windows cannot replace an open file.
         await this.#file.close()
@@ -192,7 +192,7 @@ export class FileWal implements WriteAheadLog {
   async #flush(): Promise<void> {
     if (this.#pending.length === 0) return
 
-    const frame = encodeFrame(this.#pending)
+    const frame = encodeWalFrame(this.#pending)
     this.#pending = []
     await this.#writeOrDisable(async () => {
       await this.#file.write(frame, this.#end)

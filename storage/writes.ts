@@ -1,2 +1,2 @@
 /** Lets a command write files without loading the database, the WAL and their compression. */
-export { writeWhole } from './files.ts'
+export { writeAllBytes } from './files.ts'

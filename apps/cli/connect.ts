@@ -2,8 +2,8 @@
 
 import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
-import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
-import { loadKey, openHome, type PublicHome, readHome } from '../../node/home/index.ts'
+import { isWebSocket, preferNonWebSocketAddresses } from '../../network/multiaddrs.ts'
+import { loadHomeWithKeys, loadKey, type PublicHome, readHome } from '../../node/home/index.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
 import {
   type ConnectionOptions,
@@ -66,8 +66,9 @@ async function ownAddresses(
   { directory, settings, peerId }: PublicHome,
   prompter: Pick<Prompter, 'passphrase'>,
 ): Promise<readonly string[]> {
-  const name = peerId ?? (await openHome(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
-  return withoutWebSockets(settings.listen)
+  const name =
+    peerId ?? (await loadHomeWithKeys(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
+  return preferNonWebSocketAddresses(settings.listen)
     .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
     .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))
     .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))

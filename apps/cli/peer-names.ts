@@ -1,13 +1,13 @@
 /** Names peers for people. The names come from the validators' certified addresses, never from a peer. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { isPeerOf } from '../../node/index.ts'
+import { isPeerOfValidator } from '../../node/index.ts'
 
 /** Returns the name of the validator whose node has this peer id. Any other peer keeps its id. */
 export function peerName(
   validators: readonly Pick<GenesisValidator, 'name' | 'addresses'>[],
   peer: string,
 ): string {
-  return validators.find((validator) => isPeerOf(validator, peer))?.name ?? peer
+  return validators.find((validator) => isPeerOfValidator(validator, peer))?.name ?? peer
 }
 
 /** Shortens the multiaddrs in a text to their hosts and ports. With its peer id, none fits 80 columns. */

@@ -1,7 +1,7 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
 import { execFile } from 'node:child_process'
 import { reasonOf } from '../../core/base/index.ts'
-import { hasUnit, serviceCommands } from '../../node/home/index.ts'
+import { detectStartStopCommands, isSystemdUnitEnabled } from '../../node/home/index.ts'
 import { hasSystemd, NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
@@ -35,17 +35,17 @@ async function runAsOwner(
     isUsualStart &&
     !process.env.NOTIFY_SOCKET &&
     hasSystemd() &&
-    hasUnit(home) &&
+    isSystemdUnitEnabled(home) &&
     (await otherOwner(home))
   ) {
     await startUnit(home, false)
-    context.say(`The node runs as a service. To stop it: ${serviceCommands(home).stop}`)
+    context.say(`The node runs as a service. To stop it: ${detectStartStopCommands(home).stop}`)
     return context.end({ ok: true, ready: true, service: true })
   }
   try {
     await asHomeOwner({ ...options, home }, command.args, () => run(context))
   } catch (error) {
-    const { stop } = serviceCommands(home)
+    const { stop } = detectStartStopCommands(home)
     if (error instanceof NodeError && error.code === 'home-in-use' && stop !== undefined)
       error.message += `. To stop the node: ${stop}`
     throw error

@@ -10,7 +10,7 @@ import { Readable } from 'node:stream'
 import fastify, { type FastifyReply, type FastifyRequest } from 'fastify'
 import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
-import { guardHttp, ServerCloser } from '../../node/web/index.ts'
+import { limitHttpSocketsAndRequests, ServerCloser } from '../../node/web/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { encryptBelow } from '../office/files/encryption.ts'
@@ -76,7 +76,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const connection = networkOf(folder)
   const practice = new Practice(folder)
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, exposeHeadRoutes: false })
-  guardHttp(server.server)
+  limitHttpSocketsAndRequests(server.server)
   const closer = new ServerCloser(server.server)
   server.removeAllContentTypeParsers()
   const whole = (_: unknown, body: Buffer, done: (error: null, body: Buffer) => void): void =>

@@ -14,7 +14,7 @@ import {
   SIGNATURE_BYTES,
   sign,
 } from '../../core/crypto/index.ts'
-import { provisionsOf, seatOf } from '../../core/ledger/index.ts'
+import { provisionsOf, registrarSeatOf } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/home/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { textOf } from '../office/diagnostics/message.ts'
@@ -58,7 +58,7 @@ export async function createEnrolmentKey(
     )
   const { draft } = record
   const registrar = toHex(signingKey.publicKey)
-  if (seatOf(record, signingKey.publicKey) < 0)
+  if (registrarSeatOf(record, signingKey.publicKey) < 0)
     throw new OfficeError(
       'unknown-registrar',
       `this key belongs to no registrar of election ${election}; ` +

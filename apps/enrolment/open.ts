@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { TrustRoot } from '../../client/index.ts'
 import { toHex, unicodeText } from '../../core/base/index.ts'
-import { isVoid } from '../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../core/ledger/index.ts'
 import { readKeyFile } from '../../node/home/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
@@ -136,7 +136,7 @@ export async function openEnrolmentServer(
     const read = await withConnection(settings, files, reporter, ({ client }) =>
       client.election(settings.election),
     )
-    return isVoid(read.record)
+    return hasEndedWithoutResult(read.record)
   }
   return startEnrolmentServer(options, {
     cancellation: { ask },

@@ -12,13 +12,13 @@ import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import {
   createTlsServer,
-  guardHttp,
   type HttpAddress,
   hostOfIp,
+  limitHttpSocketsAndRequests,
   MemoryQuota,
   ServerCloser,
   type WatchedCertificate,
-  watchCertificate,
+  watchTlsCertificateFiles,
 } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { RejectedEntryError, STATUS } from './error.ts'
@@ -82,7 +82,7 @@ export async function startServer(
       const server = tls === undefined ? createServer(handler) : serveTls(tls, handler)
       server.requestTimeout = REQUEST_TIMEOUT_MS
       server.headersTimeout = REQUEST_TIMEOUT_MS
-      guardHttp(server, CONNECTIONS_MAX)
+      limitHttpSocketsAndRequests(server, CONNECTIONS_MAX)
       return server
     },
   })
@@ -258,7 +258,7 @@ async function keepCertificate(
   { address, certificate, certificateKey: key }: ServerOptions,
   logger: Logger,
 ): Promise<WatchedCertificate | undefined> {
-  const kept = await watchCertificate(
+  const kept = await watchTlsCertificateFiles(
     '.',
     { certificate, key, address },
     {

@@ -6,10 +6,10 @@ import { dirname, resolve } from 'node:path'
 import type { Document } from 'yaml'
 import * as z from 'zod'
 import { isUuid } from '../../core/election/index.ts'
-import { webAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/index.ts'
 import { parseYaml } from '../../node/home/index.ts'
 import { LOG_FORMATS } from '../../node/system/index.ts'
-import { findPagesSettingErrors, parseHttpListen } from '../../node/web/index.ts'
+import { findPagesSettingErrors, parseListenAddress } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { readText } from '../office/files/read-write.ts'
 import { isThisMachine } from '../office/output/mail/server.ts'
@@ -28,7 +28,7 @@ import { MAIL } from './serving/mail-settings.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
 const ADDRESS = TEXT.refine(
-  (text) => webAddress(text) !== undefined && !/[?#@]/.test(text),
+  (text) => normaliseWebAddress(text) !== undefined && !/[?#@]/.test(text),
   'expected a web address like https://enrol.town.example/',
 )
 const ISSUER = ADDRESS.refine(
@@ -52,11 +52,11 @@ export const ENROLMENT_SETTINGS = z.strictObject({
   closes: TEXT.describe('When enrolment ends.'),
   timeZone: TEXT.exactOptional().describe('The zone of these times, such as Europe/Athens.'),
   listen: TEXT.refine(
-    (text) => parseHttpListen(text) !== undefined,
+    (text) => parseListenAddress(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
   ).describe('Where the server listens, as HOST:PORT.'),
   metrics: TEXT.refine(
-    (text) => parseHttpListen(text)?.isLoopback === true,
+    (text) => parseListenAddress(text)?.isLoopback === true,
     'expected a port of this machine, like 127.0.0.1:9810',
   )
     .exactOptional()

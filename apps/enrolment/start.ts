@@ -1,7 +1,7 @@
 /** Starts an enrolment server from its settings and its database. */
 import type { Entry } from '../../client/index.ts'
 import type { Logger } from '../../node/system/index.ts'
-import { parseHttpListen } from '../../node/web/index.ts'
+import { parseListenAddress } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/index.ts'
 import { EntryCheck } from './entries/entry.ts'
@@ -218,7 +218,7 @@ async function serve(
 ): Promise<RunningServer> {
   const observed = metrics === undefined ? undefined : await serveMetrics(metrics, metered)
   try {
-    const options = { listen: parseHttpListen(listen)!, address, certificate, certificateKey }
+    const options = { listen: parseListenAddress(listen)!, address, certificate, certificateKey }
     const { port, stop } = await startServer(enrolment, options, { count: metered.count, logger })
     return { port, stop: async () => void (await Promise.all([stop(), observed?.stop()])) }
   } catch (error) {

@@ -5,7 +5,7 @@
 
 import type { DeskNotice } from '../../client/index.ts'
 import { listText, reasonOf } from '../../core/base/index.ts'
-import { readCertificate } from '../../node/web/index.ts'
+import { readAndCheckTlsCertificate } from '../../node/web/index.ts'
 import { keyGapWarnings } from '../office/diagnostics/key-gap.ts'
 import { textOf } from '../office/diagnostics/message.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
@@ -215,7 +215,7 @@ async function tryCertificate({
   certificateKey: key,
   address,
 }: EnrolmentSettings): Promise<readonly TrialResult[]> {
-  const read = await readCertificate('.', { certificate, key, address })
+  const read = await readAndCheckTlsCertificate('.', { certificate, key, address })
   if (!read.ok) return [problem(read.error.detail)]
   if (read.value === undefined) return []
   return [fine(`the certificate is valid until ${new Date(read.value.expiresAt).toISOString().slice(0, 10)}`)]

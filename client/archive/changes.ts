@@ -15,9 +15,9 @@ import {
   type ElectionRecord,
   eligibleOf,
   findBallotShortage,
-  findVacantSeatsAt,
-  isSameAct,
-  isStandIn,
+  findVacantRegistrarSeatsAt,
+  isAdminStandInForRegistrars,
+  isSameRegistrarAct,
   isVoterChange,
   isWholeAct,
   MAKER_SEAT,
@@ -137,7 +137,7 @@ async function verifyAgreement(
   for (const one of acts.filter((own) => seatOfAuthor(record, own) >= 0)) {
     const transaction = (await signedAct(reader, record, one)) as SignatureTransaction
     const signature = signatureIn(transaction, record.draft.uuid)
-    const isAlike = act.kind === 'release' || isSameAct(act, signature.act)
+    const isAlike = act.kind === 'release' || isSameRegistrarAct(act, signature.act)
     if (signature.isRetraction) supporters.delete(seatOfAuthor(record, one))
     else if (isAlike) supporters.set(seatOfAuthor(record, one), signature)
   }
@@ -153,15 +153,15 @@ async function verifyAgreement(
     const { amendments, governance } = await readGovernance(reader)
     const network = { genesis: reader.trust.genesis, inside: { amendments } }
     const vacant = applies('vacantSeats', governance.version)
-      ? findVacantSeatsAt(network, then, last.height)
+      ? findVacantRegistrarSeatsAt(network, then, last.height)
       : []
     if (areEnough(vacant)) return
     const found = await transactionOf(reader, last)
     const isAlike =
       found.kind === 'request' &&
       !found.isRetraction &&
-      isSameAct(act, signatureIn(found, record.draft.uuid).act)
-    if (isAlike && isStandIn(then, act, vacant, found.registrar)) return
+      isSameRegistrarAct(act, signatureIn(found, record.draft.uuid).act)
+    if (isAlike && isAdminStandInForRegistrars(then, act, vacant, found.registrar)) return
   }
   throw urnError(`too few registrars have signed ${name}`)
 }

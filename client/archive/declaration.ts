@@ -81,7 +81,7 @@ export async function readDeclarationProof(
   uuids: readonly string[],
 ): Promise<DeclarationProof> {
   const certified = async (proof: Uint8Array, head: SignedHead): Promise<CertifiedPart> =>
-    partWith(proof, head, orThrow(await reader.light.verifiedHeaderProof(head)), reader.trust)
+    partWith(proof, head, orThrow(await reader.light.fetchCompleteHeaderProof(head)), reader.trust)
   const elections: CertifiedPart[] = []
   const votes: Uint8Array[] = []
   for (const uuid of uuids) {

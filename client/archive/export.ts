@@ -9,7 +9,13 @@
 
 import { concatAll, equalBytes, isoTime, ok } from '../../core/base/index.ts'
 import type { BoardHead } from '../../core/election/index.ts'
-import { archiveTimestamp, type ElectionRecord, isRoster, isVoid, statusOf } from '../../core/ledger/index.ts'
+import {
+  archiveTimestamp,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isRoster,
+  statusOf,
+} from '../../core/ledger/index.ts'
 import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
@@ -163,7 +169,7 @@ function whyNoBoard(record: ElectionRecord): string {
   const { draft, course } = record
   if (statusOf(record) === 'cancelled') return 'has no board: it was cancelled before it opened'
   if (isRoster(record)) return 'has no board: it only holds the roll of a meeting'
-  if (isVoid(record)) return 'has no board: it was abandoned before it opened'
+  if (hasEndedWithoutResult(record)) return 'has no board: it was abandoned before it opened'
   if (course?.awaitsOpening) return 'has no board yet: the registrars have not opened it'
   return `has no board yet: it opens at ${isoTime(draft.opensAt)}`
 }

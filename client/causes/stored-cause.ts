@@ -7,8 +7,8 @@ import {
   allTrustees,
   type Cause,
   type ElectionRecord,
+  listCausePlaceholders,
   SENTENCES,
-  valueNamesOf,
 } from '../../core/ledger/index.ts'
 
 export interface StoredCause {
@@ -41,7 +41,7 @@ function causesIn(text: string, trustee: string): readonly Cause[] {
       .map((part, i) => (i % 2 === 0 ? escaped(part) : `(${patternOf(part, trustee)})`))
     const [whole, ...found] = new RegExp(`^${pattern.join('')}(?:${SEPARATOR}|$)`, 's').exec(text) ?? []
     if (whole === undefined) continue
-    const values = valueNamesOf(code).map((blank, i) => {
+    const values = listCausePlaceholders(code).map((blank, i) => {
       const inner = ['parts', 'faults', 'step', 'names'].includes(blank) ? causesIn(found[i]!, trustee) : []
       return inner.length === 0 || (blank === 'names' && inner[0]!.code !== 'moreNames') ? found[i]! : inner
     })

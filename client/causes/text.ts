@@ -1,5 +1,5 @@
 /** Words the ledger's causes. The build compiles the English texts from `apps/locales/en/causes.json`. */
-import { type Cause, formatCauseInEnglish, valueNamesOf } from '../../core/ledger/index.ts'
+import { type Cause, formatCauseInEnglish, listCausePlaceholders } from '../../core/ledger/index.ts'
 import type { Texts } from '../compiled/causes.ts'
 import type { StoredCause } from './stored-cause.ts'
 
@@ -23,7 +23,9 @@ export function causeText({ code, values }: Cause, locale: CauseLocale): string 
   const message = sentences[code]
   if (typeof message === 'string') return message
   return message(
-    Object.fromEntries(valueNamesOf(code).map((blank, i) => [blank, textOf(blank, values[i])])) as never,
+    Object.fromEntries(
+      listCausePlaceholders(code).map((blank, i) => [blank, textOf(blank, values[i])]),
+    ) as never,
   )
 }
 

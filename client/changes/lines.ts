@@ -8,8 +8,8 @@ import {
   closingOf,
   type ElectionDraft,
   type ElectionRecord,
-  isVoid,
-  isVoided,
+  hasEndedWithoutResult,
+  isCancelledAfterCount,
   type MadeChange,
   madeChanges,
   type Withdrawal,
@@ -80,11 +80,11 @@ export function courseLines(
   const t = locale.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
-    const ofRegistrars = isVoided(record) ? t.course.voided : t.course.cancelled
+    const ofRegistrars = isCancelledAfterCount(record) ? t.course.voided : t.course.cancelled
     const sentence = cancellation.signers.length === 0 ? t.course.withdrawn : ofRegistrars
     return [sentence({ time: changeTime(cancellation.time, locale) }), reasonLine(cancellation, locale)]
   }
-  if (isVoid(record)) return failureLines(record, locale)
+  if (hasEndedWithoutResult(record)) return failureLines(record, locale)
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
     ...movedLines(record, locale),

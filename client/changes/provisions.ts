@@ -2,9 +2,9 @@
 import {
   companionOf,
   type Membership,
+  maxWaitBeforeCountMsOf,
   membershipOf,
   provisionsOf,
-  releaseMsOf,
   type WithCompanion,
 } from '../../core/ledger/index.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
@@ -31,7 +31,7 @@ export function provisionLines(election: WithCompanion, locale: ChangeLocale): r
 function countLines(election: WithCompanion, { changes, format }: ChangeLocale): readonly string[] {
   const t = changes.provisions
   const { paper, release, reconcile, releaseMs, countMs, leastBallots } = provisionsOf(election)
-  const wait = { duration: format.duration(releaseMsOf(election)) }
+  const wait = { duration: format.duration(maxWaitBeforeCountMsOf(election)) }
   return [
     ...(paper === undefined ? [] : [paper ? t.paper : t.noPaper]),
     ...(release ? [reconcile ? t.reconcile : t.release(wait)] : []),

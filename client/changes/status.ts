@@ -1,5 +1,5 @@
 /** Names an election's status for the table of a vote. */
-import { type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult, statusOf } from '../../core/ledger/index.ts'
 import type { ChangeLocale } from './texts.ts'
 
 /** Names the status in a few words. */
@@ -13,5 +13,5 @@ export function stateText(record: ElectionRecord, { changes }: Pick<ChangeLocale
 
 /** Whether voting has begun, and its ballots can count. */
 export function hasTurnout(record: ElectionRecord): boolean {
-  return record.board !== undefined && (!isVoid(record) || record.result !== undefined)
+  return record.board !== undefined && (!hasEndedWithoutResult(record) || record.result !== undefined)
 }

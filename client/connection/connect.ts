@@ -2,7 +2,7 @@
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import {
-  createHybridTransport,
+  createHttpAndLibp2pTransport,
   createLibp2pTransport,
   type Fetch,
   type Transport,
@@ -121,7 +121,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
 
 /** Creates the transport of a client in Node.js, which reaches peers over HTTP and libp2p. */
 export async function createClientTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
-  return createHybridTransport(
+  return createHttpAndLibp2pTransport(
     networkId,
     () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
     send,

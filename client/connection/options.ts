@@ -12,7 +12,7 @@ export interface ClientOptions {
   readonly trust: TrustRoot
   /** Web addresses or multiaddrs of peers. The client asks them in this order. */
   readonly peers: readonly string[]
-  /** The name of the peer that has served the client's code. See `LightClient.reliesOn`. */
+  /** The name of the peer that has served the client's code. See `LightClient.createSinglePeerTrustCheck`. */
   readonly ownNode?: string | undefined
   /**
    * Whether each request starts with a different peer. Otherwise the client could ask the same two peers for

@@ -8,8 +8,8 @@ import {
   allTrustees,
   type Ceremony,
   type ElectionRecord,
+  findNamedCodeMaker,
   memberNumber,
-  namedMakerOf,
   type Party,
   provisionsOf,
   registrarsOf,
@@ -61,7 +61,7 @@ export function custodyOf({ record, ceremony }: CustodySubject, offices: Certifi
   const nameOf = (office: 'administrator' | 'registrar', key: Uint8Array): string =>
     offices.nameOf(office, key) ?? toHex(key).slice(0, 16)
   const registrars = registrarsOf(record).map((key) => nameOf('registrar', key))
-  const maker = namedMakerOf(record)
+  const maker = findNamedCodeMaker(record)
   const signer = administrator && nameOf('administrator', administrator)
   const { administratorName = '', credentialAuthorityName = '' } = draft
   const loneValidator = loneValidatorOf(record, offices.lone)

@@ -1,5 +1,5 @@
 /** Validates the addresses of enrolment servers, and builds their log-in URLs. */
-import { webAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import type { LogInOptions } from './types.ts'
 
@@ -11,7 +11,7 @@ const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
  * valuable as a password.
  */
 export function enrolmentServerAddress(address: string): string {
-  const found = webAddress(address.trim())
+  const found = normaliseWebAddress(address.trim())
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found
   throw new PsephosError(
     'desk-failed',

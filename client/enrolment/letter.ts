@@ -12,8 +12,8 @@ import {
   countedBallotIn,
   electionOf,
   exchangeFault,
+  hasEndedWithoutResult,
   isUpcoming,
-  isVoid,
   takesBallots,
 } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
@@ -108,7 +108,7 @@ async function openExchange(
       'exchange-invalid',
       `exchange ${uuid} would not hide who votes: ${fault}. Do not use it; tell a registrar`,
     )
-  const isAbandoned = isVoid(first.record)
+  const isAbandoned = hasEndedWithoutResult(first.record)
   const reserve = isAbandoned ? counting.find((one) => isReserveOf(one, stated)) : undefined
   const read = reserve?.read ?? first
   const error = errorFor(read, election)
@@ -126,7 +126,7 @@ function errorFor({ record }: CertifiedElection, election: CertifiedElection): s
   if (takesBallots(record)) return undefined
   if (isUpcoming(record))
     return `letters can be exchanged from ${isoTime(draft.opensAt)} to ${isoTime(draft.closesAt)}; come back then`
-  if (isVoid(record))
+  if (hasEndedWithoutResult(record))
     return `the exchange was abandoned (${reason}), so this letter is void. Ask the registrars: they send a new one, or say how you can vote`
   return (
     `letters could be exchanged until ${isoTime(draft.closesAt)}. ` +

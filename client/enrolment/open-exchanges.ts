@@ -2,7 +2,13 @@
 import { equalBytes } from '../../core/base/index.ts'
 import type { AnyElection } from '../../core/election/index.ts'
 import { type ExchangeTerms, exchangeUuid } from '../../core/election/internal.ts'
-import { exchangeFault, isDraft, isDraftedAfter, isVoid, preparedElection } from '../../core/ledger/index.ts'
+import {
+  exchangeFault,
+  hasEndedWithoutResult,
+  isDraft,
+  isDraftedAfter,
+  preparedElection,
+} from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { type CertifiedExchange, readExchanges, readIfThere } from '../queries/exchanges.ts'
@@ -22,14 +28,14 @@ export interface ReadyExchange extends ExchangeTerms {
  */
 export async function openExchanges(reader: ChainReader, uuid: string): Promise<readonly ReadyExchange[]> {
   const election = await electionWithoutVotes(reader, uuid)
-  if (isVoid(election.record))
+  if (hasEndedWithoutResult(election.record))
     throw new PsephosError('not-enrolling', `${notOpenText(election.record)}. Nobody can enrol in it`)
   if (!isDraft(election.record))
     throw new PsephosError('not-enrolling', `the roll of election ${uuid} is complete, so enrolment is over`)
   const exchanges = await readExchanges(reader, election)
   if (exchanges.length === 0) await requireNoFalseExchange(reader, election)
   requireComplete(uuid, exchanges)
-  return exchanges.filter(({ read }) => !isVoid(read.record)).map(ready)
+  return exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record)).map(ready)
 }
 
 /**
@@ -62,7 +68,7 @@ function requireComplete(uuid: string, exchanges: readonly CertifiedExchange[]):
           'exchange-invalid',
           `election ${uuid} has no exchange ${group + 1} of ${groups} for weight ${weight}. Do not enrol; tell a registrar`,
         )
-      if (held.every(({ read }) => isVoid(read.record)))
+      if (held.every(({ read }) => hasEndedWithoutResult(read.record)))
         throw new PsephosError(
           'not-enrolling',
           `the exchange of election ${uuid} was abandoned, so nobody can enrol in it`,

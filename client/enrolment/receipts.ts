@@ -8,7 +8,7 @@
  */
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
-import { webAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/index.ts'
 import { enrolmentServerAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
@@ -97,13 +97,14 @@ export function warningsIn(
   desk: string,
   named?: readonly string[],
 ): readonly DeskFailure[] {
-  const isNamed = (address: string): boolean => named?.some((one) => webAddress(one) === address) ?? true
+  const isNamed = (address: string): boolean =>
+    named?.some((one) => normaliseWebAddress(one) === address) ?? true
   const others = receipts.filter(
     (one) => isNamed(one.desk) && enrolmentServerAddress(one.desk) !== enrolmentServerAddress(desk),
   )
   if (registrarsIn(others) < needed) return refusals.filter(({ code }) => code !== 'unreachable')
   return refusals.filter(
-    (one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === enrolmentServerAddress(desk),
+    (one) => OTHER_ENTRY.has(one.code) && normaliseWebAddress(one.desk) === enrolmentServerAddress(desk),
   )
 }
 

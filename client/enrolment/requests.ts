@@ -7,7 +7,7 @@
  *   false refusal.
  */
 import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
-import { post, webAddress } from '../../network/index.ts'
+import { buildPostOptions, normaliseWebAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
 import { enrolmentServerAddress } from './address.ts'
@@ -79,7 +79,7 @@ export async function handInAt(
 ): Promise<HandedIn> {
   const text = entryText(entry)
   const { tickets } = JSON.parse(text) as Entry
-  const addresses = [...new Set(desks.map((desk) => webAddress(desk) ?? desk))]
+  const addresses = [...new Set(desks.map((desk) => normaliseWebAddress(desk) ?? desk))]
   const known = { ...facts, tickets, token: entry.token }
   const outcomes = await Promise.all(addresses.map((desk) => handInAtOne(desk, text, known)))
   const named = outcomes.filter((one) => 'receipt' in one)
@@ -123,7 +123,7 @@ function entryText({ entry, token }: LoggedIn): string {
 /** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
 async function sendRequest(desk: string, path: string, body?: string): Promise<Answer> {
   if (body === undefined) return send(desk, path, {})
-  const response = await send(desk, path, post(utf8(body)))
+  const response = await send(desk, path, buildPostOptions(utf8(body)))
   const isOlder = parseEnrolmentRejection(response.json)?.message === 'the body is no JSON'
   return isOlder ? send(desk, path, { method: 'POST', body }) : response
 }

@@ -13,7 +13,7 @@ import type { ClientOptions } from '../connection/options.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import { combineSignals } from '../rpc/query.ts'
-import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   type LightBlock,
   type SignedHead,
@@ -57,24 +57,24 @@ export class AncestryVerifier {
     this.#store = store
     this.#peers = peers
     this.#wallClock = wallClock
-    this.#start = trustedStart(options.trust)
+    this.#start = checkpointHeadOrGenesis(options.trust)
     this.#overlap = options.overlap ?? 'quorum'
   }
 
   /** Returns the inputs of the rules about the clock, or undefined if the client has no clock. */
-  timing(): TrustTiming | undefined {
+  currentTrustTiming(): TrustTiming | undefined {
     const now = this.#wallClock?.()
     return now === undefined ? undefined : { now, trustingPeriodMs: this.#options.trustingPeriodMs }
   }
 
   /** Only a trusting period needs a right clock. Without one, the device's clock refuses no header (L3). */
-  #enforcedTiming(): TrustTiming | undefined {
-    return this.#options.trustingPeriodMs === undefined ? undefined : this.timing()
+  #enforcedTrustTiming(): TrustTiming | undefined {
+    return this.#options.trustingPeriodMs === undefined ? undefined : this.currentTrustTiming()
   }
 
   /** Leaves out the trusting period, because the trusted block below a head may be old. */
-  #pastTiming(): TrustTiming | undefined {
-    const timing = this.#enforcedTiming()
+  #timingWithoutTrustingPeriod(): TrustTiming | undefined {
+    const timing = this.#enforcedTrustTiming()
     return timing && { now: timing.now }
   }
 
@@ -94,11 +94,11 @@ export class AncestryVerifier {
     const keys = this.#store.keysOf(header.validatorsRoot)
     if (keys !== undefined) {
       const whole = { ...signed, validators: keys }
-      const step = this.#verifyDirectly(whole)
+      const step = this.#verifyFromNearestTrusted(whole)
       if (step !== undefined) return step.ok ? ok(whole) : step
     }
 
-    const from = await this.#findLastSharedBelow(header.height, peer)
+    const from = await this.#fetchCommonAncestor(header.height, peer)
     const path = from.ok ? await this.#fetchPathTo(signed, from.value, peer) : from
     if (!path.ok) return path
 
@@ -112,7 +112,7 @@ export class AncestryVerifier {
   }
 
   /** Verifies a peer's response to a request for the blocks above the newest trusted head. */
-  verifyFrom(
+  verifyPathFromTrustedHead(
     trusted: TrustedHead,
     response: LightTrace,
     peer: PeerName,
@@ -121,8 +121,8 @@ export class AncestryVerifier {
     return verifySkipping(
       trusted,
       response,
-      this.providerFor(peer, signal),
-      this.#enforcedTiming(),
+      this.createLightBlockProvider(peer, signal),
+      this.#enforcedTrustTiming(),
       this.#overlap,
     )
   }
@@ -134,9 +134,9 @@ export class AncestryVerifier {
     signal?: AbortSignal,
   ): Promise<Result<LightTrace, CodedError>> {
     const fitsCheckpoint = verifyAgainstCheckpoint(this.#options.trust, target)
-    const step = fitsCheckpoint.ok ? this.#verifyDirectly(target) : fitsCheckpoint
+    const step = fitsCheckpoint.ok ? this.#verifyFromNearestTrusted(target) : fitsCheckpoint
     if (step !== undefined) return step.ok ? ok([target]) : step
-    const from = await this.#findLastSharedBelow(target.header.height, peer, signal)
+    const from = await this.#fetchCommonAncestor(target.header.height, peer, signal)
     return from.ok ? this.#fetchPathTo(target, from.value, peer, signal) : from
   }
 
@@ -144,9 +144,9 @@ export class AncestryVerifier {
    * Verifies a header directly from the highest trusted block below it. Returns undefined if the header does
    * not follow from that block, but might follow from another.
    */
-  #verifyDirectly(head: SignedHeader): Result<void, LightRejection> | undefined {
+  #verifyFromNearestTrusted(head: SignedHeader): Result<void, LightRejection> | undefined {
     const from = this.#store.below(head.header.height)
-    const step = verifyHeader(from, head, this.#pastTiming(), this.#overlap)
+    const step = verifyHeader(from, head, this.#timingWithoutTrustingPeriod(), this.#overlap)
     if (step.ok || step.error.code === 'upgrade-needed' || step.error.code === 'from-the-future') return step
     if (from.height < this.#start.height) return step
     if (from.height === this.#start.height && step.error.code !== 'not-enough-trust') return step
@@ -157,7 +157,7 @@ export class AncestryVerifier {
    * Returns the last trusted block below `height` that is on the peer's chain. If the peer has another block
    * in place of the next stored one, verifies the peer's block, stores the fork, and refuses.
    */
-  async #findLastSharedBelow(
+  async #fetchCommonAncestor(
     height: number,
     peer: PeerName,
     signal?: AbortSignal,
@@ -196,17 +196,26 @@ export class AncestryVerifier {
     peer: PeerName,
     signal?: AbortSignal,
   ): Promise<Result<LightTrace, CodedError>> {
-    const provider = this.providerFor(peer, signal)
+    const provider = this.createLightBlockProvider(peer, signal)
     const request = { from: from.height, to: header.height }
     const response = decodeLightTrace(await provider(request), request)
     if (!response.ok) return response
 
-    const path = await verifySkipping(from, response.value, provider, this.#pastTiming(), this.#overlap)
+    const path = await verifySkipping(
+      from,
+      response.value,
+      provider,
+      this.#timingWithoutTrustingPeriod(),
+      this.#overlap,
+    )
     return !path.ok || headOfTrace(path.value).id === id ? path : TWO_HEADS
   }
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
-  async fetchHeaderLike(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>> {
+  async fetchHeaderAtSameHeight(
+    peer: PeerName,
+    known: SignedHeader,
+  ): Promise<Result<SignedHeader, CodedError>> {
     const target = await this.#fetchBlockAt(peer, known.header.height)
     if (!target.ok) return target
     if (target.value.id === known.id) return ok(known)
@@ -232,7 +241,7 @@ export class AncestryVerifier {
     signal?: AbortSignal,
   ): Promise<Result<LightBlock, LightRejection>> {
     const request = { from: to - 1, to }
-    const response = decodeLightTrace(await this.providerFor(peer, signal)(request), request)
+    const response = decodeLightTrace(await this.createLightBlockProvider(peer, signal)(request), request)
     return response.ok ? ok(headOfTrace(response.value)) : response
   }
 
@@ -240,7 +249,7 @@ export class AncestryVerifier {
    * Returns a function that asks this peer for the light blocks that lead to one head. All requests made
    * through that function share one time limit.
    */
-  providerFor(peer: PeerName, signal?: AbortSignal): LightBlockProvider {
+  createLightBlockProvider(peer: PeerName, signal?: AbortSignal): LightBlockProvider {
     const deadline = AbortSignal.timeout(LIGHT_TIMEOUT_MS)
     return async (request) => {
       // Ending the request removes its listener from the caller's signal, which can last for days.
@@ -248,13 +257,13 @@ export class AncestryVerifier {
       const limited = combineSignals(combineSignals(ended.signal, deadline), signal)
       const query = { ...createLightBlockQuery(request, limited), timeoutMs: undefined }
       const chunks = await this.#peers.collect(peer, query).finally(() => ended.abort())
-      this.addCost(chunks)
+      this.countResponseTraffic(chunks)
       return chunks
     }
   }
 
   /** Adds a response to {@link cost}. */
-  addCost(chunks: readonly Uint8Array[]): void {
+  countResponseTraffic(chunks: readonly Uint8Array[]): void {
     this.cost.requests++
     for (const { length } of chunks) this.cost.bytes += length
   }
@@ -273,7 +282,7 @@ export class AncestryVerifier {
   }
 
   /** Returns the stored blocks above a verified block that the store cannot link to it. */
-  #findUnlinked(lower: LightBlock): readonly LightBlock[] {
+  #listUnlinkedBlocksAbove(lower: LightBlock): readonly LightBlock[] {
     const unlinked: LightBlock[] = []
     let from = lower
     for (const block of this.#store.blocks()) {
@@ -285,19 +294,19 @@ export class AncestryVerifier {
   }
 
   /** Whether the stored head follows from a verified block, or is not above it. */
-  leadsToHead(lower: LightBlock): boolean {
-    return this.#findUnlinked(lower).at(-1)?.id !== this.#store.newest().blockId
+  isLinkedToStoredHead(lower: LightBlock): boolean {
+    return this.#listUnlinkedBlocksAbove(lower).at(-1)?.id !== this.#store.newest().blockId
   }
 
   /**
    * Removes the blocks that a peer brought and that do not follow from `lower`. All others stay, because a
    * peer could otherwise roll the client back by failing a comparison on purpose.
    */
-  async retractBlocks(peer: PeerName, lower: SignedHeader): Promise<void> {
+  async removeUnlinkedPeerBlocks(peer: PeerName, lower: SignedHeader): Promise<void> {
     const store = this.#store
     if (store.fork() !== undefined) return
     const nextValidators = store.keysOf(lower.header.nextValidatorsRoot) ?? lower.validators
-    const unlinked = this.#findUnlinked({ ...lower, nextValidators })
+    const unlinked = this.#listUnlinkedBlocksAbove({ ...lower, nextValidators })
     await store.remove(unlinked.filter((block) => this.#sources.get(block) === peer))
   }
 }

@@ -18,7 +18,7 @@ import { MAX_ADDRESS_LENGTH, MAX_ADDRESSES } from '../../core/ledger/index.ts'
 import { decodeLightBlock, encodeLightBlock, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
-import { type CheckpointRejection, verifyChanges } from './checkpoint.ts'
+import { type CheckpointRejection, verifyValidatorChanges } from './checkpoint.ts'
 import { type Checkpoint, decodeSentLightBlock, type LightBlock, toSentLightBlock } from './light-block.ts'
 
 /** The characters of a multiaddr that a client could dial. */
@@ -36,7 +36,7 @@ const FILE = objectShape({
 })
 
 /** Returns the file of a checkpoint. Leaves out malformed addresses, because the ledger accepts any text. */
-export function checkpointFile(networkId: Uint8Array, { changes, addresses }: Checkpoint): Uint8Array {
+export function encodeCheckpointFile(networkId: Uint8Array, { changes, addresses }: Checkpoint): Uint8Array {
   const json = FILE.write({
     psephos: 'checkpoint',
     version: 1,
@@ -72,6 +72,6 @@ export function parseCheckpoint(
 
   if (addresses.length > (blocks.at(-1)?.nextValidators.length ?? 0))
     return refuseInvalid('the checkpoint has more lists of addresses than new validators')
-  const changes = verifyChanges({ genesis, networkId }, blocks)
+  const changes = verifyValidatorChanges({ genesis, networkId }, blocks)
   return changes.ok ? ok({ changes: changes.value, addresses }) : changes
 }

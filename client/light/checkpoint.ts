@@ -21,12 +21,12 @@ import type { TrustRoot } from '../types.ts'
 import {
   type Checkpoint,
   changesValidatorSet,
+  genesisToTrustedHead,
   type LightBlock,
   matchesValidatorsRoot,
   type SignedHead,
   type TrustedHead,
   toTrustedHead,
-  trustedGenesis,
 } from './light-block.ts'
 import { verifyHeader } from './verify-header.ts'
 
@@ -41,16 +41,16 @@ export function lastValidatorChangeOf({ checkpoint }: Pick<TrustRoot, 'checkpoin
 }
 
 /** Returns the head from which a client verifies all new heads: the floor, or else the genesis. */
-export function trustedStart(trust: TrustRoot): TrustedHead {
+export function checkpointHeadOrGenesis(trust: TrustRoot): TrustedHead {
   const floor = lastValidatorChangeOf(trust)
-  return floor === undefined ? trustedGenesis(trust) : toTrustedHead(floor)
+  return floor === undefined ? genesisToTrustedHead(trust) : toTrustedHead(floor)
 }
 
 /**
  * Verifies that these blocks are the next changes of validators after the checkpoint, with none missing.
  * Returns all changes from the genesis on.
  */
-export function verifyChanges(
+export function verifyValidatorChanges(
   trust: TrustRoot,
   added: readonly LightBlock[],
 ): Result<readonly LightBlock[], CheckpointRejection> {
@@ -58,7 +58,7 @@ export function verifyChanges(
   if (changes.length > CHECKPOINT_CHANGES_MAX)
     return refuse('checkpoint-invalid', `${changes.length} changes, at most ${CHECKPOINT_CHANGES_MAX}`)
 
-  let from = trustedStart(trust)
+  let from = checkpointHeadOrGenesis(trust)
   for (const block of added) {
     const { height, validatorsRoot } = block.header
     if (!changesValidatorSet(block) || !matchesValidatorsRoot(from.validators, validatorsRoot))
@@ -80,7 +80,7 @@ interface CheckpointIds {
 }
 
 /** Counts the changes with which two checkpoints both begin. */
-export function countSharedChanges(first: CheckpointIds, second: CheckpointIds): number {
+export function countSharedValidatorChanges(first: CheckpointIds, second: CheckpointIds): number {
   const differs = first.changes.findIndex(({ id }, index) => id !== second.changes[index]?.id)
   return differs === -1 ? first.changes.length : differs
 }
@@ -93,7 +93,7 @@ export function compareCheckpoints(
   first: CheckpointIds,
   second: CheckpointIds,
 ): 'same' | 'older' | 'newer' | 'conflicting' {
-  const shared = countSharedChanges(first, second)
+  const shared = countSharedValidatorChanges(first, second)
   if (shared < first.changes.length) return shared < second.changes.length ? 'conflicting' : 'newer'
   return shared < second.changes.length ? 'older' : 'same'
 }
@@ -119,7 +119,10 @@ export function verifyAgainstCheckpoint(
 }
 
 /** Whether trusted blocks show that the validators of a head have been replaced since. */
-export function isOutdated({ header }: Pick<SignedHead, 'header'>, trusted: readonly LightBlock[]): boolean {
+export function hasReplacedValidators(
+  { header }: Pick<SignedHead, 'header'>,
+  trusted: readonly LightBlock[],
+): boolean {
   // A store may lack the block of a change, because a peer can prove a later head without it.
   return trusted.some(
     (block) =>
@@ -131,7 +134,9 @@ export function isOutdated({ header }: Pick<SignedHead, 'header'>, trusted: read
 /**
  * Refuses an outdated head. Its peer has not lied: an honest node is behind for a moment after each change.
  */
-export function refuseOutdated({ header }: Pick<SignedHead, 'header'>): Result<never, CodedError<'behind'>> {
+export function createOutdatedHeadRefusal({
+  header,
+}: Pick<SignedHead, 'header'>): Result<never, CodedError<'behind'>> {
   const advice = 'if that change is false, give a checkpoint from an institution that you trust'
   return refuse(
     'behind',

@@ -10,9 +10,14 @@ import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { TrustRoot } from '../types.ts'
-import { trustedStart } from './checkpoint.ts'
+import { checkpointHeadOrGenesis } from './checkpoint.ts'
 import type { SignedHead } from './light-block.ts'
-import { buildHeaderProof, type HeaderProof, trimToQuorum, verifySequential } from './verify-sequential.ts'
+import {
+  buildHeaderProof,
+  encodeHeadTrimmedToQuorum,
+  type HeaderProof,
+  verifySequential,
+} from './verify-sequential.ts'
 import {
   createLightBlockQuery,
   decodeLightTrace,
@@ -34,10 +39,10 @@ export async function fetchHeaderProof(
 ): Promise<Result<HeaderProof, ClientError>> {
   const leadsToHead = (headerProof: HeaderProof): boolean =>
     headerProof.path.length <= STORED_ENDS_MAX &&
-    verifySequential(headerProof, trimToQuorum(head, headerProof, trust), trust).ok
+    verifySequential(headerProof, encodeHeadTrimmedToQuorum(head, headerProof, trust), trust).ok
   if (leadsToHead(stored)) return ok(stored)
 
-  const start = trustedStart(trust)
+  const start = checkpointHeadOrGenesis(trust)
   const given = trust.checkpoint?.changes ?? []
   const request = { from: start.height, to: head.header.height }
   const query: PeerQuery<HeaderProof> = {

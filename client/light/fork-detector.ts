@@ -51,7 +51,7 @@ interface SeenHead {
 /** The requests that a comparison needs. They reject if the peer does not answer. */
 interface Requests {
   /** Returns a peer's verified header at the height of `known`. */
-  fetchHeaderLike(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
+  fetchHeaderAtSameHeight(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
   /** Verifies `higher` from `lower`. */
   verifyDescent(
     peer: PeerName,
@@ -61,7 +61,7 @@ interface Requests {
   /**
    * Takes back the stored blocks of a peer that lied or was silent when its head was compared with `lower`.
    */
-  retractBlocks(peer: PeerName, lower: SignedHeader): Promise<void>
+  removeUnlinkedPeerBlocks(peer: PeerName, lower: SignedHeader): Promise<void>
 }
 
 /** Creates the object that compares peers' heads. */
@@ -110,7 +110,7 @@ export function createForkDetector(
 
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>> => {
     if (shown.has(`${peer} ${known.id}`)) return ok(undefined)
-    const response = await requests.fetchHeaderLike(peer, known)
+    const response = await requests.fetchHeaderAtSameHeight(peer, known)
     if (!response.ok) return response
 
     noteShown(response.value, peer)
@@ -148,11 +148,11 @@ export function createForkDetector(
       verifyDescent(lower, higher)
         .then(
           async (same) => {
-            if (!same.ok) await requests.retractBlocks(higher.peer, lower)
+            if (!same.ok) await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
             return same
           },
           async (error: unknown) => {
-            await requests.retractBlocks(higher.peer, lower)
+            await requests.removeUnlinkedPeerBlocks(higher.peer, lower)
             throw error
           },
         )
@@ -192,7 +192,7 @@ export function createForkDetector(
       peers.ban(other.peer, same.error.detail)
     } catch {
       peers.discardResponse(other.peer, detail)
-      await requests.retractBlocks(other.peer, head)
+      await requests.removeUnlinkedPeerBlocks(other.peer, head)
     }
 
     // Forget the other peer's head until it shows one again, so that it delays the client only once.
@@ -251,7 +251,7 @@ export function createForkDetector(
     for (const other of headsOfOthers(peer)) {
       if (shown.has(`${other.peer} ${old.id}`)) return
       const response = await peers
-        .awaitPromptly(requests.fetchHeaderLike(other.peer, old))
+        .awaitPromptly(requests.fetchHeaderAtSameHeight(other.peer, old))
         .catch(() => undefined)
       if (response?.ok && response.value.id === old.id) return noteShown(old, other.peer)
       if (response?.ok) disputing = other.peer

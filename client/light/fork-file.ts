@@ -53,11 +53,11 @@ const FORK = objectShape({
 /** Returns the text of the file that proves a fork. */
 export function encodeForkFile({ first, second }: ForkEvidence): string {
   const { networkId: network, height } = first.header
-  const sides = { first: toFileFields(first), second: toFileFields(second) }
+  const sides = { first: toForkFileHeader(first), second: toForkFileHeader(second) }
   return `${FORK.write({ psephos: 'fork', version: 1, network, height, ...sides })}\n`
 }
 
-function toFileFields(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
+function toForkFileHeader(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
   return { block: blockId(signed.header), ...encodeSignedHead(signed), validators: signed.validators }
 }
 

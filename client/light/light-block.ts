@@ -67,7 +67,7 @@ export function changesValidatorSet({ header }: Pick<SignedHead, 'header'>): boo
 }
 
 /** Returns the genesis as the first trusted head. */
-export function trustedGenesis(network: {
+export function genesisToTrustedHead(network: {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
 }): TrustedHead {

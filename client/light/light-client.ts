@@ -22,7 +22,7 @@ import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import { AncestryVerifier } from './ancestry.ts'
-import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
+import { checkpointHeadOrGenesis, createOutdatedHeadRefusal, hasReplacedValidators } from './checkpoint.ts'
 import { fetchHeaderProof } from './fetch-header-proof.ts'
 import { createForkDetector, type ForkDetector } from './fork-detector.ts'
 import {
@@ -78,14 +78,14 @@ export class HeaderClient {
     this.#dependencies = dependencies
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
-    this.#start = trustedStart(trust)
+    this.#start = checkpointHeadOrGenesis(trust)
 
     this.#reached = dependencies.reached ?? new ReachedHeights()
     this.#ancestry = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
     this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
     this.#forkDetector = createForkDetector(this.#store, peers, this.#ancestry, (head) =>
-      this.#isFresh(head, this.#latestTime()),
+      this.#isFresh(head, this.#latestTimeOfAnySource()),
     )
   }
 
@@ -99,7 +99,7 @@ export class HeaderClient {
 
   /** Returns the heads verified so far, which a response about the present must reach. */
   reachedHeights(): ReachedHeights {
-    this.#reached.recordStore(this.#store)
+    this.#reached.recordNewestStoredHeader(this.#store)
     return this.#reached
   }
 
@@ -112,9 +112,9 @@ export class HeaderClient {
    * Returns the light blocks that are needed to verify `head` offline, for use in receipts and challenges.
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
-  verifiedHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
+  fetchCompleteHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
     return fetchHeaderProof(head, this.storedHeaderProof(head), this.#options.trust, this.#peers, (peer) =>
-      this.#ancestry.providerFor(peer),
+      this.#ancestry.createLightBlockProvider(peer),
     )
   }
 
@@ -123,11 +123,11 @@ export class HeaderClient {
    * from a fresh block, if two peers have confirmed the network's time. Any other response is still valid,
    * but the client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
    */
-  waitRules<T>(headOf: (response: T) => Pick<SignedHead, 'header'>): QueryWaitRules<T> {
-    const time = this.#latestTime()
+  createQueryWaitRules<T>(headOf: (response: T) => Pick<SignedHead, 'header'>): QueryWaitRules<T> {
+    const time = this.#latestTimeOfAnySource()
     return {
       settles: (responses) => responses.some((response) => this.#isFresh(headOf(response), time)),
-      awaitsLate: !this.#clock.isConfirmed(),
+      awaitsLate: !this.#clock.isConfirmedByPeers(),
     }
   }
 
@@ -138,7 +138,7 @@ export class HeaderClient {
   }
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
-  #latestTime(): number {
+  #latestTimeOfAnySource(): number {
     return Math.max(this.#deviceTime(), this.#clock.now(), this.head().time, this.#forkDetector.latestTime())
   }
 
@@ -146,45 +146,45 @@ export class HeaderClient {
    * Estimates the network's time from verified heads. The device's clock can add up to one rest, because the
    * head of a resting network is old. Use the result to schedule requests, and never to refuse.
    */
-  time(): number {
+  estimateNetworkTime(): number {
     const proved = this.#clock.now()
     return Math.min(Math.max(proved, this.#deviceTime()), proved + longestRestMs(NEWEST_VERSION))
   }
 
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second response. Such a head
-   * is fresh. It was also compared with a recent head of another peer, or {@link isOwnHead} holds. Returns
+   * is fresh. It was also compared with a recent head of another peer, or {@link isFreshHeadOfServingNode} holds. Returns
    * undefined if no peer's head can be enough.
    */
-  reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
-    const time = this.#latestTime()
+  createSinglePeerTrustCheck(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
+    const time = this.#latestTimeOfAnySource()
     const witnesses = (): readonly PeerName[] => this.#forkDetector.witnessesSince(time - WITNESS_MS)
-    const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
-    if (!hasTwo && !this.hasOwnNode) return undefined
+    const hasTwo = this.#clock.isConfirmedByPeers() && witnesses().length >= READ_PEERS
+    if (!hasTwo && !this.canTrustServingNode) return undefined
 
     return (head, peer) =>
       this.#isFresh(head, time) &&
-      (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
+      (this.isFreshHeadOfServingNode(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
   }
 
   /** Whether a node has served the client's code, and no validator's key alone can sign a second chain. */
-  get hasOwnNode(): boolean {
+  get canTrustServingNode(): boolean {
     return this.#options.ownNode !== undefined && this.#start.validators.length >= SAFE_VALIDATORS
   }
 
   /** Whether a head comes from that node, and the device's clock agrees with its time. */
-  isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
+  isFreshHeadOfServingNode({ header }: SignedHead, peer: PeerName): boolean {
     const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
     const time = this.#deviceTime()
     const isOnTime = this.#isFresh({ header }, time) && header.time <= time + heartbeatMs + roundTimeoutMs
-    return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
+    return this.canTrustServingNode && peer === this.#options.ownNode && isOnTime
   }
 
   /**
    * Makes the client ask the peer with the highest head first. That peer has shown the other peers' heads, so
    * its next head needs no request for a comparison.
    */
-  preferFurthest(): void {
+  preferPeerWithHighestHead(): void {
     const furthest = this.#forkDetector.furthestPeer()
     if (furthest !== undefined) this.#peers.prefer(furthest)
   }
@@ -212,7 +212,7 @@ export class HeaderClient {
   }: {
     readonly signal?: AbortSignal
   } = {}): Promise<Result<LightSyncResult, ClientError>> {
-    const refused = this.#blockingError()
+    const refused = this.#findForkOrExpiryError()
     if (refused !== undefined) return { ok: false, error: refused }
 
     const { now = () => performance.now(), sleep = systemSleep } = this.#dependencies
@@ -223,19 +223,19 @@ export class HeaderClient {
       asker,
       ancestry: this.#ancestry,
       forkDetector: this.#forkDetector,
-      waitRules: this.waitRules<LightBlock>((head) => head),
+      waitRules: this.createQueryWaitRules<LightBlock>((head) => head),
       onWarning: this.#dependencies.onWarning,
     }
     const synced = await syncToLatest(parts, signal)
     if (!synced.ok) return synced
 
-    this.#reached.recordStore(this.#store)
-    for (const { time, peer } of synced.value.peers) this.#clock.record(time, peer)
-    this.#warnOfClock(synced.value.head)
+    this.#reached.recordNewestStoredHeader(this.#store)
+    for (const { time, peer } of synced.value.peers) this.#clock.recordHeadTime(time, peer)
+    this.#warnIfLocalClockLags(synced.value.head)
     return synced
   }
 
-  #warnOfClock({ time }: TrustedHead): void {
+  #warnIfLocalClockLags({ time }: TrustedHead): void {
     const { wallClock, onWarning } = this.#dependencies
     const aheadMs = time - (wallClock?.() ?? time)
     if (aheadMs <= MAX_DRIFT_MS || this.#hasWarnedOfClock) return
@@ -253,30 +253,33 @@ export class HeaderClient {
    * the head with other peers' heads. Pass false only if the peer's response is used for nothing but
    * scheduling the next request.
    */
-  async verify(
+  async verifyCurrentHead(
     head: CertifiedHead,
     peer: PeerName,
     isCompared = true,
   ): Promise<Result<SignedHead, CodedError>> {
     const signed = decodeSignedHead(head)
     if (!signed.ok) return signed
-    if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)
+    if (signed.value.header.height < this.#start.height) return createOutdatedHeadRefusal(signed.value)
 
-    const verified = await this.#verify(signed.value, head, peer, isCompared)
+    const verified = await this.#verifyAndCrossCheckHead(signed.value, head, peer, isCompared)
     if (!verified.ok) return verified
 
     // A stored change may be false, unlike one in the checkpoint. So the head is compared first, which finds
     // the fork or takes the false change back.
-    if (isOutdated(signed.value, this.#store.blocks()) || this.#reached.isOutdated(signed.value))
-      return refuseOutdated(signed.value)
-    this.#clock.record(signed.value.header.time, peer)
+    if (
+      hasReplacedValidators(signed.value, this.#store.blocks()) ||
+      this.#reached.hasReplacedValidators(signed.value)
+    )
+      return createOutdatedHeadRefusal(signed.value)
+    this.#clock.recordHeadTime(signed.value.header.time, peer)
     return verified
   }
 
-  /** Like {@link verify}, for a block whose height the caller has chosen. That block may be old. */
-  async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
+  /** Like {@link verifyCurrentHead}, for a block whose height the caller has chosen. That block may be old. */
+  async verifyPastHead(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
     const signed = decodeSignedHead(head)
-    return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
+    return signed.ok ? this.#verifyAndCrossCheckHead(signed.value, head, peer, true) : signed
   }
 
   /** Returns the query for the verified header of a block that is known to exist. */
@@ -288,7 +291,7 @@ export class HeaderClient {
         const path = decodeLightTrace(chunks, request)
         if (!path.ok) return path
         const block = headOfTrace(path.value)
-        const verified = await this.verifyPast(encodeSignedHead(block), peer)
+        const verified = await this.verifyPastHead(encodeSignedHead(block), peer)
         return verified.ok ? ok(block) : verified
       },
     }
@@ -298,17 +301,17 @@ export class HeaderClient {
    * Returns all changes of validators that the client trusts. Some may be missing, so do not store the
    * result.
    */
-  learnedCheckpoint(): Checkpoint {
+  buildCheckpointFromStore(): Checkpoint {
     return { changes: this.#store.blocks().filter(changesValidatorSet), addresses: [] }
   }
 
-  async #verify(
+  async #verifyAndCrossCheckHead(
     signed: SignedHead,
     { certificate }: CertifiedHead,
     peer: PeerName,
     isCompared: boolean,
   ): Promise<Result<SignedHead, CodedError>> {
-    const refused = this.#blockingError()
+    const refused = this.#findForkOrExpiryError()
     if (refused?.code === 'expired') return { ok: false, error: refused }
 
     // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
@@ -333,17 +336,17 @@ export class HeaderClient {
     const checked = await this.#forkDetector.crossCheck(whole.value, peer, isCompared)
     if (!checked.ok) return checked
 
-    this.#reached.record(signed.header)
-    this.#reached.recordStore(this.#store)
+    this.#reached.recordVerifiedHeader(signed.header)
+    this.#reached.recordNewestStoredHeader(this.#store)
     return ok(signed)
   }
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
-  #blockingError(): ClientError | undefined {
+  #findForkOrExpiryError(): ClientError | undefined {
     const fork = this.forkError()
     if (fork !== undefined) return fork
 
-    const [newest, timing] = [this.head(), this.#ancestry.timing()]
+    const [newest, timing] = [this.head(), this.#ancestry.currentTrustTiming()]
     if (timing === undefined || !isPastTrustingPeriod(newest, timing)) return undefined
     return {
       code: 'expired',

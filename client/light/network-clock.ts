@@ -23,7 +23,7 @@ export class NetworkClock {
   }
 
   /** Records the time of a verified head that a peer has just shown as its newest. */
-  record(time: number, peer: PeerName): void {
+  recordHeadTime(time: number, peer: PeerName): void {
     this.#detectSleep()
     this.#sleptMs = 0
     this.#headAhead = Math.max(this.#headAhead, time - this.#monotonic())
@@ -37,7 +37,7 @@ export class NetworkClock {
   }
 
   /** Whether one peer with an old head cannot have held the estimate back. */
-  isConfirmed(): boolean {
+  isConfirmedByPeers(): boolean {
     this.#detectSleep()
     return this.#peers.size >= READ_PEERS
   }

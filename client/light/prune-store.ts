@@ -3,35 +3,38 @@
  * false blocks or a fork into the store while its client had no checkpoint, or an older one.
  */
 import type { TrustRoot } from '../types.ts'
-import { trustedStart } from './checkpoint.ts'
+import { checkpointHeadOrGenesis } from './checkpoint.ts'
 import { type LightBlock, type SignedHeader, type TrustedHead, toTrustedHead } from './light-block.ts'
-import { verifyLink } from './verify-header.ts'
+import { verifyLinkToTrustedHead } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */
-export function selectFollowingBlocks(
+export function selectCheckpointDescendants(
   trust: TrustRoot,
   stored: readonly LightBlock[],
 ): readonly LightBlock[] {
-  let from = trustedStart(trust)
+  let from = checkpointHeadOrGenesis(trust)
   return stored.filter((block) => {
-    if (!follows(from, block)) return false
+    if (!isLinkedToTrustedHead(from, block)) return false
     from = toTrustedHead(block)
     return true
   })
 }
 
 /** Whether both headers of a fork follow from the floor, through the blocks that the store keeps. */
-export function isAboveFloor(
+export function isForkAboveCheckpoint(
   trust: TrustRoot,
   kept: readonly LightBlock[],
   sides: readonly SignedHeader[],
 ): boolean {
   return sides.every((side) => {
     const below = kept.findLast(({ header }) => header.height < side.header.height)
-    return follows(below === undefined ? trustedStart(trust) : toTrustedHead(below), side)
+    return isLinkedToTrustedHead(
+      below === undefined ? checkpointHeadOrGenesis(trust) : toTrustedHead(below),
+      side,
+    )
   })
 }
 
-function follows(from: TrustedHead, next: SignedHeader): boolean {
-  return verifyLink(from, next, 'quorum').ok
+function isLinkedToTrustedHead(from: TrustedHead, next: SignedHeader): boolean {
+  return verifyLinkToTrustedHead(from, next, 'quorum').ok
 }

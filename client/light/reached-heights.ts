@@ -3,7 +3,7 @@
  * verified before the call. Otherwise an honest peer that lags could deny a ballot that the client has seen.
  *
  * A response need only reach the heads of the validators that its own head announces. Former validators can
- * sign any height, and must not make honest peers look behind. `isOutdated` refuses the responses from before
+ * sign any height, and must not make honest peers look behind. `hasReplacedValidators` refuses the responses from before
  * a change of validators.
  *
  * Block times rise, so a head that is lower but not older is on another chain, as after a restore that lost
@@ -15,7 +15,7 @@ import type { BlockHeader } from '../../core/ledger/index.ts'
 import type { ClientError } from '../error.ts'
 import { BEHIND_REPEATS_MAX, BEHIND_WAIT_MS, POLL_INTERVAL_MS } from '../limits.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
-import { isOutdated } from './checkpoint.ts'
+import { hasReplacedValidators } from './checkpoint.ts'
 import type { LightStore } from './trusted-store.ts'
 
 /** The highest verified head of each set of validators. Clients of one network may share it. */
@@ -27,33 +27,33 @@ export class ReachedHeights {
   /** The error with which all calls fail once a head has contradicted a recorded one. */
   fork: ClientError | undefined
 
-  record(header: BlockHeader): void {
+  recordVerifiedHeader(header: BlockHeader): void {
     const root = toHex(header.validatorsRoot)
     if (header.height > (this.heads.get(root)?.height ?? 0))
       this.heads = new Map(this.heads).set(root, header)
   }
 
   /** Records the newest block of a client's store, and the changes of validators that the store shows. */
-  recordStore(store: LightStore): void {
+  recordNewestStoredHeader(store: LightStore): void {
     const header = store.blocks().at(-1)?.header
     if (header === undefined) return
-    this.record(header)
+    this.recordVerifiedHeader(header)
     if (header.height > (this.#furthest?.newest().height ?? 0)) this.#furthest = store
   }
 
   /** Whether one of the clients knows that the validators of a head have been replaced since. */
-  isOutdated(head: { readonly header: BlockHeader }): boolean {
-    return isOutdated(head, this.#furthest?.blocks() ?? [])
+  hasReplacedValidators(head: { readonly header: BlockHeader }): boolean {
+    return hasReplacedValidators(head, this.#furthest?.blocks() ?? [])
   }
 }
 
 /** Whether the validators that `known` announces have signed a lower header that is not older. */
-export function contradicts(header: BlockHeader, known: BlockHeader): boolean {
+export function isLowerButNotOlderHeader(header: BlockHeader, known: BlockHeader): boolean {
   const isAnnounced = equalBytes(header.validatorsRoot, known.nextValidatorsRoot)
   return isAnnounced && header.height < known.height && header.time >= known.time
 }
 
-/** The parts of a client that {@link queryCurrent} needs. */
+/** The parts of a client that {@link queryUpToDatePeers} needs. */
 export interface CurrentAsker {
   readonly peers: PeerSet
   readonly light: { reachedHeights(): ReachedHeights; forkError(): ClientError | undefined }
@@ -70,7 +70,7 @@ export interface CurrentAsker {
  * The others may be lower, so a peer that is a block late causes no further request. If all are lower, asks
  * again for a few seconds, and then reports them as behind. The caller must check `forkError` afterwards.
  */
-export async function queryCurrent<T>(
+export async function queryUpToDatePeers<T>(
   { peers, light, now, sleep, minHeight = 0, minTime = Infinity }: CurrentAsker,
   query: PeerQuery<T>,
   enough: number,
@@ -94,7 +94,11 @@ export async function queryCurrent<T>(
       const header = headerOf(value)
       const detail = `answers at height ${header.height}, below ${requiredHeight(value)}`
       const known = knownHead(header)
-      if (known !== undefined && contradicts(header, known) && !reached.isOutdated({ header }))
+      if (
+        known !== undefined &&
+        isLowerButNotOlderHeader(header, known) &&
+        !reached.hasReplacedValidators({ header })
+      )
         reached.fork ??= {
           code: 'fork',
           detail: `a quorum signed two chains: ${peer} ${detail}, at a later time`,

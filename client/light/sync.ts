@@ -13,10 +13,10 @@ import {
 import type { QueryWaitRules } from '../rpc/query.ts'
 import type { TrustRoot } from '../types.ts'
 import type { AncestryVerifier } from './ancestry.ts'
-import { refuseOutdated, trustedStart } from './checkpoint.ts'
+import { checkpointHeadOrGenesis, createOutdatedHeadRefusal } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
-import { type CurrentAsker, contradicts, queryCurrent } from './reached-heights.ts'
+import { type CurrentAsker, isLowerButNotOlderHeader, queryUpToDatePeers } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
 import { createLightBlockQuery, decodeLightTrace, headOfTrace, type LightTrace } from './verify-skipping.ts'
 
@@ -68,13 +68,13 @@ export async function syncToLatest(
     awaitsLate: parts.waitRules.awaitsLate,
     settles: (responses) =>
       parts.waitRules.settles(
-        responses.flatMap(({ target }) => (ancestry.leadsToHead(target) ? target : [])),
+        responses.flatMap(({ target }) => (ancestry.isLinkedToStoredHead(target) ? target : [])),
       ),
     check: async (chunks, peer) => {
-      ancestry.addCost(chunks)
+      ancestry.countResponseTraffic(chunks)
       const response = decodeLightTrace(chunks, request)
       const shown = response.ok
-        ? await verifyResponse(parts, trusted, response.value, peer, signal)
+        ? await verifyPeerLatestHead(parts, trusted, response.value, peer, signal)
         : response
       if (shown.ok) blocks += shown.value.path.length
       return shown
@@ -84,8 +84,10 @@ export async function syncToLatest(
   // The stored head is the result if a peer's head is lower, and can be on the same chain.
   const stored = store.blocks().at(-1)
   const askPeers = (enough: number): Promise<PeerResponses<ShownHead>> =>
-    queryCurrent(asker, query, enough, ({ target: { header } }) =>
-      stored !== undefined && header.height < trusted.height && !contradicts(header, stored.header)
+    queryUpToDatePeers(asker, query, enough, ({ target: { header } }) =>
+      stored !== undefined &&
+      header.height < trusted.height &&
+      !isLowerButNotOlderHeader(header, stored.header)
         ? stored.header
         : header,
     )
@@ -93,7 +95,7 @@ export async function syncToLatest(
   let found = await askPeers(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
   const first = sortHighestFirst(found)[0]?.value.target
-  if (first !== undefined && (isStale(parts, first) || !ancestry.leadsToHead(first)))
+  if (first !== undefined && (isHeadStale(parts, first) || !ancestry.isLinkedToStoredHead(first)))
     found = await askPeers(LIGHT_PEERS_MAX)
 
   signal?.throwIfAborted()
@@ -103,7 +105,7 @@ export async function syncToLatest(
   const shown = sortHighestFirst(found)
   const best = shown[0]?.value
   if (best === undefined) return { ok: false, error: createNoResponseError(found) }
-  if (!ancestry.leadsToHead(best.target))
+  if (!ancestry.isLinkedToStoredHead(best.target))
     return refuse(
       'untrusted-answer',
       `the stored head of height ${store.newest().height} does not follow from the peers' head of height ` +
@@ -111,7 +113,7 @@ export async function syncToLatest(
     )
 
   await ancestry.storePath(best.path)
-  warnOfStale(parts, shown)
+  warnOfLaggingPeers(parts, shown)
   return ok({
     head: store.newest(),
     from: trusted.height,
@@ -127,7 +129,7 @@ export async function syncToLatest(
 /**
  * Verifies the path to a peer's newest head, and compares that head with the store and other peers' heads.
  */
-async function verifyResponse(
+async function verifyPeerLatestHead(
   { trust, store, ancestry, forkDetector }: SyncParts,
   trusted: TrustedHead,
   response: LightTrace,
@@ -135,8 +137,8 @@ async function verifyResponse(
   signal: AbortSignal | undefined,
 ): Promise<Result<ShownHead, CodedError>> {
   const target = headOfTrace(response)
-  const floor = trustedStart(trust).height
-  if (target.header.height < floor) return refuseOutdated(target)
+  const floor = checkpointHeadOrGenesis(trust).height
+  if (target.header.height < floor) return createOutdatedHeadRefusal(target)
 
   const isNewer = target.header.height > trusted.height
   // Also check that the peer's chain contains the trusted block from the store.
@@ -147,7 +149,7 @@ async function verifyResponse(
   }
 
   const path = isNewer
-    ? await ancestry.verifyFrom(trusted, response, peer, signal)
+    ? await ancestry.verifyPathFromTrustedHead(trusted, response, peer, signal)
     : await ancestry.verifyPathTo(target, peer, signal)
   if (!path.ok) return path
 
@@ -162,24 +164,24 @@ function sortHighestFirst({
 }
 
 /** Returns how far a head may lag behind the clock or another peer's head before it is stale. */
-function staleAfterMs({ genesis }: TrustRoot): number {
+function maxHeadLagMs({ genesis }: TrustRoot): number {
   return Math.max(STALE_AFTER_MS, 3 * genesis.parameters.heartbeatMs)
 }
 
 /** Whether a peer's head lags far behind the clock. False if there is no clock. */
-function isStale({ trust, ancestry }: SyncParts, { header }: LightBlock): boolean {
-  const now = ancestry.timing()?.now
-  return now !== undefined && now - header.time > staleAfterMs(trust)
+function isHeadStale({ trust, ancestry }: SyncParts, { header }: LightBlock): boolean {
+  const now = ancestry.currentTrustTiming()?.now
+  return now !== undefined && now - header.time > maxHeadLagMs(trust)
 }
 
-function warnOfStale(
+function warnOfLaggingPeers(
   { trust, store, onWarning }: SyncParts,
   shown: readonly PeerResponse<ShownHead>[],
 ): void {
   const { time, height } = store.newest()
   for (const { peer, value } of shown) {
     const { header } = value.target
-    if (time - header.time > staleAfterMs(trust))
+    if (time - header.time > maxHeadLagMs(trust))
       onWarning?.(
         `peer ${peer} is behind: its newest block, of height ${header.height}, is ` +
           `${Math.round((time - header.time) / 1000)} s older than that of height ${height}`,

@@ -35,11 +35,12 @@ import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
-import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   changesValidatorSet,
   decodeSentLightBlock,
   decodeSignedHeader,
+  genesisToTrustedHead,
   type LightBlock,
   matchesValidatorsRoot,
   type SignedHeader,
@@ -47,10 +48,9 @@ import {
   toSentHeader,
   toSentLightBlock,
   toTrustedHead,
-  trustedGenesis,
   type ValidatorKeys,
 } from './light-block.ts'
-import { isAboveFloor, selectFollowingBlocks } from './prune-store.ts'
+import { isForkAboveCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 
 /**
@@ -117,7 +117,7 @@ interface StoreContent {
 
 /** Creates an empty store in memory. */
 export function memoryLightStore(trust: TrustRoot): LightStore {
-  return createStore(trust, undefined, { blocks: [] })
+  return createLightStore(trust, undefined, { blocks: [] })
 }
 
 /**
@@ -133,10 +133,10 @@ export async function openLightStore(
   const found = await database.get(ABOUT)
   if (found === undefined) {
     for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
-      return refuseDamagedStore('it is no store of a light client')
+      return createDamagedStoreRefusal('it is no store of a light client')
     await database.write([{ type: 'put', key: ABOUT, value: about }])
   } else if (found.length !== about.length || found[0] !== VERSION) {
-    return refuseDamagedStore('it has another version')
+    return createDamagedStoreRefusal('it has another version')
   } else if (!equalBytes(found, about)) {
     const network = toHex(found.subarray(1))
     const text = `the store is of network ${network}; name another store, or its genesis file`
@@ -146,10 +146,10 @@ export async function openLightStore(
   const blocks: LightBlock[] = []
   for await (const [key, value] of database.entries({ from: encodeBlockKey(0), to: Uint8Array.of(2) })) {
     if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX)
-      return refuseDamagedStore('it has too many blocks')
-    const block = decodeVerified(value, decodeSentLightBlock, trust)
+      return createDamagedStoreRefusal('it has too many blocks')
+    const block = decodeAndVerifyStoredBlock(value, decodeSentLightBlock, trust)
     if (block === undefined || !equalBytes(key, encodeBlockKey(block.header.height)))
-      return refuseDamagedStore(
+      return createDamagedStoreRefusal(
         `the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`,
       )
     blocks.push(block)
@@ -160,9 +160,13 @@ export async function openLightStore(
     await loadFork(SETTLED_FORK, database, trust),
   ]
   if (fork === 'damaged' || settled === 'damaged')
-    return refuseDamagedStore('the proof of a fork is not what was stored')
+    return createDamagedStoreRefusal('the proof of a fork is not what was stored')
   return ok(
-    createStore(trust, database, await applyCheckpoint({ blocks, fork, settled }, trust, database, warn)),
+    createLightStore(
+      trust,
+      database,
+      await pruneStoreToCheckpoint({ blocks, fork, settled }, trust, database, warn),
+    ),
   )
 }
 
@@ -174,8 +178,8 @@ async function loadFork(
   const [firstBytes, secondBytes] = [await database.get(keys[0]), await database.get(keys[1])]
   if (firstBytes === undefined && secondBytes === undefined) return undefined
   const [first, second] = [
-    decodeVerified(firstBytes, decodeSignedHeader, trust),
-    decodeVerified(secondBytes, decodeSignedHeader, trust),
+    decodeAndVerifyStoredBlock(firstBytes, decodeSignedHeader, trust),
+    decodeAndVerifyStoredBlock(secondBytes, decodeSignedHeader, trust),
   ]
   return first !== undefined && second !== undefined && isFork({ first, second })
     ? { first, second }
@@ -183,23 +187,23 @@ async function loadFork(
 }
 
 /** Removes the blocks that do not follow from the checkpoint, and settles a fork that does not. */
-async function applyCheckpoint(
+async function pruneStoreToCheckpoint(
   content: StoreContent,
   trust: TrustRoot,
   database: Database,
   warn?: (warning: string) => void,
 ): Promise<StoreContent> {
-  const start = trustedStart(trust)
+  const start = checkpointHeadOrGenesis(trust)
   if (start.height === 0) return content
 
   const { fork } = content
-  const blocks = selectFollowingBlocks(trust, content.blocks)
+  const blocks = selectCheckpointDescendants(trust, content.blocks)
   const removed = content.blocks.filter((block) => !blocks.includes(block))
   // The store may lack the blocks that lead to one side, so a fork that was found from this floor stays.
   const isSettled =
     fork !== undefined &&
     !equalBytes((await database.get(FORK_START)) ?? new Uint8Array(), utf8(start.blockId)) &&
-    !isAboveFloor(trust, blocks, [fork.first, fork.second])
+    !isForkAboveCheckpoint(trust, blocks, [fork.first, fork.second])
 
   const moves: readonly BatchOperation[] = isSettled
     ? [
@@ -230,7 +234,7 @@ function buildForkWrites(
   return [buildBlockWrite(firstKey, toSentHeader(first)), buildBlockWrite(secondKey, toSentHeader(second))]
 }
 
-function refuseDamagedStore(what: string): {
+function createDamagedStoreRefusal(what: string): {
   readonly ok: false
   readonly error: CodedError<'store-damaged'>
 } {
@@ -247,7 +251,7 @@ function encodeBlockKey(height: number): Uint8Array {
 /**
  * Decodes a stored block or header. Returns undefined unless a quorum of that block's validators signed it.
  */
-function decodeVerified<T extends SignedHeader>(
+function decodeAndVerifyStoredBlock<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, CodedError>,
   { networkId }: TrustRoot,
@@ -262,9 +266,13 @@ export function isFork({ first, second }: ForkEvidence): boolean {
   return first.header.height === second.header.height && first.id !== second.id
 }
 
-function createStore(trust: TrustRoot, database: Database | undefined, content: StoreContent): LightStore {
-  const genesis = trustedGenesis(trust)
-  const start = trustedStart(trust)
+function createLightStore(
+  trust: TrustRoot,
+  database: Database | undefined,
+  content: StoreContent,
+): LightStore {
+  const genesis = genesisToTrustedHead(trust)
+  const start = checkpointHeadOrGenesis(trust)
   const checkpointBlocks = trust.checkpoint?.changes ?? []
   let { fork, blocks: storedBlocks } = content
   let blocks = [...checkpointBlocks, ...storedBlocks]
@@ -302,7 +310,9 @@ function createStore(trust: TrustRoot, database: Database | undefined, content: 
         return known === undefined
       })
 
-      storedBlocks = trimToLimits([...before, ...fresh].sort((a, b) => a.header.height - b.header.height))
+      storedBlocks = trimBlocksToStoreLimits(
+        [...before, ...fresh].sort((a, b) => a.header.height - b.header.height),
+      )
       blocks = [...checkpointBlocks, ...storedBlocks]
       return write([
         ...fresh
@@ -342,7 +352,7 @@ function buildBlockWrite(key: Uint8Array, sent: SentLightBlock): BatchOperation 
  * Applies the store's limits: keeps the newest heads, and the newest blocks at which the validator set
  * changed.
  */
-function trimToLimits(ascending: readonly LightBlock[]): readonly LightBlock[] {
+function trimBlocksToStoreLimits(ascending: readonly LightBlock[]): readonly LightBlock[] {
   const changes = ascending.filter(changesValidatorSet).slice(-STORED_ENDS_MAX)
   const heads = ascending.filter((block) => !changesValidatorSet(block)).slice(-STORED_HEADS_MAX)
   return ascending.filter((block) => (changesValidatorSet(block) ? changes : heads).includes(block))

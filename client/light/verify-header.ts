@@ -92,12 +92,12 @@ export function verifyHeader(
 ): Result<void, LightRejection> {
   const commit = verifyHeaderCommit(next, trusted.networkId)
   if (!commit.ok) return commit
-  const timely = timing === undefined ? ok(undefined) : verifyTiming(trusted, next, timing)
-  return timely.ok ? verifyLink(trusted, next, overlap) : timely
+  const timely = timing === undefined ? ok(undefined) : verifyTrustPeriodAndDrift(trusted, next, timing)
+  return timely.ok ? verifyLinkToTrustedHead(trusted, next, overlap) : timely
 }
 
 /** Like {@link verifyHeader} without a clock, for a header that has passed {@link verifyHeaderCommit}. */
-export function verifyLink(
+export function verifyLinkToTrustedHead(
   trusted: TrustedHead,
   next: SignedHeader,
   overlap: TrustLevel,
@@ -148,7 +148,7 @@ export function verifyHeaderCommit(
  * Checks rule L2 (the trusting period), and the part of rule L3 that refuses a header too far ahead of the
  * clock.
  */
-function verifyTiming(
+function verifyTrustPeriodAndDrift(
   trusted: TrustedHead,
   { header }: SignedHeader,
   timing: TrustTiming,
@@ -184,7 +184,7 @@ function verifyAdjacent(
 ): Result<void, LightRejection> {
   if (toHex(header.parent) !== trusted.blockId)
     return refuse('not-adjacent', `the block of height ${header.height} does not continue the trusted one`)
-  return isSameSet(trusted.validators, validators)
+  return isSameValidatorSet(trusted.validators, validators)
     ? ok(undefined)
     : refuse('wrong-validators', `height ${header.height} has other validators than were announced`)
 }
@@ -213,7 +213,7 @@ function verifyNonAdjacent(
       )
 }
 
-function isSameSet(a: ValidatorKeys, b: ValidatorKeys): boolean {
+function isSameValidatorSet(a: ValidatorKeys, b: ValidatorKeys): boolean {
   return a.length === b.length && a.every((key, i) => b[i] !== undefined && equalBytes(key, b[i]))
 }
 

@@ -11,23 +11,23 @@ import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
 import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { TrustRoot } from '../types.ts'
-import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
+import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   changesValidatorSet,
   decodeSentLightBlock,
   decodeSignedHead,
   encodeSignedHead,
+  genesisToTrustedHead,
   type LightBlock,
   type SignedHead,
   type SignedHeader,
   type TrustedHead,
   toSentLightBlock,
   toTrustedHead,
-  trustedGenesis,
   type ValidatorKeys,
 } from './light-block.ts'
 import type { LightStore } from './trusted-store.ts'
-import { type LightRejection, verifyHeader, verifyLink } from './verify-header.ts'
+import { type LightRejection, verifyHeader, verifyLinkToTrustedHead } from './verify-header.ts'
 
 /** The light blocks and validator keys that link the genesis to a head. */
 export interface HeaderProof {
@@ -58,8 +58,11 @@ export function buildHeaderProof(
   trust: TrustRoot,
 ): HeaderProof {
   const last = blocks.at(-1)
-  const announced = (last === undefined ? trustedGenesis(trust) : toTrustedHead(last)).validators
-  return { path: blocks.map(toSentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
+  const announced = (last === undefined ? genesisToTrustedHead(trust) : toTrustedHead(last)).validators
+  return {
+    path: blocks.map(toSentLightBlock),
+    validators: areValidatorKeysOfHeader(announced, header) ? [] : keys,
+  }
 }
 
 /**
@@ -72,7 +75,7 @@ export function verifySequential(
   head: CertifiedHead,
   trust: TrustRoot,
 ): Result<SignedHead, LightRejection> {
-  let trusted = trustedGenesis(trust)
+  let trusted = genesisToTrustedHead(trust)
   for (const sent of path) {
     const block = decodeSentLightBlock(sent)
     if (!block.ok) return block
@@ -85,7 +88,7 @@ export function verifySequential(
   if (!signed.ok) return signed
   const { header } = signed.value
   const announced = trusted.validators
-  if (given.length > 0 && areValidatorsOf(announced, header))
+  if (given.length > 0 && areValidatorKeysOfHeader(announced, header))
     return refuse('malformed', 'the keys of validators that were announced already')
 
   const validators = given.length > 0 ? given : announced
@@ -101,16 +104,16 @@ function verifySequentialStep(
   const step = verifyHeader(trusted, next)
   if (!step.ok) return step
 
-  const start = trustedStart(trust)
+  const start = checkpointHeadOrGenesis(trust)
   if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
-  return trusted.height < start.height ? verifyLink(start, next, 'third') : step
+  return trusted.height < start.height ? verifyLinkToTrustedHead(start, next, 'third') : step
 }
 
 /**
  * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
  * Keeps all signatures if the head's validators differ from those announced by the header proof's last block.
  */
-export function trimToQuorum(
+export function encodeHeadTrimmedToQuorum(
   head: SignedHead,
   { path, validators }: HeaderProof,
   trust: TrustRoot,
@@ -126,6 +129,6 @@ export function trimToQuorum(
   return encodeSignedHead({ ...head, certificate: { ...head.certificate, signatures } })
 }
 
-function areValidatorsOf(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
+function areValidatorKeysOfHeader(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {
   return equalBytes(validatorsRoot(keys), root)
 }

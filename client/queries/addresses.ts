@@ -3,11 +3,11 @@
  * page imports in both ways splits that page into more files.
  */
 
-import { validatorAddresses } from '../rpc/validator-addresses.ts'
+import { interleaveValidatorAddresses } from '../rpc/validator-addresses.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 
 /** Returns the certified addresses of the validators of the next block. A peer that lags may name them. */
 export async function fetchAddresses(reader: ChainReader): Promise<readonly string[]> {
-  return validatorAddresses((await readGenesis({ ...reader, mayGoBack: true })).next.validators)
+  return interleaveValidatorAddresses((await readGenesis({ ...reader, mayGoBack: true })).next.validators)
 }

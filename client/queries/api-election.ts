@@ -7,11 +7,11 @@ import {
   cancellationOf,
   closingOf,
   companionOf,
-  countDeadlineOf,
   type ElectionRecord,
   type ElectionSummary,
   eligibleOf,
   hasResult,
+  latestCountStartOf,
   madeChanges,
   membershipOf,
   openingOf,
@@ -105,7 +105,7 @@ function endingOf(
 
 function changedPlans(record: ElectionRecord): ChangedPlans {
   const { awaitsOpening, successor } = record.course ?? {}
-  const heldUntil = countDeadlineOf(record)
+  const heldUntil = latestCountStartOf(record)
   const cancellation = cancellationOf(record)
   const move = madeChanges(record).findLast(({ request: { change } }) =>
     ['move', 'close'].includes(change.kind),

@@ -4,7 +4,7 @@
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
-import { countedBallotIn, isVoid } from '../../core/ledger/index.ts'
+import { countedBallotIn, hasEndedWithoutResult } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { CertifiedElection, CertifiedVoter } from '../types.ts'
@@ -69,7 +69,7 @@ export async function statusFrom(
   const status = await readElectionStatus(reader, standing, read)
   if (!standing.isOnRoll) return { ...standing, ...status }
   const { weight, place, tracker, ...voter } = { ...standing, ...status }
-  if (tracker !== undefined) return isVoid(voter) ? voter : { ...voter, tracker }
+  if (tracker !== undefined) return hasEndedWithoutResult(voter) ? voter : { ...voter, tracker }
   const whyInvalid = await whyInvalidOf(reader, { ...standing, credential }, read)
   return whyInvalid === undefined ? voter : { ...voter, isOnRoll: false, isStruckOff: false, whyInvalid }
 }
@@ -127,7 +127,7 @@ export async function readBallotStatus(
     if (own !== undefined && !equalBytes(own, given))
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
   }
-  const isCancelled = isVoid(election)
+  const isCancelled = hasEndedWithoutResult(election)
   const isSealed = isLast && election.reconciliation?.sealed !== undefined
   const isStruckOff = now?.isStruckOff === true
   const entry = counting && { ...counting.entry, election: uuid, place: counting.place, isStruckOff, height }

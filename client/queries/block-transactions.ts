@@ -2,7 +2,7 @@
 import { toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId, tracker } from '../../core/election/index.ts'
 import {
-  computeReplacingBallotId,
+  computeReplacingTransactionId,
   decodeTransaction,
   type Transaction,
   type TransactionKind,
@@ -17,7 +17,7 @@ export function describeTransaction(
   const transaction = unwrap(decodeTransaction(bytes))
   const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
   return {
-    id: toHex(computeReplacingBallotId(bytes) ?? ballot ?? transactionId(transaction)),
+    id: toHex(computeReplacingTransactionId(bytes) ?? ballot ?? transactionId(transaction)),
     kind: transaction.kind,
     elections: electionsNamedBy(transaction),
     ...(ballot && { tracker: tracker(ballot) }),

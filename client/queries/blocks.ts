@@ -113,7 +113,7 @@ async function verifyBlock(
   if (header.height !== height)
     return refuse('bad-proof', `a block of height ${header.height} in place of ${height}`)
   const { certificate } = sent.value
-  const head = await reader.light.verifyPast({ header: encodeHeader(header), certificate }, peer)
+  const head = await reader.light.verifyPastHead({ header: encodeHeader(header), certificate }, peer)
   if (!head.ok) return head
   return equalBytes(header.transactionsRoot, transactionsRoot(transactions))
     ? ok({ height, time: header.time, transactions, head: head.value })

@@ -4,7 +4,12 @@
  */
 import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
-import { countSharedChanges, NO_CHANGES, trustedStart, verifyChanges } from '../light/checkpoint.ts'
+import {
+  checkpointHeadOrGenesis,
+  countSharedValidatorChanges,
+  NO_CHANGES,
+  verifyValidatorChanges,
+} from '../light/checkpoint.ts'
 import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
 import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
 import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
@@ -19,7 +24,7 @@ export async function fetchNewerCheckpoint(reader: ChainReader): Promise<Checkpo
   const { answers } = await reader.peers.query(changesQuery(reader), READ_PEERS)
   const [one, other] = answers.map(({ value }) => value)
   if (one === undefined || other === undefined || reader.light.forkError() !== undefined) return undefined
-  const shared = countSharedChanges(one, other)
+  const shared = countSharedValidatorChanges(one, other)
   const known = reader.trust.checkpoint ?? NO_CHANGES
   return shared > known.changes.length ? upTo(one, shared) : undefined
 }
@@ -47,7 +52,7 @@ function upTo({ changes }: Checkpoint, count: number): Checkpoint {
 }
 
 function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
-  const requestAfter = (known: TrustRoot) => ({ from: trustedStart(known).height, to: 0 })
+  const requestAfter = (known: TrustRoot) => ({ from: checkpointHeadOrGenesis(known).height, to: 0 })
   const check = async (
     known: TrustRoot,
     chunks: readonly Uint8Array[],
@@ -62,7 +67,7 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
       .slice(0, isFull ? -1 : undefined)
       .filter((block) => changesValidatorSet(block) && block.header.height > request.from)
       .slice(0, CHECKPOINT_CHANGES_MAX - (known.checkpoint?.changes.length ?? 0))
-    const changes = verifyChanges(known, added)
+    const changes = verifyValidatorChanges(known, added)
     if (!changes.ok) return changes
     const next = { ...known, checkpoint: { changes: changes.value, addresses: [] } }
     if (added.length < MAX_LIGHT_BLOCKS - 1 || !isFull) return ok(next.checkpoint)

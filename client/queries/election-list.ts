@@ -12,12 +12,12 @@
  */
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
+  computeElectionListingOffset,
   decodeSummaryProof,
   type ElectionSummary,
   hasEnded,
   LIVE_FROM,
   NEWEST_MAX,
-  selectionOffsetOf,
   verifyListed,
 } from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
@@ -82,7 +82,7 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
 }
 
-/** Reads a selection of the list (`selectionOffsetOf` explains `newest`), and perhaps further elections. */
+/** Reads a selection of the list (`computeElectionListingOffset` explains `newest`), and perhaps further elections. */
 export async function fetchSelection(
   reader: ChainReader,
   newest: number,
@@ -95,7 +95,7 @@ export async function fetchSelection(
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...pageQuery(reader, selectionOffsetOf(newest) + from), ofOlderNode }
+    const query = { ...pageQuery(reader, computeElectionListingOffset(newest) + from), ofOlderNode }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)
@@ -144,7 +144,8 @@ function rulesOutHiding(
   const { entries, length } = answers[0]!.value.value
   if (entries.length === length) return true
   // A lone validator could certify any list, and the only node of a page could change the page itself.
-  const isAlone = light.head().validators.length === 1 || (light.hasOwnNode && peers.addresses().length === 1)
+  const isAlone =
+    light.head().validators.length === 1 || (light.canTrustServingNode && peers.addresses().length === 1)
   return isAlone && lies.length + silent.length === 0
 }
 

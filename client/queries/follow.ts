@@ -6,7 +6,7 @@
  */
 import { equalBytes } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
-import { encodeRecord, isVoid, transactionsRoot } from '../../core/ledger/index.ts'
+import { encodeRecord, hasEndedWithoutResult, transactionsRoot } from '../../core/ledger/index.ts'
 import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
 import { orThrow, PsephosError, type PsephosErrorCode } from '../error.ts'
@@ -64,7 +64,7 @@ export async function* followElection(
       const election = await patiently(() => decidedElection(reader, read))
       const content = contentOf(election)
       if (content !== last) yield election
-      if (election.finality === 'declared' || isVoid(read.record)) return
+      if (election.finality === 'declared' || hasEndedWithoutResult(read.record)) return
       last = content
     }
   } finally {

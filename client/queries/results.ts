@@ -10,11 +10,11 @@ import {
   agreedTotals,
   companionOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
   hasResult,
+  isCancelledAfterCount,
   isPollId,
-  isVoid,
-  isVoided,
-  lacksTotals,
+  lacksRequiredPaperTotals,
   type PaperTotals,
   recount,
   statusOf,
@@ -49,7 +49,7 @@ export async function readResult(
 }
 
 function notTallied({ record, height }: CertifiedElection): PsephosError {
-  const lack = isVoid(record) ? 'will have no result' : 'has no result yet'
+  const lack = hasEndedWithoutResult(record) ? 'will have no result' : 'has no result yet'
   const text = `election ${record.draft.uuid} ${lack}: its status is ${statusOf(record)} at height ${height}`
   return new PsephosError('not-tallied', text)
 }
@@ -138,14 +138,17 @@ export async function countGroup(
   const isRepeated = group.kind === 'poll' && currentRecords(group).some(hasResult)
   const members = group.members.map((member): CountedMember => {
     const { record } = member.read
-    if (isRepeated && isVoided(record)) return member
+    if (isRepeated && isCancelledAfterCount(record)) return member
     return { ...member, ...present({ result: record.result, paper: agreedTotals(record) }) }
   })
   const isComplete =
     group.missing.length === 0 &&
     !contestsIn({ ...group, members })
       .flat()
-      .some((member) => gapOf(member) || (group.series !== undefined && isVoided(member.read.record)))
+      .some(
+        (member) =>
+          gapOf(member) || (group.series !== undefined && isCancelledAfterCount(member.read.record)),
+      )
   const counted = { ...group, members, isComplete }
   if (group.kind !== 'poll') return counted
 
@@ -189,6 +192,6 @@ export function gapOf({
   read: { record },
   result,
 }: Pick<CountedMember, 'read' | 'result'>): ReturnType<typeof gapInSum> {
-  if ((isVoided(record) ? result : record.result) === undefined) return 'result'
-  return lacksTotals(record) ? 'paper' : undefined
+  if ((isCancelledAfterCount(record) ? result : record.result) === undefined) return 'result'
+  return lacksRequiredPaperTotals(record) ? 'paper' : undefined
 }

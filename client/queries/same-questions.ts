@@ -4,7 +4,7 @@
  * so each reader of a poll must compare them again.
  */
 import { anyQuestionsJson } from '../../core/election/index.ts'
-import { companionOf, type ElectionRecord, isCopy } from '../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isCorrectedElectionCopy } from '../../core/ledger/index.ts'
 import type { ElectionFigures } from '../result/figures.ts'
 
 type Asking = ElectionRecord | Pick<ElectionFigures, 'questions' | 'rules'>
@@ -18,12 +18,12 @@ export function haveSameQuestions(elections: readonly Asking[]): boolean {
 /** Returns the electorates, as last corrected, because of which a poll has no sum. */
 export function withOtherQuestions(
   records: readonly ElectionRecord[],
-  model: ElectionRecord = records.find((record) => !isCopy(record)) ?? records[0]!,
+  model: ElectionRecord = records.find((record) => !isCorrectedElectionCopy(record)) ?? records[0]!,
 ): readonly ElectionRecord[] {
   if (haveSameQuestions(records)) return []
   const differing = records.filter((record) => !haveSameQuestions([model, record]))
   // Two copies can contradict each other in a language that the model lacks.
-  return differing.length > 0 ? differing : records.filter(isCopy)
+  return differing.length > 0 ? differing : records.filter(isCorrectedElectionCopy)
 }
 
 /**

@@ -1,10 +1,10 @@
 /** Finds the members of a group that have too few ballots for a secret count, by the ledger's own rule. */
 import {
   awaitsCount,
+  canKeepTooFewBallotsSealed,
   type ElectionRecord,
   findBallotShortage,
   provisionsOf,
-  sealsFewBallots,
   takesBallots,
 } from '../../core/ledger/index.ts'
 import type { ElectionGroup, GroupMember } from './group.ts'
@@ -30,7 +30,9 @@ export function shortageOf(record: ElectionRecord): BallotShortage | undefined {
   const isShort = takesBallots(record)
     ? record.voted < minimum
     : awaitsCount(record) && findBallotShortage(record) !== undefined
-  return isShort ? { ballots: record.voted, minimum, isFatal: !sealsFewBallots(record) } : undefined
+  return isShort
+    ? { ballots: record.voted, minimum, isFatal: !canKeepTooFewBallotsSealed(record) }
+    : undefined
 }
 
 /** Returns the members that have too few ballots, in their order. */

@@ -9,11 +9,11 @@ import {
   type ElectionRecord,
   type ElectionStatus,
   hasEnded,
+  hasEndedWithoutResult,
   hasResult,
-  isUnderWay,
+  isOpenOrAwaitingCount,
   isUnusedSpare,
-  isVoid,
-  maxRemovals,
+  maxVoterRemovals,
   provisionsOf,
   revocationOf,
   statusOf,
@@ -47,7 +47,7 @@ export async function whyInvalidOf(
   known?: CertifiedElection,
 ): Promise<WhyInvalid | undefined> {
   let read = await knownOrRead(reader, election, known)
-  const mayBeRemoved = isStruckOff && maxRemovals(read.record) > 0
+  const mayBeRemoved = isStruckOff && maxVoterRemovals(read.record) > 0
   if (provisionsOf(read.record).spares === undefined && !mayBeRemoved) return undefined
   const isInDoubt = isStruckOff || read.record.roll === undefined || isUnusedSpare(read.record, place)
   if (isInDoubt && read.height < height) read = await electionWithoutVotes(reader, election)
@@ -61,10 +61,11 @@ export function electionStatusAt(
   proved: Pick<VoterStatus, 'election' | 'phase' | 'height' | 'time'>,
   known?: CertifiedElection,
 ): { readonly status?: ElectionStatus } {
-  if (!isUnderWay(proved) && !hasEnded(proved)) return { status: statusOf(proved) }
+  if (!isOpenOrAwaitingCount(proved) && !hasEnded(proved)) return { status: statusOf(proved) }
   const { election, height, time } = proved
   if (known?.record.draft.uuid !== election) return {}
-  if (isVoid(proved)) return isVoid(known.record) ? { status: statusOf(known.record) } : {}
+  if (hasEndedWithoutResult(proved))
+    return hasEndedWithoutResult(known.record) ? { status: statusOf(known.record) } : {}
   if (hasResult(proved)) {
     const { ending } = known.record
     if (ending?.declaration) return { status: ending.declaration.time <= time ? 'declared' : 'tallied' }

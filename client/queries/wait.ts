@@ -1,5 +1,10 @@
 /** Waits for an election to reach a given state. */
-import { type Ceremony, type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
+import {
+  type Ceremony,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  statusOf,
+} from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS, READ_ANYWAY_MS } from '../limits.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -31,7 +36,8 @@ export async function waitFor(
         const { reason = 'no reason is given' } = read.record
         if (condition(read.record, read.ceremony)) return read
         const end = statusOf(read.record) === 'failed' ? 'has failed' : 'was abandoned'
-        if (isVoid(read.record)) throw new PsephosError('refused', `election ${uuid} ${end}: ${reason}`)
+        if (hasEndedWithoutResult(read.record))
+          throw new PsephosError('refused', `election ${uuid} ${end}: ${reason}`)
         last = `its status is ${statusOf(read.record)} at height ${read.height}`
       }
       const maxMs = deadline - reader.now()

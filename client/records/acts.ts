@@ -7,7 +7,7 @@ import {
   allTrustees,
   type ElectionDraft,
   isPlanChange,
-  isStrike,
+  isStrikeOffAct,
   type Strike,
   type Transaction,
   type TransactionOf,
@@ -141,7 +141,7 @@ function signatureAct({ rollHash, spares = [], fingerprint }: TransactionOf<'rol
 
 function registrarAct(transaction: SignatureTransaction, draft: ElectionDraft): Told {
   const { act, isRetraction, terms } = signatureIn(transaction, draft.uuid)
-  if (isStrike(act)) return strikeAct(act, isRetraction)
+  if (isStrikeOffAct(act)) return strikeAct(act, isRetraction)
   const request = terms && { request: { ...actFields(act), ...terms } }
   const { reason = '', elections = 1 } = terms ?? {}
   const values = { elections, request: requestPhrase(act, reason, draft) }

@@ -4,9 +4,9 @@ import type { AuditReport } from '../../core/election/audit/index.ts'
 import {
   countLeftOutBallots,
   type ElectionRecord,
+  hasEndedWithoutResult,
   hasFinalTally,
-  isUnderWay,
-  isVoid,
+  isOpenOrAwaitingCount,
   madeChanges,
   provisionsOf,
   resultOf,
@@ -17,7 +17,7 @@ import { claimedResult } from '../archive/figures.ts'
 
 /** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */
 function isStopped(record: ElectionRecord): boolean {
-  return isVoid(record) && !hasFinalTally(record)
+  return hasEndedWithoutResult(record) && !hasFinalTally(record)
 }
 
 /** Counts the ballots in an election's archive. Struck-off and sealed ones leave it when the count begins. */
@@ -52,7 +52,7 @@ export function differenceOf(record: ElectionRecord, report: AuditReport): strin
   // The ballots of struck-off voters stay on the board until the closing. In `sorting`, the board is rebuilt
   // without them, so it may still lack ballots that count.
   const isPartial = statusOf(record) === 'sorting' || (isStopped(record) && onBoard < record.ballots)
-  const isUnsorted = !isPartial && (isUnderWay(record) || isStopped(record))
+  const isUnsorted = !isPartial && (isOpenOrAwaitingCount(record) || isStopped(record))
   const counted = record.voted + (isUnsorted ? (record.paper?.withdrawn ?? 0) : 0)
   if (isPartial ? report.counted > counted : report.counted !== counted)
     return `${report.counted} ballots count in the archive, but ${counted} in the validators' state`

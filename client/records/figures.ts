@@ -6,13 +6,14 @@ import {
   applies,
   areSameTotals,
   companionOf,
+  countUncertainBallots,
   type ElectionRecord,
   eligibleOf,
   hasFinalTally,
   hasResult,
   hasUncertainBallots,
   isBeforeCount,
-  isVoided,
+  isCancelledAfterCount,
   madeChanges,
   type PaperDetails,
   type PaperTotals,
@@ -20,7 +21,6 @@ import {
   provisionsOf,
   resultOf,
   statusOf,
-  uncertainBallots,
   undecidedStrikes,
   votersOnPaper,
   type Withdrawal,
@@ -123,9 +123,9 @@ function uncertainFigures(record: ElectionRecord): Partial<ElectionFigures> {
   if (!isReconciled && statusOf(record) === 'declared') return {}
   return {
     ...(isReconciled && { isReconciled }),
-    ...(hasUncertainBallots(record) && { uncertain: uncertainBallots(record) }),
+    ...(hasUncertainBallots(record) && { uncertain: countUncertainBallots(record) }),
     ...(record.reconciliation?.isAccepted && { isAccepted: true }),
-    ...(isVoided(record) && { gap: 'voided' }),
+    ...(isCancelledAfterCount(record) && { gap: 'voided' }),
   }
 }
 

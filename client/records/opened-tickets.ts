@@ -10,9 +10,9 @@ import { fromHex, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import { groupOf, isReserveOf } from '../../core/election/internal.ts'
 import {
+  hasEndedWithoutResult,
   hasResult,
-  isStrike,
-  isVoid,
+  isStrikeOffAct,
   listStruckTickets,
   provenCiphertexts,
   provenCredentials,
@@ -47,7 +47,7 @@ export async function readOpened(
   const listOf = new Map(listActs.map((act, i) => [act, signatureIn(lists[i]!, uuid).act]))
   const struck = madeStrikes(election.record, history, (act) => {
     const list = listOf.get(act)
-    return list && isStrike(list) ? list.voters.map(toHex) : undefined
+    return list && isStrikeOffAct(list) ? list.voters.map(toHex) : undefined
   })
   const opened = new Set<string>()
   const tickets = new Set<string>()
@@ -125,7 +125,7 @@ async function exchangeOf(
     const { record } = exchange.read
     if (!hasResult(record) || groupOf(ticket!, exchange.groups) !== exchange.group) continue
     const first = exchanges.find((other) => isReserveOf(exchange, other))
-    if (exchange.isReserve && !isVoid(first?.read.record)) continue
+    if (exchange.isReserve && !hasEndedWithoutResult(first?.read.record)) continue
     if ((await readVoter(reader, record.draft.uuid, ticket!)).isOnRoll) return exchange
   }
   return undefined

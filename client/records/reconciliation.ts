@@ -3,13 +3,13 @@ import {
   agreedTotals,
   awaitsCount,
   type CountAwaits,
-  countDeadlineOf,
+  canKeepTooFewBallotsSealed,
   type ElectionRecord,
   eligibleOf,
   findBallotShortage,
-  lacksTotals,
+  lacksRequiredPaperTotals,
+  latestCountStartOf,
   provisionsOf,
-  sealsFewBallots,
   undecidedStrikes,
   votersOnPaper,
 } from '../../core/ledger/index.ts'
@@ -56,8 +56,9 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
   const { leastBallots } = provisionsOf(record)
   const [roll, totals] = [eligibleOf(record), agreedTotals(record)]
   const waitingTickets = tickets?.waiting ?? 0
-  const deadline = countDeadlineOf(record)
-  const wouldSeal = awaitsCount(record) && findBallotShortage(record) !== undefined && sealsFewBallots(record)
+  const deadline = latestCountStartOf(record)
+  const wouldSeal =
+    awaitsCount(record) && findBallotShortage(record) !== undefined && canKeepTooFewBallotsSealed(record)
   return {
     ...(roll && { eligible: roll.voters }),
     cast: record.ballots,
@@ -70,7 +71,7 @@ export function reconciliationOf(record: ElectionRecord): ReconciliationFigures 
     halfSigned: undecidedStrikes(record),
     cutOffStrikes,
     ...(totals && { paperBallots: totals.ballots }),
-    lacksPaperTotals: lacksTotals(record),
+    lacksPaperTotals: lacksRequiredPaperTotals(record),
     ...(awaits && { awaits }),
     ...(deadline !== undefined && { deadline }),
     isReleased: release !== undefined,

@@ -6,7 +6,7 @@
 import { fromHex, present, toHex } from '../../core/base/index.ts'
 import {
   agreedTotals,
-  currentOrFormerSeatOf,
+  currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
   isPlanChange,
   type Act as LedgerAct,
@@ -78,7 +78,7 @@ export function actFields(act: LedgerAct): Pick<ActRequest, 'kind'> {
 
 /** Returns the seat that the author of an act has or had among the registrars; -1 if there is none. */
 export function seatOfAuthor(record: ElectionRecord, { by }: RecordedAct): number {
-  return by?.office === 'registrar' ? currentOrFormerSeatOf(record, fromHex(by.publicKey)!) : -1
+  return by?.office === 'registrar' ? currentOrFormerRegistrarSeatOf(record, fromHex(by.publicKey)!) : -1
 }
 
 /**

@@ -15,8 +15,8 @@ import {
   type ElectionRecord,
   hasCountBegun,
   hasFinalTally,
+  isCancelledAfterCount,
   isRoster,
-  isVoided,
   lacksReturnKey,
   openingOf,
   placeOfOwner,
@@ -256,7 +256,7 @@ function agreedPhrase(
     }
     default: {
       const usual = hadBallot ? 'tookBallot' : 'changed'
-      const effect = act.kind === 'cancel' && isVoided(record) ? 'voided' : usual
+      const effect = act.kind === 'cancel' && isCancelledAfterCount(record) ? 'voided' : usual
       return ['changed', phrase(effect, { names, request: requestPhrase(act, reason, record.draft) })]
     }
   }

@@ -14,9 +14,9 @@ import {
   type CeremonyStep,
   type ElectionDraft,
   faultText,
+  hasEndedWithoutResult,
+  isDecryptingOrTallied,
   isDraft,
-  isSorted,
-  isVoid,
   type MixingFaultKind,
   memberNumber,
   missingDecryptions,
@@ -146,8 +146,8 @@ export function trusteeParts(election: ElectionWithCeremony, place: number): rea
   const isAwaited = awaitedNow(election).includes(place)
   // A trustee that was left out of the election's ceremony can still hold a share of an exchange's key.
   if (statusOf(record) === 'sorting' && isAwaited) return ['tickets']
-  if (role === 'left-out' || isVoid(record)) return []
-  if (isSorted(record)) {
+  if (role === 'left-out' || hasEndedWithoutResult(record)) return []
+  if (isDecryptingOrTallied(record)) {
     const owner = ownerOf(record.draft, ceremony, place)
     const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>
       given.some((one) => one.owner === owner)

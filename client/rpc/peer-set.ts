@@ -12,7 +12,7 @@ import {
   NetworkError,
   type PeerName,
   PROTOCOL_LIMITS,
-  systemTimer,
+  setSystemTimer,
   type Transport,
 } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
@@ -23,8 +23,8 @@ import {
   collectResponse,
   combineSignals,
   type PeerQuery,
+  readStreamedResponse,
   type StreamingQuery,
-  streamResponse,
   TOO_SLOW,
 } from './query.ts'
 import { createSemaphore } from './semaphore.ts'
@@ -148,7 +148,7 @@ export function createPeerSet(
   addresses: readonly string[],
   transport: Transport,
   warn: ((warning: string) => void) | undefined,
-  { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeerSetOptions = {},
+  { rotates = false, more, now = () => performance.now(), setTimer = setSystemTimer }: PeerSetOptions = {},
 ): PeerSet {
   let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
   const bans = new Map<PeerName, Ban>()
@@ -250,7 +250,7 @@ export function createPeerSet(
 
       if ('read' in query) onArrival()
       const checked = await ('read' in query
-        ? streamResponse(transport, peer, query)
+        ? readStreamedResponse(transport, peer, query)
         : fetchChecked(peer, query, onArrival))
 
       if (checked.ok) return { kind: 'answer', peer, value: checked.value }

@@ -121,7 +121,7 @@ export async function collectResponse(
 
 export const TOO_SLOW = 'answers too slowly'
 
-export async function streamResponse<T>(
+export async function readStreamedResponse<T>(
   transport: Transport,
   peer: PeerName,
   { protocol, request, signal, read }: StreamingQuery<T>,

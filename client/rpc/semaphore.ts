@@ -27,7 +27,7 @@ export function createSemaphore(): Semaphore {
     const queue = queues.get(key) ?? { underWay: 0, waiting: new Set() }
     queues.set(key, queue)
     if (queue.underWay < max) queue.underWay++
-    else await acquire(queue, signal)
+    else await waitForSemaphoreSlot(queue, signal)
 
     try {
       return await work()
@@ -39,7 +39,7 @@ export function createSemaphore(): Semaphore {
   }
 }
 
-function acquire({ waiting }: CallQueue, signal: AbortSignal | undefined): Promise<void> {
+function waitForSemaphoreSlot({ waiting }: CallQueue, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     const leave = (): void => {
       waiting.delete(begin)

@@ -12,7 +12,7 @@ const peerIdOf = (address = ''): string | undefined => address.split('/p2p/').at
  * Returns the validators whose addresses a client knows without asking: those of its checkpoint, or else the
  * founders.
  */
-export function knownValidators({
+export function checkpointOrGenesisValidators({
   genesis,
   checkpoint,
 }: TrustRoot): readonly Pick<GenesisValidator, 'addresses'>[] {
@@ -27,7 +27,7 @@ export function knownValidators({
  * Skips an address if its peer id differs from the one in the validator's first address. This stops a
  * validator from posing as several peers.
  */
-export function validatorAddresses(
+export function interleaveValidatorAddresses(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],
 ): readonly string[] {
   return validators
@@ -41,7 +41,7 @@ export function validatorAddresses(
 }
 
 /** Returns the web address for a multiaddr such as `/dns4/vote.example/tcp/443/https/p2p/PEER`. */
-export function pageAt(address: string): string | undefined {
+export function multiaddrToPageUrl(address: string): string | undefined {
   const [, host, port, scheme] = PAGE.exec(address) ?? []
   if (host === undefined) return undefined
   const page = parsePageAddress(`${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`)
@@ -49,8 +49,10 @@ export function pageAt(address: string): string | undefined {
 }
 
 /** Lists the validators' web pages, at most one each, so that a validator cannot pose as several peers. */
-export function validatorPages(
+export function listValidatorPageUrls(
   validators: readonly Pick<GenesisValidator, 'addresses'>[],
 ): readonly string[] {
-  return [...new Set(validators.flatMap(({ addresses }) => addresses.map(pageAt).find(Boolean) ?? []))]
+  return [
+    ...new Set(validators.flatMap(({ addresses }) => addresses.map(multiaddrToPageUrl).find(Boolean) ?? [])),
+  ]
 }

@@ -1,6 +1,6 @@
 /** Decides a whole group, as data for programs. */
 import { present } from '../../core/base/index.ts'
-import { canBeCopied, isVoid, statusOf } from '../../core/ledger/index.ts'
+import { canElectionBeCopied, hasEndedWithoutResult, statusOf } from '../../core/ledger/index.ts'
 import { contestsIn, currentRecords } from '../queries/group.ts'
 import type { GroupResult } from '../queries/results.ts'
 import { pollFigures, recordFigures } from '../records/figures.ts'
@@ -37,6 +37,9 @@ export function groupDecision(group: GroupResult): DecisionField {
   // A void paper can still get a copy, which adds questions and winners.
   const isDeclared =
     group.missing.length === 0 &&
-    records.every((record) => statusOf(record) === 'declared' || (isVoid(record) && !canBeCopied(record)))
+    records.every(
+      (record) =>
+        statusOf(record) === 'declared' || (hasEndedWithoutResult(record) && !canElectionBeCopied(record)),
+    )
   return { decision: { ...whole, finality: isDeclared ? 'declared' : 'provisional' } }
 }

@@ -2,7 +2,7 @@
  * Converts results to the rows of CSV files and spreadsheets. Programs rely on these columns and their order.
  */
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
-import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
+import { type ElectionRecord, lacksRequiredPaperTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
 import type { CountedMember, GroupResult } from '../queries/results.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
@@ -94,7 +94,7 @@ function labelOf({ name, read }: CountedMember): string {
 function gapRows({ name, read, result }: CountedMember): readonly (readonly string[])[] {
   const row = (lack: string): readonly string[] => [name, '', `not in the sum: ${lack}`, '', '', '']
   if (result === undefined) return [row('no result')]
-  return lacksTotals(read.record) ? [row('paper ballots')] : []
+  return lacksRequiredPaperTotals(read.record) ? [row('paper ballots')] : []
 }
 
 /**

@@ -32,7 +32,7 @@ import {
   type SentLightBlock,
 } from '../../network/index.ts'
 import type { SignedHead } from '../light/light-block.ts'
-import { type HeaderProof, trimToQuorum, verifySequential } from '../light/verify-sequential.ts'
+import { encodeHeadTrimmedToQuorum, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { TrustRoot } from '../types.ts'
@@ -83,7 +83,7 @@ export function partWith(
   headerProof: HeaderProof,
   trust: TrustRoot,
 ): CertifiedPart {
-  const { header, certificate } = trimToQuorum(head, headerProof, trust)
+  const { header, certificate } = encodeHeadTrimmedToQuorum(head, headerProof, trust)
   return {
     path: headerProof.path.map(encodeLightBlock),
     header,

@@ -98,7 +98,7 @@ async function provedCast(
   proved: ProvedBallot,
 ): Promise<CastBallot | undefined> {
   if (proved.proof.onBoard === undefined) return undefined
-  const headerProof = await reader.light.verifiedHeaderProof(proved.head)
+  const headerProof = await reader.light.fetchCompleteHeaderProof(proved.head)
   const receipt = headerProof.ok
     ? createReceipt(ballot.uuid, proved, headerProof.value, reader.trust)
     : undefined
@@ -170,7 +170,7 @@ class Delivery {
       ...(accelerator && { accelerator }),
     }
     this.#from = reader.now()
-    reader.light.preferFurthest()
+    reader.light.preferPeerWithHighestHead()
     this.#addresses = [...reader.peers.addresses()]
   }
 
@@ -199,7 +199,7 @@ class Delivery {
       const leftMs = patience.deadline - now()
       const isLate = leftMs <= 0 && waves > 0
       if (isLate && (this.#running.size === 0 || leftMs <= -GRACE_MS)) return undefined
-      const isLastMinute = closing !== undefined && light.time() >= closing - LAST_MINUTE_MS
+      const isLastMinute = closing !== undefined && light.estimateNetworkTime() >= closing - LAST_MINUTE_MS
       const isLeaving = closing === undefined || leaving?.aborted === true
       const attempts = isLate
         ? []

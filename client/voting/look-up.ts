@@ -2,7 +2,7 @@
  * Looks a voter up: reads the election, and later the election and the status of a credential with one
  * `voter` request.
  *
- * One peer's response is enough if the light client relies on its head (`LightClient.reliesOn`) and the
+ * One peer's response is enough if the light client relies on its head (`LightClient.createSinglePeerTrustCheck`) and the
  * response has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a
  * peer cannot keep a voter out with an old block. If it hides a recent change, the network refuses the ballot
  * with a proof.
@@ -83,12 +83,14 @@ export async function lookUp(
   requireUuid(uuid)
   const query = voterQuery(reader, uuid, credential, wantsOffices)
   const responses = await retryWhileBusy(reader, async () => {
-    reader.light.preferFurthest()
-    const reliesOn = reader.light.reliesOn()
+    reader.light.preferPeerWithHighestHead()
+    const createSinglePeerTrustCheck = reader.light.createSinglePeerTrustCheck()
     const suffices =
-      reliesOn &&
+      createSinglePeerTrustCheck &&
       (({ head, election, voter }: Shown, peer: PeerName): boolean =>
-        head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
+        head.header.height >= since &&
+        createSinglePeerTrustCheck(head, peer) &&
+        !hasBadNews(election.value, voter))
     return credibleResponses(
       reader,
       await queryCertified(reader, { ...query, ...hints, suffices }, READ_PEERS),
@@ -111,13 +113,15 @@ export async function lookUpElection(reader: ChainReader, uuid: string): Promise
   requireUuid(uuid)
   const query = provedQuery(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
   const found = await retryWhileBusy(reader, () => {
-    const reliesOn = reader.light.hasOwnNode ? reader.light.reliesOn() : undefined
+    const createSinglePeerTrustCheck = reader.light.canTrustServingNode
+      ? reader.light.createSinglePeerTrustCheck()
+      : undefined
     const suffices: typeof query.suffices = ({ head, value }, peer) =>
-      reader.light.isOwnHead(head, peer) &&
-      reliesOn!(head, peer) &&
+      reader.light.isFreshHeadOfServingNode(head, peer) &&
+      createSinglePeerTrustCheck!(head, peer) &&
       value !== undefined &&
       takesBallots(value.record)
-    return queryNewest(reader, { ...query, suffices: reliesOn && suffices })
+    return queryNewest(reader, { ...query, suffices: createSinglePeerTrustCheck && suffices })
   })
   return requireElection(uuid, found)
 }
@@ -145,7 +149,7 @@ export function recentLookUp(
   if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
   // The opening of a refused ballot would stay on the device, so return codes need the newest status.
   if (credential !== undefined && provisionsOf(kept.lookUp.read.record).returnCodes) return
-  const isNear = reader.light.time() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
+  const isNear = reader.light.estimateNetworkTime() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
   return isNear || reader.now() - kept.at > LOOK_UP_CACHE_MS ? undefined : kept.lookUp
 }
 

@@ -11,7 +11,7 @@ import {
   decodeSummaryProof,
   type ElectionStatus,
   type ElectionSummary,
-  formatCourseKey,
+  formatStatusAndTimesKey,
   hasEnded,
   verifySummary,
 } from '../../core/ledger/index.ts'
@@ -165,7 +165,7 @@ class Agenda {
     if (uuid === undefined) return
     const { head, value } = await this.#glance(uuid, peers)
     const known = this.#meeting.members[number]
-    if (value !== undefined && formatCourseKey(value) !== (known && courseOf(known)))
+    if (value !== undefined && formatStatusAndTimesKey(value) !== (known && courseOf(known)))
       return this.#read(number, head.header.height)
     this.#heights[number] = head.header.height
   }
@@ -191,7 +191,7 @@ class Agenda {
 }
 
 function courseOf({ election }: OwnPaper): string {
-  return formatCourseKey(recordBehind(election)!)
+  return formatStatusAndTimesKey(recordBehind(election)!)
 }
 
 /** Returns the numbers of the members that will probably change next. */

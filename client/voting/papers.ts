@@ -3,9 +3,9 @@
  * peers that it asks can tell that these credentials belong to one voter.
  */
 import {
+  hasEndedWithoutResult,
   isDraft,
   isSeriesId,
-  isVoid,
   membershipOf,
   memberUuid,
   memberUuids,
@@ -60,7 +60,7 @@ async function findPaper(
   const entry = await readVoter(reader, uuid, credentialOf(uuid, code).credential).catch(unlessMissing)
   if (entry === undefined) return 'unready'
   // Most papers are those of other wards. Do not load them.
-  if (!entry.isOnRoll && !isDraft(entry) && !isVoid(entry)) return 'other'
+  if (!entry.isOnRoll && !isDraft(entry) && !hasEndedWithoutResult(entry)) return 'other'
   let paper = await paperOf(reader, uuid, code)
   let wasListed = false
   while (paper.election.successor !== undefined) {

@@ -83,7 +83,7 @@ export async function prepareBallot(
   if (counting === undefined) throw notOnRoll(record)
   const rejection = await voterRejection(reader, read, counting, height)
   if (rejection !== undefined) throw rejection
-  const headerProof = await reader.light.verifiedHeaderProof(voter.head)
+  const headerProof = await reader.light.fetchCompleteHeaderProof(voter.head)
   let use: 'cast' | 'challenged' | undefined
   return {
     commitment: toBase64(anyBallotCommitment(unsigned)),

@@ -21,8 +21,8 @@ import {
   textShape,
   tracker,
 } from '../../core/election/index.ts'
-import { isVoid, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
-import { trustedStart } from '../light/checkpoint.ts'
+import { hasEndedWithoutResult, MAX_UUID_LENGTH } from '../../core/ledger/index.ts'
+import { checkpointHeadOrGenesis } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
@@ -94,7 +94,9 @@ export function verifyReceipt(
   const { height, time } = verified.value.header
   const { weight } = counting.entry
   const counts =
-    !isVoid(election) && !election.reconciliation?.sealed && equalBytes(counting.ballotId, ballotId)
-  const age = height < trustedStart(trust).height && { isOld: true as const }
+    !hasEndedWithoutResult(election) &&
+    !election.reconciliation?.sealed &&
+    equalBytes(counting.ballotId, ballotId)
+  const age = height < checkpointHeadOrGenesis(trust).height && { isOld: true as const }
   return ok({ election: uuid, tracker: tracker(ballotId), credential, weight, height, time, counts, ...age })
 }

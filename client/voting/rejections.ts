@@ -10,9 +10,9 @@ import {
   countedBallotIn,
   type ElectionRecord,
   hasCountBegun,
-  isUnderWay,
+  hasEndedWithoutResult,
+  isOpenOrAwaitingCount,
   isUpcoming,
-  isVoid,
   openingOf,
   provisionsOf,
   statusOf,
@@ -29,7 +29,7 @@ import type { PeerRejection } from './submit.ts'
 export function notOpenText(record: ElectionRecord): string | undefined {
   const { draft, course, ending } = record
   const election = `election ${draft.uuid}`
-  if (isVoid(record)) return `${election} ${endText(record)}`
+  if (hasEndedWithoutResult(record)) return `${election} ${endText(record)}`
   if (course?.awaitsOpening) return `${election} opens when the registrars open it`
   if (isUpcoming(record)) return `${election} opens at ${isoTime(openingOf(record))}`
   if (takesBallots(record)) return undefined
@@ -141,9 +141,9 @@ export async function provedRejection(
   const { height, time } = head.header
   // A waiting count proves nothing if it began after the proof about the ballot.
   const isHeld = time >= closingOf(read.record)
-  const closed = isHeld || isVoid(read.record) ? notOpenText(read.record) : undefined
+  const closed = isHeld || hasEndedWithoutResult(read.record) ? notOpenText(read.record) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
-  if (!isUnderWay(election)) return undefined
+  if (!isOpenOrAwaitingCount(election)) return undefined
   const rejection = await voterRejection(reader, read, counting, height)
   const other = countedBallotIn(counting).ballotId
   if (rejection !== undefined || other === undefined || !applies('replacements', read.record))

@@ -48,10 +48,10 @@ function parseName(value: unknown, where: string): string {
   return value
 }
 
-function parseAddress(value: unknown, where: string): string {
+function parseValidatorAddress(value: unknown, where: string): string {
   if (typeof value !== 'string' || !isMultiaddr(value))
     throwJsonError(where, `must be a multiaddr of at most ${limits.MAX_ADDRESS_LENGTH} characters`)
-  if (!isAddress(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
+  if (!isMultiaddrWithPeerId(value)) throwJsonError(where, 'must end in /p2p/ and the peer id')
   return value
 }
 
@@ -60,7 +60,7 @@ function isMultiaddr(text: string): boolean {
 }
 
 /** Whether a text is a multiaddr with a peer id, as a validator's address must be. */
-export function isAddress(text: string): boolean {
+export function isMultiaddrWithPeerId(text: string): boolean {
   return isMultiaddr(text) && text.includes('/p2p/')
 }
 
@@ -82,7 +82,7 @@ function parseValidator(item: unknown, where: string): GenesisValidator {
   const { addresses, ...party } = object(item, where, ['name', 'publicKey', 'addresses'])
   return {
     ...parseParty(party, where),
-    addresses: list(addresses, `${where}.addresses`, [0, limits.MAX_ADDRESSES], parseAddress),
+    addresses: list(addresses, `${where}.addresses`, [0, limits.MAX_ADDRESSES], parseValidatorAddress),
   }
 }
 

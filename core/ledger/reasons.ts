@@ -70,15 +70,15 @@ type Value = string | number | bigint | readonly Cause[]
 type Values<C extends CauseCode> = Readonly<Record<Blanks<(typeof TEMPLATES)[C]>, Value>>
 
 /** Returns the names of a code's values, in order; undefined if there is no such code. */
-export function valueNamesOf(code: CauseCode): readonly string[]
-export function valueNamesOf(code: string): readonly string[] | undefined
-export function valueNamesOf(code: string): readonly string[] | undefined {
+export function listCausePlaceholders(code: CauseCode): readonly string[]
+export function listCausePlaceholders(code: string): readonly string[] | undefined
+export function listCausePlaceholders(code: string): readonly string[] | undefined {
   if (!Object.hasOwn(TEMPLATES, code)) return undefined
   return [...TEMPLATES[code as CauseCode].matchAll(BLANK)].map(([blank]) => blank.slice(1, -1))
 }
 
-export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause {
-  const ordered = valueNamesOf(code).map((name): Value => values[name as keyof Values<C>])
+export function createFailureCause<C extends CauseCode>(code: C, values: Values<C>): Cause {
+  const ordered = listCausePlaceholders(code).map((name): Value => values[name as keyof Values<C>])
   return { code, values: ordered.map((value) => (typeof value === 'object' ? value : String(value))) }
 }
 
@@ -105,7 +105,7 @@ const MAX_NAMES = 4
 export function abbreviateNames(names: readonly string[]): string | readonly Cause[] {
   const listed = names.slice(0, MAX_NAMES).join(', ')
   if (names.length <= MAX_NAMES) return listed
-  return [causeOf('moreNames', { names: listed, count: names.length - MAX_NAMES })]
+  return [createFailureCause('moreNames', { names: listed, count: names.length - MAX_NAMES })]
 }
 
 /** Shortens a reason to `MAX_REASON_BYTES` of UTF-8, with an ellipsis at the end if it was longer. */

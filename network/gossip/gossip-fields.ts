@@ -38,13 +38,13 @@ interface Scan {
 }
 
 /** Counts the fields at all depths. Returns undefined if the frame is malformed or over a limit. */
-export function countFields(bytes: Uint8Array): number | undefined {
+export function countGossipFrameFields(bytes: Uint8Array): number | undefined {
   const scan = { bytes, at: 0, fields: 0, controls: 0 }
-  return scanMessage(scan, FRAME, bytes.length) ? scan.fields : undefined
+  return scanProtobufFields(scan, FRAME, bytes.length) ? scan.fields : undefined
 }
 
 /** Counts the fields up to `end`. Returns false if they are malformed or over a limit. */
-function scanMessage(scan: Scan, shape: Shape, end: number): boolean {
+function scanProtobufFields(scan: Scan, shape: Shape, end: number): boolean {
   while (scan.at < end) {
     const tag = scanVarint(scan, end)
     const value = scanVarint(scan, end)
@@ -58,7 +58,7 @@ function scanMessage(scan: Scan, shape: Shape, end: number): boolean {
     const next = scan.at + value
     if (next > end || (kind === 'topic' && value > MAX_TOPIC_NAME_BYTES)) return false
     if (kind === CONTROL && ++scan.controls > 1) return false
-    if (typeof kind === 'object' && !scanMessage(scan, kind, next)) return false
+    if (typeof kind === 'object' && !scanProtobufFields(scan, kind, next)) return false
     scan.at = next
   }
   return true

@@ -18,14 +18,18 @@ import { assert, fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index
 import { createDeadline } from '../deadline.ts'
 import { createFairScheduler } from '../fair-scheduler.ts'
 import * as limits from '../limits.ts'
-import { gossipDirectly } from '../patches/direct-gossip.ts'
-import { validateDuplicates } from '../patches/duplicate-validation.ts'
-import { forgetOnClockStep } from '../patches/gossip-clock.ts'
-import { meterFrames } from '../patches/gossip-frames.ts'
-import { createValidationReporter, detachMessages, dropMessagesOf } from '../patches/gossip-messages.ts'
-import { separateOpenings } from '../patches/gossip-openings.ts'
-import { limitTables } from '../patches/gossip-tables.ts'
-import { sendVotesFirst } from '../patches/votes-first.ts'
+import { enableDirectValidatorGossip } from '../patches/direct-gossip.ts'
+import { enableDuplicateValidation } from '../patches/duplicate-validation.ts'
+import { clearCachesOnClockRollback } from '../patches/gossip-clock.ts'
+import { throttleInboundGossipFrames } from '../patches/gossip-frames.ts'
+import {
+  copyMessagesOutOfFrames,
+  createValidationReporter,
+  dropMessagesOf,
+} from '../patches/gossip-messages.ts'
+import { openGossipStreamsInParallel } from '../patches/gossip-openings.ts'
+import { limitGossipsubTables } from '../patches/gossip-tables.ts'
+import { prioritiseVotesOverBatches } from '../patches/votes-first.ts'
 import { topicName } from '../protocol-ids.ts'
 import { TOPIC_LIMITS } from '../protocol-limits.ts'
 import {
@@ -41,7 +45,7 @@ import {
 import { createValidationQueue } from './validation-queue.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
-export function messageId(topic: string, payload: Uint8Array): Uint8Array {
+export function computeGossipMessageId(topic: string, payload: Uint8Array): Uint8Array {
   // The zero byte separates topic and payload unambiguously, because no topic name contains one.
   const id = fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))
   assert(id !== undefined, 'a hash is hexadecimal')
@@ -61,10 +65,10 @@ function messageKeyOf(id: Uint8Array): string {
 /** Caches the ids of large messages, because forwarding needs the id again for each peer. */
 const knownIds = new WeakMap<Uint8Array, { readonly topic: string; readonly id: Uint8Array }>()
 
-function computeIdOnce(topic: string, payload: Uint8Array): Uint8Array {
+function computeMessageIdCached(topic: string, payload: Uint8Array): Uint8Array {
   const known = knownIds.get(payload)
   if (known?.topic === topic) return known.id
-  const id = messageId(topic, payload)
+  const id = computeGossipMessageId(topic, payload)
   if (payload.length >= limits.ANNOUNCED_BYTES) knownIds.set(payload, { topic, id })
   return id
 }
@@ -124,7 +128,7 @@ function createGossipsubOptions(
   const topics = TOPICS.map((topic) => topicName(networkId, topic))
   return {
     globalSignaturePolicy: 'StrictNoSign',
-    msgIdFn: ({ topic, data }) => computeIdOnce(topic, data),
+    msgIdFn: ({ topic, data }) => computeMessageIdCached(topic, data),
     msgIdToStrFn: messageKeyOf,
     allowedTopics: [...topics, topicName(networkId, 'direct')],
     asyncValidation: true,
@@ -211,15 +215,15 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
   let isStarted = false
   const forwarding = new Set<ReturnType<typeof setTimeout>>()
 
-  separateOpenings(pubsub)
-  limitTables(pubsub)
+  openGossipStreamsInParallel(pubsub)
+  limitGossipsubTables(pubsub)
   const takeTurn = createFairScheduler(isPersistent)
-  meterFrames(pubsub, takeTurn, onBroken)
-  detachMessages(pubsub)
+  throttleInboundGossipFrames(pubsub, takeTurn, onBroken)
+  copyMessagesOutOfFrames(pubsub)
   dropMessagesOf(pubsub, topicName(networkId, 'direct'))
-  sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
-  if (validators !== undefined) gossipDirectly(pubsub, networkId, validators)
-  const clockWatch = forgetOnClockStep(pubsub)
+  prioritiseVotesOverBatches(pubsub, topicName(networkId, 'transactions'))
+  if (validators !== undefined) enableDirectValidatorGossip(pubsub, networkId, validators)
+  const clockWatch = clearCachesOnClockRollback(pubsub)
   const reportResult = createValidationReporter(pubsub)
   const votesTopic = topicName(networkId, 'consensus')
 
@@ -242,10 +246,15 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
   // Also validate duplicates from persistent peers (the peers that this host stays connected to, such as
   // validators). Report the validation result to gossipsub only if it is `accept`, because any other result
   // would stop gossipsub from forwarding the message's first copy.
-  const duplicates = validateDuplicates(pubsub, votesTopic, isPersistent, async (id, from, payload) => {
-    const result = await queues.get('consensus')?.validate(from, payload)
-    if (result === 'accept' && duplicates.noteAccepted(id)) report(id, from, result)
-  })
+  const duplicates = enableDuplicateValidation(
+    pubsub,
+    votesTopic,
+    isPersistent,
+    async (id, from, payload) => {
+      const result = await queues.get('consensus')?.validate(from, payload)
+      if (result === 'accept' && duplicates.noteAccepted(id)) report(id, from, result)
+    },
+  )
 
   const onMessage = (event: CustomEvent<GossipsubMessage>): void => {
     const { msg, msgId, propagationSource } = event.detail
@@ -291,7 +300,7 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
-      if (topic === 'consensus') duplicates.noteOwn(computeIdOnce(votesTopic, payload))
+      if (topic === 'consensus') duplicates.noteOwn(computeMessageIdCached(votesTopic, payload))
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

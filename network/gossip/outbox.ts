@@ -70,7 +70,7 @@ export class GossipOutbox {
    * Adds a batch that this node created. Such batches keep their order, and are sent before forwarded
    * batches.
    */
-  publish(batch: OutboxMessage): void {
+  enqueuePublishedBatch(batch: OutboxMessage): void {
     this.#enqueue(this.#published, batch)
   }
 
@@ -78,7 +78,7 @@ export class GossipOutbox {
    * Adds a batch that another node created. The peer probably gets the batch directly from its author, so
    * forwarding waits a moment in case the peer reports that it has the batch.
    */
-  forward(batch: OutboxMessage): void {
+  enqueueForwardedBatch(batch: OutboxMessage): void {
     this.#enqueue(this.#forwarded, batch)
   }
 
@@ -87,16 +87,16 @@ export class GossipOutbox {
       queue.push({ batch, since: this.#dependencies.now() })
       this.#waitingBytes += batch.bytes
     }
-    this.#fillWindow()
+    this.#sendBatchesWithinWindow()
   }
 
-  #fillWindow(): void {
+  #sendBatchesWithinWindow(): void {
     const now = this.#dependencies.now()
     this.#dropBefore(this.#published, now - limits.OWN_BATCH_LIFETIME_MS)
     this.#dropBefore(this.#forwarded, now - limits.FORWARDED_BATCH_LIFETIME_MS)
 
     while (this.#unconfirmedBytes < this.#windowBytes) {
-      const batch = this.#takeOldest(this.#published) ?? this.#takeForwarded(now)
+      const batch = this.#takeOldest(this.#published) ?? this.#takeForwardedBatchIfDue(now)
       if (batch === undefined) break
       if (batch.send()) this.#unconfirmedBytes += batch.bytes
     }
@@ -117,7 +117,7 @@ export class GossipOutbox {
    * Takes the oldest forwarded batch if it has waited long enough. Otherwise sets a timer for when the batch
    * is due.
    */
-  #takeForwarded(now: number): OutboxMessage | undefined {
+  #takeForwardedBatchIfDue(now: number): OutboxMessage | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
 
@@ -132,7 +132,7 @@ export class GossipOutbox {
 
     this.#timer ??= this.#dependencies.setTimer(waitMs, () => {
       this.#timer = undefined
-      this.#fillWindow()
+      this.#sendBatchesWithinWindow()
     })
     return undefined
   }
@@ -145,7 +145,7 @@ export class GossipOutbox {
       () => {
         this.#isPinging = false
         this.#resizeWindow(bytes, now() - sentAt)
-        this.#fillWindow()
+        this.#sendBatchesWithinWindow()
       },
       // The connection has ended. Nothing needs to be reset, because the next connection gets a new outbox.
       () => undefined,

@@ -12,7 +12,7 @@
  * other peers' messages when the queue is full.
  */
 import { assert } from '../../core/base/index.ts'
-import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
+import { awaitUnlessAborted, type CreateDeadline, createDeadline } from '../deadline.ts'
 import { createFairScheduler } from '../fair-scheduler.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../protocol-limits.ts'
@@ -61,7 +61,7 @@ export function createValidationQueue(
   onOverflow: (from: PeerName) => void,
   startDeadline: CreateDeadline = createDeadline,
   isPersistent: IsPersistentPeer = () => false,
-  takeTurn: (from: PeerName) => Promise<void> = createTurnTaker(isPersistent),
+  takeTurn: (from: PeerName) => Promise<void> = createDefaultTurnScheduler(isPersistent),
 ): ValidationQueue {
   const queues = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
     onOverflow(from)
@@ -71,7 +71,7 @@ export function createValidationQueue(
   const validateInTurn = async (message: QueuedMessage): Promise<void> => {
     await takeTurn(message.from)
     queues.noteTurnBegun(message)
-    const validating = runValidation(handler, message, startDeadline)
+    const validating = validateGossipWithDeadline(handler, message, startDeadline)
     fillSlots()
 
     const result = await validating
@@ -93,7 +93,7 @@ export function createValidationQueue(
   }
 }
 
-function createTurnTaker(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
+function createDefaultTurnScheduler(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
   const takeTurn = createFairScheduler(isPersistent)
   return (from) => takeTurn(from, 'consensus')
 }
@@ -121,8 +121,8 @@ class PeerQueues {
     const isInShare = queue.messages < messages / 2 && queue.bytes + payload.length <= queuedBytes / 2
     const fits =
       isInShare &&
-      this.#makeSpace(queue, 'messages', 1, messages) &&
-      this.#makeSpace(queue, 'bytes', payload.length, queuedBytes)
+      this.#evictMessagesToFit(queue, 'messages', 1, messages) &&
+      this.#evictMessagesToFit(queue, 'bytes', payload.length, queuedBytes)
     if (!fits) {
       this.#drop(message)
       return false
@@ -130,7 +130,7 @@ class PeerQueues {
 
     queue.waiting.push(message)
     this.#byPeer.set(from, queue)
-    this.#countLoad(queue, message, 1)
+    this.#adjustLoadCounters(queue, message, 1)
     return true
   }
 
@@ -167,7 +167,7 @@ class PeerQueues {
   releaseSlot(message: QueuedMessage): void {
     const queue = this.#queueOf(message.from)
     for (const load of [queue, this.#total]) load.running -= 1
-    this.#countLoad(queue, message, -1)
+    this.#adjustLoadCounters(queue, message, -1)
   }
 
   #queueOf(from: PeerName): PeerQueue {
@@ -185,7 +185,12 @@ class PeerQueues {
    * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
    * queue first, and from the queues of persistent peers (such as validators) last.
    */
-  #makeSpace(senderQueue: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
+  #evictMessagesToFit(
+    senderQueue: PeerQueue,
+    unit: 'messages' | 'bytes',
+    needed: number,
+    limit: number,
+  ): boolean {
     const rank = (queue: PeerQueue): number => queue[unit] + (queue.isPersistent ? 0 : limit)
     while (this.#total[unit] + needed > limit) {
       let longest = senderQueue
@@ -196,13 +201,13 @@ class PeerQueues {
 
       const message = longest.waiting.pop()
       assert(message !== undefined, 'only a queue with waiting messages outranks that of the sender')
-      this.#countLoad(longest, message, -1)
+      this.#adjustLoadCounters(longest, message, -1)
       this.#drop(message)
     }
     return true
   }
 
-  #countLoad(queue: PeerQueue, { payload }: QueuedMessage, sign: 1 | -1): void {
+  #adjustLoadCounters(queue: PeerQueue, { payload }: QueuedMessage, sign: 1 | -1): void {
     for (const load of [queue, this.#total]) {
       load.messages += sign
       load.bytes += sign * payload.length
@@ -211,14 +216,14 @@ class PeerQueues {
   }
 }
 
-async function runValidation(
+async function validateGossipWithDeadline(
   handler: GossipHandler,
   { from, payload }: QueuedMessage,
   startDeadline: CreateDeadline,
 ): Promise<ValidationResult> {
   const deadline = startDeadline(VALIDATION_TIMEOUT_MS, 'gossip')
   try {
-    return await orAborted(handler(from, payload), deadline.signal)
+    return await awaitUnlessAborted(handler(from, payload), deadline.signal)
   } catch {
     return 'ignore'
   } finally {

@@ -12,7 +12,7 @@ export interface Libp2pTransport extends Transport {
    * starts out as the `bootstrap` option. Throws a NetworkError and changes nothing if an address is
    * malformed.
    */
-  keep(addresses: readonly string[]): void
+  setPersistentPeers(addresses: readonly string[]): void
 }
 
 export interface Libp2pOptions {

@@ -15,14 +15,14 @@ import { keepConnected } from '../peers/bootstrap.ts'
 import { ConnectionManager } from '../peers/connection-manager.ts'
 import { hostOf } from '../peers/connection-pruning.ts'
 import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
-import { watchPeers } from '../peers/pings.ts'
+import { startPingingPeers } from '../peers/pings.ts'
 import { protocolId } from '../protocol-ids.ts'
-import { createAdmission, refuseBusy } from '../rpc/admission.ts'
+import { createAdmission, rejectRequestAsBusy } from '../rpc/admission.ts'
 import { EARLY } from '../rpc/early-streams.ts'
 import { handleRequest, sendRequest } from '../rpc/request-response.ts'
 import type { SlotHolder } from '../rpc/request-slots.ts'
-import { isProtocolViolation, scheduleChunks } from '../rpc/response-frames.ts'
-import { monotonic, protocolLimits } from '../tuning.ts'
+import { isProtocolViolation, yieldChunksInFairTurns } from '../rpc/response-frames.ts'
+import { monotonicNowMs, protocolLimits } from '../tuning.ts'
 import {
   type FairScheduler,
   type GossipHandler,
@@ -52,7 +52,7 @@ export interface HostPlatform {
 }
 
 export async function createHost(options: Libp2pOptions, platform: HostPlatform): Promise<Libp2pTransport> {
-  const scores = createPeerScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
+  const scores = createPeerScores(options.tuning?.now ?? monotonicNowMs, options.tuning?.scores)
   const book = createAddressBook()
   const bootstrap = book.setConfigured(options.bootstrap)
   for (const address of options.listen) parseAddress(address)
@@ -139,7 +139,7 @@ class Libp2pHost implements Libp2pTransport {
         isPersistent: this.isPersistent,
         validators: options.validators,
         onVerdict: (from, topic, result) => {
-          if (result === 'accept') this.#connections.noteUseful(from)
+          if (result === 'accept') this.#connections.recordPeerActivity(from)
           if (result === 'reject')
             this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)
         },
@@ -167,14 +167,16 @@ class Libp2pHost implements Libp2pTransport {
       throw explained ?? new NetworkError('stopped', 'the host does not run', error)
     }
 
-    this.#stopPings = watchPeers(this.#node.libp2p, (connection) => this.#connections.closeSilent(connection))
+    this.#stopPings = startPingingPeers(this.#node.libp2p, (connection) =>
+      this.#connections.closeUnresponsiveConnection(connection),
+    )
     this.#gossip?.start()
     for (const [peer, { signal }] of this.#persistentPeers)
       this.#trackTask(this.#keepPeerConnected(peer, signal))
-    if (this.#gossip !== undefined) this.#trackTask(this.#connections.watchGossip())
+    if (this.#gossip !== undefined) this.#trackTask(this.#connections.watchForBrokenGossipStreams())
   }
 
-  keep(addresses: readonly string[]): void {
+  setPersistentPeers(addresses: readonly string[]): void {
     const peers = this.#book.setConfigured(addresses)
     for (const [peer, redialling] of this.#persistentPeers) {
       if (peers.has(peer)) continue
@@ -238,7 +240,12 @@ class Libp2pHost implements Libp2pTransport {
     // A host without gossip does not wait for the peer to identify itself, because `request` waits for that
     // anyway. The first request can then be sent while identification is still running.
     const awaitsIdentity = this.#gossip !== undefined
-    const connection = await this.#connections.open([parseAddress(address)], address, signal, awaitsIdentity)
+    const connection = await this.#connections.dialAddresses(
+      [parseAddress(address)],
+      address,
+      signal,
+      awaitsIdentity,
+    )
     return connection.remotePeer.toString()
   }
 
@@ -269,13 +276,13 @@ class Libp2pHost implements Libp2pTransport {
           // Otherwise a peer could block other requests for a long time by sending its own request slowly.
           const admit: RequestHandler = (_, request, ended) => {
             const isAdmitted = admission.enter(from, holder)
-            return scheduleChunks(
-              () => (isAdmitted ? handler : refuseBusy)(from, request, ended, host),
+            return yieldChunksInFairTurns(
+              () => (isAdmitted ? handler : rejectRequestAsBusy)(from, request, ended, host),
               () => this.takeTurn(from, 'requests', ended),
             )
           }
 
-          this.#connections.noteUseful(from)
+          this.#connections.recordPeerActivity(from)
           try {
             await handleRequest(stream, {
               from,
@@ -325,7 +332,7 @@ class Libp2pHost implements Libp2pTransport {
       }
       await identifying
       await this.takeTurn(peer, 'answers')
-      this.#connections.noteUseful(peer)
+      this.#connections.recordPeerActivity(peer)
     } catch (failure) {
       // If the peer turns out not to belong to this network, report that error instead of the request's.
       const error = await Promise.resolve(identifying).then(

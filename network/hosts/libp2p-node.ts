@@ -17,13 +17,13 @@ import * as limits from '../limits.ts'
 import { paceConnection } from '../patches/connection-pacing.ts'
 import { createDirectDialer, type DirectDialer } from '../patches/direct-dials.ts'
 import { createStrictNoise } from '../patches/handshake.ts'
-import { limitIdentities } from '../patches/identify-limits.ts'
-import { mergeChunksOfClass } from '../patches/merged-chunks.ts'
+import { trimIdentifyMessages } from '../patches/identify-limits.ts'
+import { patchByteListToMergeChunks } from '../patches/merged-chunks.ts'
 import { createMuxerFactory } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
-import { createPendingLimit } from '../peers/connection-pruning.ts'
-import { networkTag } from '../protocol-ids.ts'
-import { socketLimit, type TransportTuning } from '../tuning.ts'
+import { createPendingConnectionLimit } from '../peers/connection-pruning.ts'
+import { networkIdHexPrefix } from '../protocol-ids.ts'
+import { scaleSocketLimit, type TransportTuning } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
 
 export type Libp2pTransports = NonNullable<Libp2pOptions['transports']>
@@ -51,13 +51,15 @@ export interface Libp2pNode {
 }
 
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
-  mergeChunksOfClass(new Uint8ArrayList())
-  mergeChunksOfClass(encode.single(new Uint8Array()))
+  patchByteListToMergeChunks(new Uint8ArrayList())
+  patchByteListToMergeChunks(encode.single(new Uint8Array()))
 
-  const protocolPrefix = `psephos/${networkTag(options.networkId)}`
+  const protocolPrefix = `psephos/${networkIdHexPrefix(options.networkId)}`
   const { tuning } = options
-  const maxConnections = tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS)
-  const pendingLimit = createPendingLimit(socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS_PER_HOST))
+  const maxConnections = tuning?.maxConnections ?? scaleSocketLimit(tuning, limits.MAX_CONNECTIONS)
+  const pendingLimit = createPendingConnectionLimit(
+    scaleSocketLimit(tuning, limits.MAX_PENDING_CONNECTIONS_PER_HOST),
+  )
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
 
   const { gossip } = options
@@ -100,9 +102,9 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     connectionManager: {
       // Above this number libp2p refuses new connections. `connection-manager.ts` closes existing
       // connections before the number is reached.
-      maxConnections: maxConnections + socketLimit(tuning, limits.MAX_LEAVING_CONNECTIONS),
+      maxConnections: maxConnections + scaleSocketLimit(tuning, limits.MAX_LEAVING_CONNECTIONS),
       inboundConnectionThreshold: limits.MAX_CONNECTIONS_PER_HOST_AND_SECOND,
-      maxIncomingPendingConnections: socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS),
+      maxIncomingPendingConnections: scaleSocketLimit(tuning, limits.MAX_PENDING_CONNECTIONS),
       inboundUpgradeTimeout: limits.UPGRADE_TIMEOUT_MS,
       dialTimeout: limits.DIAL_TIMEOUT_MS,
       addressDialTimeout: limits.DIAL_TIMEOUT_MS,
@@ -129,7 +131,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
 
   limitPeerStore(libp2p, 2 * maxConnections)
   const node = { libp2p, ...(libp2p.services as unknown as Omit<Libp2pNode, 'libp2p'>) }
-  limitIdentities(node.identify)
+  trimIdentifyMessages(node.identify)
   return node
 }
 

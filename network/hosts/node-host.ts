@@ -6,7 +6,7 @@ import { explainStartError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
 import { createLimitedWebSockets } from '../patches/web-sockets.ts'
 import { createDnsaddrResolvers } from '../peers/dnsaddr.ts'
-import { socketLimit } from '../tuning.ts'
+import { scaleSocketLimit } from '../tuning.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
 
@@ -18,7 +18,7 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   const gossip = options.gossip ? await import('../gossip/gossip.ts') : undefined
   // libp2p passes these options on to `net.connect`, although its type names only some of them.
   const dialOpts = { noDelay: true, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }
-  const maxSockets = socketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)
+  const maxSockets = scaleSocketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)
   return createHost(options, {
     transports: [tcp({ dialOpts }), createLimitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
     resolvers: createDnsaddrResolvers(),

@@ -6,12 +6,12 @@
  */
 
 /** Defines a missing function the way built-in functions are defined: writable and not enumerable. */
-function define(target: object, name: string, value: (...args: never[]) => unknown): void {
+function definePolyfill(target: object, name: string, value: (...args: never[]) => unknown): void {
   if (!(name in target))
     Object.defineProperty(target, name, { value, writable: true, configurable: true, enumerable: false })
 }
 
-define(Promise, 'withResolvers', function withResolvers(this: PromiseConstructor) {
+definePolyfill(Promise, 'withResolvers', function withResolvers(this: PromiseConstructor) {
   let settle: readonly [(value: unknown) => void, (reason?: unknown) => void] | undefined
   const promise = new this((resolve, reject) => {
     settle = [resolve, reject]
@@ -19,7 +19,7 @@ define(Promise, 'withResolvers', function withResolvers(this: PromiseConstructor
   return { promise, resolve: settle?.[0], reject: settle?.[1] }
 })
 
-define(AbortSignal, 'any', (signals: Iterable<AbortSignal>) => {
+definePolyfill(AbortSignal, 'any', (signals: Iterable<AbortSignal>) => {
   const any = new AbortController()
   for (const signal of signals) {
     if (signal.aborted) any.abort(signal.reason)

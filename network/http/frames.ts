@@ -14,7 +14,9 @@ export function encodeLengthPrefix(length: number): Uint8Array {
   return Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length)
 }
 
-export async function* prefixLengths(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* prefixFramesWithLengths(
+  frames: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
   for await (const frame of frames) yield concat(encodeLengthPrefix(frame.length), frame)
 }
 

@@ -10,7 +10,7 @@ import { createHttpTransport } from './transport.ts'
  * Creates a transport that uses HTTP for web addresses. For other addresses it starts and uses the transport
  * that `load` returns.
  */
-export function createHybridTransport(
+export function createHttpAndLibp2pTransport(
   networkId: Uint8Array,
   load: () => Promise<Transport>,
   send?: Fetch,

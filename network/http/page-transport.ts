@@ -1,6 +1,6 @@
 /** The transport for web pages. A page that contacts only HTTP(S) addresses never loads libp2p. */
 import type { Transport } from '../types.ts'
-import { createHybridTransport } from './hybrid-transport.ts'
+import { createHttpAndLibp2pTransport } from './hybrid-transport.ts'
 import type { Fetch } from './requests.ts'
 
 /**
@@ -12,5 +12,5 @@ export async function createPageTransport(networkId: Uint8Array, send?: Fetch): 
     const { createBrowserTransport } = await import('../browser-transport.ts')
     return createBrowserTransport(networkId)
   }
-  return createHybridTransport(networkId, load, send)
+  return createHttpAndLibp2pTransport(networkId, load, send)
 }

@@ -11,7 +11,7 @@ import { encodeForm, FORM_TYPE } from './form.ts'
 export type Fetch = (address: string, request: RequestInit) => Promise<Response>
 
 /** Returns the `fetch` options for posting an encoded request. An empty request needs no form. */
-export function post(request: Uint8Array, isBare: boolean = request.length === 0): RequestInit {
+export function buildPostOptions(request: Uint8Array, isBare: boolean = request.length === 0): RequestInit {
   return {
     method: 'POST',
     body: (isBare ? request : encodeForm(request)) as BodyInit,
@@ -28,14 +28,14 @@ export function post(request: Uint8Array, isBare: boolean = request.length === 0
  * `https://vote.example.org/`.
  */
 export function isWebAddress(address: string): boolean {
-  return webAddress(address) !== undefined
+  return normaliseWebAddress(address) !== undefined
 }
 
 /**
  * Normalises a web address so that it ends in `/` and has no query or fragment. Undefined for other kinds of
  * addresses.
  */
-export function webAddress(address: string): string | undefined {
+export function normaliseWebAddress(address: string): string | undefined {
   if (!/^https?:\/\//i.test(address)) return undefined
   try {
     const { origin, pathname } = new URL(address)
@@ -66,6 +66,6 @@ const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
  * Returns a protocol's URL path, relative to a node's base address. `tag` is the first 16 hexadecimal digits
  * of the network id.
  */
-export function requestPath(tag: string, protocol: Protocol): string {
+export function buildProtocolPathFromTag(tag: string, protocol: Protocol): string {
   return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

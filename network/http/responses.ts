@@ -5,9 +5,9 @@
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
-import { encodeResponse, encodeWholeResponse, type WholeResponse } from '../rpc/response-frames.ts'
+import { encodeBufferedResponse, encodeResponse, type WholeResponse } from '../rpc/response-frames.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
-import { encodeLengthPrefix, prefixLengths } from './frames.ts'
+import { encodeLengthPrefix, prefixFramesWithLengths } from './frames.ts'
 
 /** The protocols that clients may use over HTTP. All other protocols are only for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
@@ -39,7 +39,7 @@ export function withHttpResponder<T extends Transport>(
     handle(protocol, handler)
   }
 
-  async function* answer(
+  async function* answerHttpRequest(
     ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
     const handler = handlers.get(protocol)
@@ -55,14 +55,14 @@ export function withHttpResponder<T extends Transport>(
       if (!IN_ONE_TURN.has(protocol)) await transport.takeTurn?.(from, work, signal)
     }
   }
-  return { transport, answer }
+  return { transport, answer: answerHttpRequest }
 }
 
 /**
  * Yields the body of a response, within the protocol's limits. `onFailure` receives this node's internal
  * errors, whose details are hidden from the client.
  */
-export async function* responseBody(
+export async function* encodeStreamedHttpBody(
   protocol: Protocol,
   chunks: (signal: AbortSignal) => AsyncIterable<Uint8Array>,
   { signal, onFailure }: { readonly signal: AbortSignal; readonly onFailure: (error: unknown) => void },
@@ -70,15 +70,15 @@ export async function* responseBody(
   const limits = PROTOCOL_LIMITS[protocol]
   const deadline = createDeadline(limits.idleMs, protocol, signal)
   try {
-    yield* prefixLengths(encodeResponse(chunks(deadline.signal), limits, deadline, onFailure))
+    yield* prefixFramesWithLengths(encodeResponse(chunks(deadline.signal), limits, deadline, onFailure))
   } finally {
     deadline.stop()
   }
 }
 
-/** Like {@link responseBody}, for a response in memory. Returns the parts that make up the body. */
-export function wholeBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
-  return encodeWholeResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
+/** Like {@link encodeStreamedHttpBody}, for a response in memory. Returns the parts that make up the body. */
+export function encodeBufferedHttpBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
+  return encodeBufferedResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
     encodeLengthPrefix(parts.reduce((sum, { length }) => sum + length, 0)),
     ...parts,
   ])

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
-import { shareSockets } from '../peers/socket-limits.ts'
+import { limitSocketsFairlyByHost } from '../peers/socket-limits.ts'
 import {
   MAX_HTTP_SOCKETS,
   MAX_MISSING_CHUNK_BYTES,
@@ -23,24 +23,24 @@ interface ConnectionState {
  * Limits the sockets and requests of a server. The server's request handler must already be attached. Pass
  * `accepting` if another server accepts the sockets for `server`.
  */
-export function guardHttp(
+export function limitHttpSocketsAndRequests(
   server: Server,
   maxSockets: number = MAX_HTTP_SOCKETS,
   accepting: NetServer = server,
 ): void {
-  shareSockets(accepting, maxSockets)
-  guardRequests(server)
+  limitSocketsFairlyByHost(accepting, maxSockets)
+  limitHttpRequests(server)
 }
 
 /**
- * Like {@link guardHttp}, for a server that limits its sockets itself.
+ * Like {@link limitHttpSocketsAndRequests}, for a server that limits its sockets itself.
  *
  * The handler is called for a pipelined request only after the earlier requests have been answered. The
  * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
  * handler were called sooner, it would never learn that the connection had ended, and the request would stay
  * queued for ever.
  */
-export function guardRequests(server: Server): void {
+export function limitHttpRequests(server: Server): void {
   // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
   // Those answers would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
@@ -53,11 +53,11 @@ export function guardRequests(server: Server): void {
     const isFirst = response.socket !== null
     const connection = (isFirst ? undefined : connections.get(socket)) ?? {
       waiting: 0,
-      admitChunk: createChunkLimit(),
+      admitChunk: createTinyChunkLimiter(),
     }
     connections.set(socket, connection)
-    limitChunks(request, connection)
-    // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its chunks.
+    closeSocketOnTinyChunks(request, connection)
+    // Read the rest of an unread body here. If Node.js discarded it, `closeSocketOnTinyChunks` would not see its chunks.
     response.prependOnceListener('finish', () => request.resume())
 
     const callHandlers = (): void => {
@@ -74,7 +74,7 @@ export function guardRequests(server: Server): void {
 }
 
 /** Returns a function that takes the size of each chunk of a body, and refuses if too many are tiny. */
-export function createChunkLimit(): (bytes: number) => boolean {
+export function createTinyChunkLimiter(): (bytes: number) => boolean {
   let missing = 0
   return (bytes) => {
     missing = Math.max(0, missing + MIN_BODY_CHUNK_BYTES - bytes)
@@ -83,7 +83,7 @@ export function createChunkLimit(): (bytes: number) => boolean {
 }
 
 /** Ends the connection if a body keeps arriving in tiny chunks, whether they are chunks or packets. */
-function limitChunks(request: IncomingMessage, connection: ConnectionState): void {
+function closeSocketOnTinyChunks(request: IncomingMessage, connection: ConnectionState): void {
   const { socket } = request
   const push = request.push.bind(request)
   request.push = (chunk: Uint8Array | null) => {

@@ -5,12 +5,12 @@
  */
 
 import { createDeadline, type RestartableDeadline, toAbortError } from '../deadline.ts'
-import { webPath } from '../protocol-ids.ts'
+import { buildProtocolUrlPath } from '../protocol-ids.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
 import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { splitFrames } from './frames.ts'
-import { type Fetch, post, webAddress } from './requests.ts'
+import { buildPostOptions, type Fetch, normaliseWebAddress } from './requests.ts'
 
 /** The HTTP status of an overloaded node. */
 const TOO_BUSY = 503
@@ -32,7 +32,7 @@ export function isBusyStatus(status: number): boolean {
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const dialledPeers = new Set<string>()
-  const postTo = createPoster(send)
+  const postTo = createFormPostSender(send)
   /**
    * Holds an abort function for each running request. A shared AbortSignal would have so many listeners that
    * Node.js would warn of a leak.
@@ -54,7 +54,7 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
     peers: () => [...dialledPeers].map((id) => ({ id, addresses: [id] })),
     // Dialling only records the address. The first request opens the connection.
     dial: async (address) => {
-      const peer = webAddress(address)
+      const peer = normaliseWebAddress(address)
       if (peer === undefined)
         throw new NetworkError('malformed', `${address}: not a web address such as https://vote.example.org/`)
       dialledPeers.add(peer)
@@ -68,8 +68,8 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
       const deadline = createDeadline(PROTOCOL_LIMITS[protocol].idleMs, protocol, signal)
       underWay.add(deadline.end)
       try {
-        yield* receiveChunks(
-          postTo(peer, webPath(networkId, protocol), request, deadline.signal),
+        yield* readHttpResponseChunks(
+          postTo(peer, buildProtocolUrlPath(networkId, protocol), request, deadline.signal),
           protocol,
           deadline,
         )
@@ -89,7 +89,7 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
  * a frame, and then gets the bare request. Only a success of that is remembered, and only until the next
  * failure, because firewalls refuse bare requests.
  */
-function createPoster(
+function createFormPostSender(
   send: Fetch,
 ): (peer: string, path: string, request: Uint8Array, signal: AbortSignal) => Promise<Response> {
   const peersWithoutForms = new Set<string>()
@@ -97,12 +97,12 @@ function createPoster(
   const readsForms = ({ headers }: Response): boolean => /forms=/.test(headers.get('content-type') ?? '')
   return async (peer, path, request, signal) => {
     if (!peersWithoutForms.has(peer) && request.length > 0) {
-      const response = await send(peer + path, { ...post(request), signal })
+      const response = await send(peer + path, { ...buildPostOptions(request), signal })
       if (readsForms(response) || (!response.ok && response.status !== TOO_LONG)) return response
       response.body?.cancel().catch(() => undefined)
     }
     try {
-      const response = await send(peer + path, { ...post(request, true), signal })
+      const response = await send(peer + path, { ...buildPostOptions(request, true), signal })
       if (readsForms(response) || (!response.ok && response.status !== TOO_BUSY))
         peersWithoutForms.delete(peer)
       else if (response.ok && request.length > 0) peersWithoutForms.add(peer)
@@ -115,7 +115,7 @@ function createPoster(
 }
 
 /** Yields the chunks of a response. Throws only NetworkErrors. */
-async function* receiveChunks(
+async function* readHttpResponseChunks(
   answer: Promise<Response>,
   protocol: Protocol,
   deadline: RestartableDeadline,

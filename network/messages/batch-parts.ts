@@ -24,7 +24,7 @@ const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
  * Returns the transactions of a batch as views into `message`, or undefined if the batch is empty or
  * malformed.
  */
-export function splitBatch(message: Uint8Array): readonly OfferedTransaction[] | undefined {
+export function splitBatchIntoTransactions(message: Uint8Array): readonly OfferedTransaction[] | undefined {
   const { buffer, byteOffset, length } = message
   if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined
 

@@ -1,7 +1,7 @@
 /** Messages for consensus, synchronisation and light clients. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type MessageCodec, message } from './codec.ts'
+import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
 /**
  * A message on the gossip topic `consensus`. If it is a proposal, or a round change that refers to a prepared
@@ -22,7 +22,7 @@ const REPEAT: ssz.SszSchema<number | undefined> = ssz.converted(
   (repeat) => repeat ?? 0,
   (number) => (number === 0 ? undefined : number),
 )
-export const ENVELOPE: MessageCodec<ConsensusEnvelope> = message(
+export const ENVELOPE: MessageCodec<ConsensusEnvelope> = defineMessageCodec(
   'consensus envelope',
   ssz.container({
     message: ssz.bytesUpTo(limits.MAX_CONSENSUS_MESSAGE_BYTES),
@@ -42,7 +42,7 @@ export interface CertifiedBlock {
   readonly certificate: Uint8Array
 }
 
-export const CERTIFIED_BLOCK: MessageCodec<CertifiedBlock> = message(
+export const CERTIFIED_BLOCK: MessageCodec<CertifiedBlock> = defineMessageCodec(
   'certified block',
   ssz.container({
     block: ssz.bytesUpTo(limits.MAX_BLOCK_BYTES),
@@ -64,7 +64,7 @@ export interface StatusResponse {
   readonly time: number
 }
 
-export const STATUS: MessageCodec<StatusResponse> = message(
+export const STATUS: MessageCodec<StatusResponse> = defineMessageCodec(
   'status',
   ssz.container({
     networkId: ssz.BYTES32,
@@ -84,7 +84,7 @@ export interface StatementRequest {
   readonly validator: Uint8Array
 }
 
-export const STATEMENT_REQUEST: MessageCodec<StatementRequest> = message(
+export const STATEMENT_REQUEST: MessageCodec<StatementRequest> = defineMessageCodec(
   'statement request',
   ssz.container({ validator: ssz.BYTES32 }),
 )
@@ -99,7 +99,7 @@ export interface ReachedRequest {
   readonly nonce: Uint8Array
 }
 
-export const REACHED_REQUEST: MessageCodec<ReachedRequest> = message(
+export const REACHED_REQUEST: MessageCodec<ReachedRequest> = defineMessageCodec(
   'request for a height',
   ssz.container({ nonce: ssz.BYTES32 }),
 )
@@ -116,7 +116,7 @@ export interface ReachedResponse {
   readonly certificate: Uint8Array
 }
 
-export const REACHED: MessageCodec<ReachedResponse> = message(
+export const REACHED: MessageCodec<ReachedResponse> = defineMessageCodec(
   'height of a validator',
   ssz.container({
     validator: ssz.SAFE_UINT64,
@@ -132,7 +132,7 @@ export interface AroundRequest extends ReachedRequest, StatementRequest {
   readonly hops: number
 }
 
-export const AROUND_REQUEST: MessageCodec<AroundRequest> = message(
+export const AROUND_REQUEST: MessageCodec<AroundRequest> = defineMessageCodec(
   'request for the heights of neighbours',
   ssz.container({ nonce: ssz.BYTES32, validator: ssz.BYTES32, hops: ssz.SAFE_UINT64 }),
 )
@@ -145,7 +145,7 @@ export interface RelayedResponse {
   readonly statement: Uint8Array
 }
 
-export const RELAYED: MessageCodec<RelayedResponse> = message(
+export const RELAYED: MessageCodec<RelayedResponse> = defineMessageCodec(
   'relayed height of a validator',
   ssz.container({
     reached: ssz.bytesUpTo(REACHED.maxBytes),
@@ -173,7 +173,7 @@ const COUNT: ssz.SszSchema<number> = ssz.converted(
     return count
   },
 )
-export const BLOCKS_REQUEST: MessageCodec<BlocksRequest> = message(
+export const BLOCKS_REQUEST: MessageCodec<BlocksRequest> = defineMessageCodec(
   'blocks request',
   ssz.container({ from: ssz.SAFE_UINT64, count: COUNT }),
 )
@@ -192,7 +192,7 @@ export interface LightRequest {
   readonly to: number
 }
 
-export const LIGHT_REQUEST: MessageCodec<LightRequest> = message(
+export const LIGHT_REQUEST: MessageCodec<LightRequest> = defineMessageCodec(
   'light request',
   ssz.container({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
 )
@@ -210,7 +210,7 @@ export interface SentLightBlock {
 }
 
 const KEYS: ssz.SszSchema<readonly Uint8Array[]> = ssz.listOf(ssz.BYTES32, limits.MAX_VALIDATOR_KEYS)
-export const LIGHT_BLOCK: MessageCodec<SentLightBlock> = message(
+export const LIGHT_BLOCK: MessageCodec<SentLightBlock> = defineMessageCodec(
   'light block',
   ssz.container({
     header: ssz.bytesUpTo(limits.MAX_HEADER_BYTES),

@@ -9,7 +9,7 @@ export interface MessageCodec<T> extends SszCodec<T> {
 }
 
 /** Defines a message type from its SSZ schema. `what` names the message in errors. */
-export function message<T>(
+export function defineMessageCodec<T>(
   what: string,
   schema: SszSchema<T>,
   maxBytes: number = schema.type.maxSize,

@@ -1,6 +1,6 @@
 /** Encodes the pulse, which a validator gossips during a rest and to end one (`node/idle/pulses.ts`). */
 import * as ssz from '../../core/base/ssz/index.ts'
-import { type MessageCodec, message } from './codec.ts'
+import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
 export interface Pulse {
   /** The author's index among the validators of the next block. */
@@ -14,7 +14,7 @@ export interface Pulse {
   readonly signature: Uint8Array
 }
 
-export const PULSE: MessageCodec<Pulse> = message(
+export const PULSE: MessageCodec<Pulse> = defineMessageCodec(
   'pulse',
   ssz.container({
     validator: ssz.UINT16,

@@ -2,7 +2,7 @@
 import { assert, fromHex, toHex } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type MessageCodec, message } from './codec.ts'
+import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
 export interface CertifiedHead {
   readonly header: Uint8Array
@@ -15,7 +15,7 @@ export interface CertifiedResponse {
   readonly proof: Uint8Array
 }
 
-export const CERTIFIED_RESPONSE: MessageCodec<CertifiedResponse> = message(
+export const CERTIFIED_RESPONSE: MessageCodec<CertifiedResponse> = defineMessageCodec(
   'certified answer',
   ssz.container({
     head: ssz.container({
@@ -46,7 +46,7 @@ export const UUID_TEXT: ssz.SszSchema<string> = ssz.converted(
   },
 )
 /** An election's uuid. Several protocols use it as their whole request. */
-export const UUID: MessageCodec<string> = message('uuid', UUID_TEXT)
+export const UUID: MessageCodec<string> = defineMessageCodec('uuid', UUID_TEXT)
 export const encodeUuid: ssz.SszEncode<string> = UUID.encode
 export const decodeUuid: ssz.SszDecode<string> = UUID.decode
 
@@ -58,7 +58,7 @@ export interface ElectionsRequest {
   readonly from: number
 }
 
-export const ELECTIONS_REQUEST: MessageCodec<ElectionsRequest> = message(
+export const ELECTIONS_REQUEST: MessageCodec<ElectionsRequest> = defineMessageCodec(
   'elections request',
   ssz.container({ from: ssz.SAFE_UINT64 }),
 )
@@ -75,7 +75,7 @@ export interface BallotRequest {
   readonly credential?: Uint8Array
 }
 
-export const BALLOT_REQUEST: MessageCodec<BallotRequest> = message(
+export const BALLOT_REQUEST: MessageCodec<BallotRequest> = defineMessageCodec(
   'ballot request',
   ssz.container({
     uuid: UUID_TEXT,
@@ -92,7 +92,7 @@ export const decodeBallotRequest: ssz.SszDecode<BallotRequest> = BALLOT_REQUEST.
  */
 export type EnvelopesRequest = Omit<BallotRequest, 'ballotId'>
 
-export const ENVELOPES_REQUEST: MessageCodec<EnvelopesRequest> = message(
+export const ENVELOPES_REQUEST: MessageCodec<EnvelopesRequest> = defineMessageCodec(
   'envelopes request',
   ssz.container({ uuid: UUID_TEXT, credential: ssz.optional(ssz.BYTES32) }),
 )
@@ -108,7 +108,7 @@ export interface GrowthRequest {
   readonly ballots: number
 }
 
-export const GROWTH_REQUEST: MessageCodec<GrowthRequest> = message(
+export const GROWTH_REQUEST: MessageCodec<GrowthRequest> = defineMessageCodec(
   'growth request',
   ssz.container({ uuid: UUID_TEXT, ballots: ssz.SAFE_UINT64 }),
 )
@@ -129,7 +129,7 @@ export interface ActsRequest {
  */
 export type LeftOutRequest = ActsRequest
 
-export const PAGE_REQUEST: MessageCodec<ActsRequest> = message(
+export const PAGE_REQUEST: MessageCodec<ActsRequest> = defineMessageCodec(
   'page request',
   ssz.container({ uuid: UUID_TEXT, from: ssz.SAFE_UINT64 }),
 )
@@ -142,12 +142,12 @@ export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.
  * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
  * their first 4 bytes with `id`.
  */
-export function encodeIdSubject(id: Uint8Array): string {
+export function encodeTransactionIdPrefix(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }
 
-/** Reads the id prefix from a text made by {@link encodeIdSubject}. Undefined if the text is a uuid. */
-export function decodeIdSubject(subject: string): Uint8Array | undefined {
+/** Reads the id prefix from a text made by {@link encodeTransactionIdPrefix}. Undefined if the text is a uuid. */
+export function decodeTransactionIdPrefix(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }
 
@@ -160,7 +160,7 @@ export interface IndexedBallot {
   readonly transaction: Uint8Array
 }
 
-export const INDEXED_BALLOT: MessageCodec<IndexedBallot> = message(
+export const INDEXED_BALLOT: MessageCodec<IndexedBallot> = defineMessageCodec(
   'placed ballot',
   ssz.container({ position: ssz.SAFE_UINT64, transaction: ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES) }),
 )
@@ -168,7 +168,7 @@ export const encodeIndexedBallot: ssz.SszEncode<IndexedBallot> = INDEXED_BALLOT.
 export const decodeIndexedBallot: ssz.SszDecode<IndexedBallot> = INDEXED_BALLOT.decode
 
 /** Response of `acts`: heights, which must be at least 1 and strictly ascending. */
-export const HEIGHTS: MessageCodec<readonly number[]> = message(
+export const HEIGHTS: MessageCodec<readonly number[]> = defineMessageCodec(
   'list of heights',
   ssz.converted(
     ssz.listOf(ssz.SAFE_UINT64, limits.MAX_ACT_HEIGHTS),

@@ -5,8 +5,8 @@
 import { memoize, ok, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type OfferedTransaction, splitBatch } from './batch-parts.ts'
-import { type MessageCodec, message } from './codec.ts'
+import { type OfferedTransaction, splitBatchIntoTransactions } from './batch-parts.ts'
+import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
 export type { OfferedTransaction }
 
@@ -20,7 +20,7 @@ export const ACCELERATOR: ssz.SszSchema<Uint8Array | undefined> = ssz.converted(
  * chunk of the response of `offered`. The caller must respect the limits MAX_BATCH_*. Decoded transactions
  * are views into the message's bytes.
  */
-export const BATCH: MessageCodec<readonly OfferedTransaction[]> = message(
+export const BATCH: MessageCodec<readonly OfferedTransaction[]> = defineMessageCodec(
   'batch of transactions',
   {
     reuseBytes: true,
@@ -36,7 +36,7 @@ export const BATCH: MessageCodec<readonly OfferedTransaction[]> = message(
 )
 export const encodeTransactionBatch: ssz.SszEncode<readonly OfferedTransaction[]> = BATCH.encode
 export const decodeTransactionBatch: ssz.SszDecode<readonly OfferedTransaction[]> = (bytes) => {
-  const parts = splitBatch(bytes)
+  const parts = splitBatchIntoTransactions(bytes)
   return parts === undefined ? BATCH.decode(bytes) : ok(parts)
 }
 
@@ -45,7 +45,7 @@ export const decodeTransactionBatch: ssz.SszDecode<readonly OfferedTransaction[]
  * of `transactions` has one chunk (an encoded transaction) for each id that the peer knows. The response of
  * `offered` has batches of transactions, with their accelerators.
  */
-export const IDS: MessageCodec<readonly Uint8Array[]> = message(
+export const IDS: MessageCodec<readonly Uint8Array[]> = defineMessageCodec(
   'list of ids',
   ssz.listOf(ssz.BYTES32, limits.MAX_IDS_PER_REQUEST),
 )
@@ -68,7 +68,7 @@ const OUTCOME: ssz.SszSchema<SubmitOutcome> = ssz.container({
 })
 
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
-export const OUTCOMES: MessageCodec<readonly SubmitOutcome[]> = message(
+export const OUTCOMES: MessageCodec<readonly SubmitOutcome[]> = defineMessageCodec(
   'list of outcomes',
   // Nearly all outcomes in a list are the same object, so cache that object's conversion to SSZ.
   ssz.listOf({ ...OUTCOME, toSsz: memoize(OUTCOME.toSsz) }, limits.MAX_BATCH_TRANSACTIONS),

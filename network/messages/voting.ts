@@ -3,7 +3,7 @@
  */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { type MessageCodec, message } from './codec.ts'
+import { defineMessageCodec, type MessageCodec } from './codec.ts'
 import { UUID_TEXT } from './queries.ts'
 import { ACCELERATOR, type OfferedTransaction } from './transactions.ts'
 
@@ -23,7 +23,7 @@ const VOTER = ssz.container<VoterRequest>({
   credential: ssz.BYTES32,
   wantsOffices: ssz.BOOLEAN,
 })
-export const VOTER_REQUEST: MessageCodec<VoterRequest> = message('voter request', VOTER)
+export const VOTER_REQUEST: MessageCodec<VoterRequest> = defineMessageCodec('voter request', VOTER)
 export const encodeVoterRequest: ssz.SszEncode<VoterRequest> = VOTER_REQUEST.encode
 export const decodeVoterRequest: ssz.SszDecode<VoterRequest> = VOTER_REQUEST.decode
 
@@ -39,7 +39,7 @@ export interface CastRequest extends OfferedTransaction {
   readonly waitMs: number
 }
 
-export const CAST_REQUEST: MessageCodec<CastRequest> = message('cast request', {
+export const CAST_REQUEST: MessageCodec<CastRequest> = defineMessageCodec('cast request', {
   reuseBytes: true,
   ...ssz.container<CastRequest>({
     uuid: UUID_TEXT,
@@ -73,7 +73,7 @@ export interface WatchRequest {
   readonly voter?: VoterRequest | undefined
 }
 
-export const WATCH_REQUEST: MessageCodec<WatchRequest> = message(
+export const WATCH_REQUEST: MessageCodec<WatchRequest> = defineMessageCodec(
   'watch request',
   ssz.container({
     subjects: ssz.listOf(ssz.textUpTo(limits.MAX_UUID_BYTES), limits.MAX_WATCHED_SUBJECTS),
@@ -95,7 +95,7 @@ export interface WatchResponse {
   readonly isComplete: boolean
 }
 
-export const CHANGES: MessageCodec<WatchResponse> = message(
+export const CHANGES: MessageCodec<WatchResponse> = defineMessageCodec(
   'list of changes',
   ssz.container({
     height: ssz.SAFE_UINT64,

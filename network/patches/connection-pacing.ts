@@ -15,8 +15,8 @@ import { CLOSE_TIMEOUT_MS } from '../limits.ts'
 import { hostOf } from '../peers/connection-pruning.ts'
 import { NetworkError } from '../types.ts'
 import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
-import { mergeChunksOfClass } from './merged-chunks.ts'
+import { requireLibp2pInternals } from './internals.ts'
+import { patchByteListToMergeChunks } from './merged-chunks.ts'
 
 interface RawConnection {
   readonly remoteAddr: Multiaddr
@@ -68,16 +68,16 @@ export function pacerOf(connection: object): ConnectionPacer {
  * the handshake.
  */
 export function paceConnection<C extends MessageStream>(connection: C): C {
-  const inside = internalsOf<RawConnection>(connection, 'connection', {
+  const inside = requireLibp2pInternals<RawConnection>(connection, 'connection', {
     remoteAddr: 'object',
     readBuffer: 'object',
     onData: 'function',
   })
-  const web = 'websocket' in connection ? webSocketInternalsOf(connection) : undefined
+  const web = 'websocket' in connection ? requireWebSocketInternals(connection) : undefined
   const socket =
     web?.websocket ??
-    internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
-  mergeChunksOfClass(inside.readBuffer)
+    requireLibp2pInternals<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
+  patchByteListToMergeChunks(inside.readBuffer)
 
   const host = hostOf(inside.remoteAddr)
   let work = 0
@@ -94,7 +94,7 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
     if (work < SLICE_WORK || isWaiting || socket.pause === undefined) return
     isWaiting = true
     socket.pause()
-    if (waitingByHost.size === 0) setImmediate(resumeWaiting)
+    if (waitingByHost.size === 0) setImmediate(resumeWaitingConnections)
     const queue = waitingByHost.get(host) ?? []
     queue.push(resumeReading)
     waitingByHost.set(host, queue)
@@ -113,9 +113,9 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
     // Reset the socket ourselves. The library would use a close code that the WebSocket standard forbids, so
     // the socket would stay open.
     web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
-  } else cutAfterEnd(socket)
+  } else destroySocketAfterHalfClose(socket)
 
-  limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
+  limitNegotiationReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
   pacers.set(connection, {
     isWaiting: () => isWaiting,
     spend,
@@ -127,8 +127,8 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
   return connection
 }
 
-function webSocketInternalsOf(connection: object): WebSocketConnection {
-  return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', {
+function requireWebSocketInternals(connection: object): WebSocketConnection {
+  return requireLibp2pInternals<WebSocketConnection>(connection, 'WebSocket connection', {
     websocket: 'object',
     sendReset: 'function',
   })
@@ -139,14 +139,14 @@ function webSocketInternalsOf(connection: object): WebSocketConnection {
  * tracking the connection at that point. Otherwise, if the peer never reads, the socket and its unsent data
  * would stay forever and count against no limit.
  */
-function cutAfterEnd(socket: Socket): void {
+function destroySocketAfterHalfClose(socket: Socket): void {
   socket.on?.('end', () => {
     const timer = setTimeout(() => socket.destroy?.(), CLOSE_TIMEOUT_MS)
     socket.on?.('close', () => clearTimeout(timer))
   })
 }
 
-function resumeWaiting(): void {
+function resumeWaitingConnections(): void {
   const turns: (() => void)[] = []
   // A host with more waiting connections is put back at the end of the map, where this loop visits it again.
   for (const [host, queue] of waitingByHost) {
@@ -158,7 +158,7 @@ function resumeWaiting(): void {
     if (turns.length === CONNECTIONS_PER_SLICE) break
   }
 
-  if (waitingByHost.size > 0) setImmediate(resumeWaiting)
+  if (waitingByHost.size > 0) setImmediate(resumeWaitingConnections)
   for (const resumeReading of turns) resumeReading()
 }
 
@@ -166,7 +166,7 @@ function resumeWaiting(): void {
  * Ends a protocol negotiation that needs more than `max` replies. Without this limit, multistream-select
  * would answer any number of proposed protocols.
  */
-export function limitReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
+export function limitNegotiationReplies(stream: MessageStream, max: number, isAgreed: () => boolean): void {
   const send = stream.send.bind(stream)
   let replies = 0
   stream.send = (data) => {

@@ -5,16 +5,20 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 export interface DirectDialer {
   dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
 }
 
 export function createDirectDialer(components: object): DirectDialer {
-  const { transportManager } = internalsOf<{ transportManager: DirectDialer }>(components, 'components', {
-    transportManager: { dial: 'function' },
-  })
+  const { transportManager } = requireLibp2pInternals<{ transportManager: DirectDialer }>(
+    components,
+    'components',
+    {
+      transportManager: { dial: 'function' },
+    },
+  )
   // Return a wrapper. If the manager itself were the service, libp2p would start and stop it a second time.
   return { dial: (target, options) => transportManager.dial(target, options) }
 }

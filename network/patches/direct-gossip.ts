@@ -15,7 +15,7 @@ import { assert, fromHex } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../protocol-ids.ts'
 import type { GossipValidators, PeerName } from '../types.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 interface Message {
   readonly topic: string
@@ -43,12 +43,12 @@ interface Routing {
 }
 
 /** Patches a gossipsub service. `validators` returns the current validators. */
-export function gossipDirectly(
+export function enableDirectValidatorGossip(
   service: object,
   networkId: Uint8Array,
   validators: () => GossipValidators,
 ): void {
-  const pubsub = internalsOf<Routing>(service, 'gossipsub', {
+  const pubsub = requireLibp2pInternals<Routing>(service, 'gossipsub', {
     components: { peerId: 'object' },
     peers: 'map',
     streamsOutbound: 'map',
@@ -85,7 +85,9 @@ export function gossipDirectly(
    * must go through the outboxes, which the response to an IWANT does not.
    */
   const isOffered = ({ topic, data }: Message): boolean =>
-    topic === votesTopic ? !validators().isProposal(data) : topic !== blocksTopic && isSmall(data)
+    topic === votesTopic
+      ? !validators().isProposal(data)
+      : topic !== blocksTopic && isSmallGossipPayload(data)
 
   pubsub.addEventListener('gossipsub:heartbeat', () => {
     const others = validatorsOn(votesTopic).length
@@ -99,7 +101,7 @@ export function gossipDirectly(
     return selected
   }
 
-  const offer = createOfferQueue(pubsub, () => validatorsOn(directTopic))
+  const offer = createIHaveBatcher(pubsub, () => validatorsOn(directTopic))
   const forward = pubsub.forwardMessage.bind(pubsub)
   pubsub.forwardMessage = (id, message, from, except = new Set()) => {
     if (!isDirect(from) || !isOffered(message)) return forward(id, message, from, except)
@@ -117,7 +119,7 @@ export function gossipDirectly(
     if (msg.data.length < limits.ANNOUNCED_BYTES) return
     const from = String(propagationSource)
     const areDirect = [from, ...(pubsub.mesh.get(msg.topic) ?? [])].every(isDirect)
-    if (!areDirect || !isSmall(msg.data)) decline(decodeMessageId(msgId), msg.topic, from)
+    if (!areDirect || !isSmallGossipPayload(msg.data)) decline(decodeMessageId(msgId), msg.topic, from)
   })
 
   // Offering all ids to a quarter of the validators would cost the square of their number.
@@ -134,7 +136,7 @@ export function gossipDirectly(
   }
 }
 
-function isSmall(data: Uint8Array): boolean {
+function isSmallGossipPayload(data: Uint8Array): boolean {
   return data.length <= limits.MAX_SMALL_GOSSIP_BYTES
 }
 
@@ -147,7 +149,7 @@ function setSubscription(pubsub: Routing, topic: string, isSubscribed: boolean):
 }
 
 /** Returns a function that collects ids for `OFFER_DELAY_MS`, and then offers them to some of the peers. */
-function createOfferQueue(
+function createIHaveBatcher(
   pubsub: Routing,
   peers: () => readonly PeerName[],
 ): (topic: string, id: string) => void {

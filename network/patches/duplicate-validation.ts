@@ -9,7 +9,7 @@
 import { LruMap } from '../../core/base/index.ts'
 import { MAX_STORED_MESSAGE_IDS } from '../limits.ts'
 import type { IsPersistentPeer, PeerName } from '../types.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 interface Receiving {
   validateReceivedMessage(
@@ -42,13 +42,13 @@ export interface DuplicateValidation {
  * Calls `onCopy` when gossipsub drops a message on `topic` as a duplicate and `isPersistent` is true for the
  * sender. `onCopy` is called at most once for each peer and message.
  */
-export function validateDuplicates(
+export function enableDuplicateValidation(
   service: object,
   topic: string,
   isPersistent: IsPersistentPeer,
   onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
 ): DuplicateValidation {
-  const pubsub = internalsOf<Receiving>(service, 'gossipsub', {
+  const pubsub = requireLibp2pInternals<Receiving>(service, 'gossipsub', {
     validateReceivedMessage: 'function',
     msgIdToStrFn: 'function',
     seenCache: { entries: 'map' },

@@ -12,9 +12,9 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
-import { type ConnectionPacer, limitReplies, pacerOf } from './connection-pacing.ts'
-import { internalsOf } from './internals.ts'
-import { detachChunk, mergeChunksOfClass } from './merged-chunks.ts'
+import { type ConnectionPacer, limitNegotiationReplies, pacerOf } from './connection-pacing.ts'
+import { requireLibp2pInternals } from './internals.ts'
+import { copyChunkOutOfLargerBuffer, patchByteListToMergeChunks } from './merged-chunks.ts'
 
 interface Frame {
   readonly header: { readonly flag: number }
@@ -32,11 +32,13 @@ const LENGTH_AT = 8
 const SYN = 1
 
 /** Creates the stream multiplexer (muxer) for an encrypted connection, and adds the frame limits to it. */
-export function withFrameLimits(
+export function createFrameLimitedMuxer(
   connection: MessageStream,
   create: (connection: MessageStream) => StreamMuxer,
 ): StreamMuxer {
-  const pacer = pacerOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
+  const pacer = pacerOf(
+    requireLibp2pInternals<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream,
+  )
   const resumeReading = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
   // When the connection closes normally, read its buffered frames at once, up to `SLICE_WORK` units of work.
@@ -48,15 +50,15 @@ export function withFrameLimits(
   })
 
   const muxer = create(connection)
-  const inside = internalsOf<Muxer>(muxer, 'yamux', {
+  const inside = requireLibp2pInternals<Muxer>(muxer, 'yamux', {
     decoder: { buffer: 'object', readFrame: 'function' },
     send: 'function',
     onRemoteStream: 'function',
   })
   const { decoder } = inside
-  mergeChunksOfClass(decoder.buffer)
+  patchByteListToMergeChunks(decoder.buffer)
 
-  const isClogged = watchUnsent(inside, connection, pacer)
+  const isClogged = createSendBacklogCheck(inside, connection, pacer)
   const read = decoder.readFrame.bind(decoder)
   // If `readFrame` throws, the muxer cuts the connection.
   decoder.readFrame = () => {
@@ -74,7 +76,7 @@ export function withFrameLimits(
       throw new NetworkError('too-large', 'a frame is larger than any window')
 
     if (frame?.data !== undefined) {
-      const chunks = Array.from(frame.data, detachChunk)
+      const chunks = Array.from(frame.data, copyChunkOutOfLargerBuffer)
       frame.data = new Uint8ArrayList()
       frame.data.appendAll(chunks)
     }
@@ -86,7 +88,9 @@ export function withFrameLimits(
   const open = muxer.createStream.bind(muxer)
   muxer.createStream = async (options) => {
     const stream = await open(options)
-    return options?.protocol?.endsWith('/id/1.0.0') ? limitBytes(stream, limits.MAX_IDENTITY_BYTES) : stream
+    return options?.protocol?.endsWith('/id/1.0.0')
+      ? limitReceivedStreamBytes(stream, limits.MAX_IDENTITY_BYTES)
+      : stream
   }
 
   pacer.establish(() => {
@@ -96,7 +100,11 @@ export function withFrameLimits(
 }
 
 /** Returns a function that tells whether too many frames or bytes are waiting to be sent. */
-function watchUnsent(muxer: Muxer, connection: MessageStream, pacer: ConnectionPacer): () => boolean {
+function createSendBacklogCheck(
+  muxer: Muxer,
+  connection: MessageStream,
+  pacer: ConnectionPacer,
+): () => boolean {
   const unsent = (): number => connection.writeBufferLength + pacer.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0
@@ -122,14 +130,18 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, pacer: ConnectionP
  * that the peer opens.
  */
 function limitRemoteStream(stream: Stream): Stream {
-  limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
+  limitNegotiationReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
   // Limit ping streams, because libp2p's ping handler queues all bytes that it cannot send back yet.
-  return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
+  return limitReceivedStreamBytes(stream, limits.MAX_PING_STREAM_BYTES, () =>
+    stream.protocol.endsWith('/ping/1.0.0'),
+  )
 }
 
 /** Cuts the connection if a stream receives more than `max` bytes while `applies` returns true. */
-function limitBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
-  const inside = internalsOf<{ onData(data: Uint8ArrayList): void }>(stream, 'stream', { onData: 'function' })
+function limitReceivedStreamBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
+  const inside = requireLibp2pInternals<{ onData(data: Uint8ArrayList): void }>(stream, 'stream', {
+    onData: 'function',
+  })
   const onData = inside.onData.bind(inside)
   let received = 0
   inside.onData = (data) => {

@@ -3,7 +3,7 @@
  * their entries. Otherwise, setting the clock back by an hour would make gossipsub drop every repeated vote
  * as a duplicate for that hour.
  */
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 interface Table {
   clear(): void
@@ -26,9 +26,9 @@ const CHECK_MS = 1000
  * Returns a watcher that clears gossipsub's caches when the wall clock is set back. It is active between the
  * calls to `start` and `stop`.
  */
-export function forgetOnClockStep(service: object): { start(): void; stop(): void } {
+export function clearCachesOnClockRollback(service: object): { start(): void; stop(): void } {
   const table = { clear: 'function' } as const
-  const pubsub = internalsOf<Tables>(service, 'gossipsub', {
+  const pubsub = requireLibp2pInternals<Tables>(service, 'gossipsub', {
     seenCache: table,
     publishedMessageIds: table,
     backoff: 'map',

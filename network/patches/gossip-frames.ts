@@ -6,11 +6,11 @@
  * a valid frame, so any peer could stall a node by sending a great many of them.
  */
 import type { Stream } from '@libp2p/interface'
-import { countFields } from '../gossip/gossip-fields.ts'
+import { countGossipFrameFields } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
 import { type FairScheduler, NetworkError, type PeerName } from '../types.ts'
 import { MAX_GOSSIP_UNREAD_CHUNKS } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 type Frames = AsyncIterable<{ subarray(): Uint8Array }>
 
@@ -34,12 +34,12 @@ const MAX_WAITING_STREAMS = 4
  * stream is aborted for a bad frame. A high rate of frames is not penalised, because other peers can make an
  * honest node send many frames, such as IDONTWANT.
  */
-export function meterFrames(
+export function throttleInboundGossipFrames(
   service: object,
   takeTurn: FairScheduler,
   onBroken: (from: PeerName, reason: string) => void,
 ): void {
-  const pubsub = internalsOf<FrameReading>(service, 'gossipsub', {
+  const pubsub = requireLibp2pInternals<FrameReading>(service, 'gossipsub', {
     peers: 'map',
     streamsInbound: 'map',
     createInboundStream: 'function',
@@ -48,7 +48,7 @@ export function meterFrames(
   /** For each peer, the streams that are waiting for a turn. */
   const waiting = new Map<PeerName, Set<Stream>>()
 
-  async function* meterStream(from: PeerName, stream: Stream, frames: Frames): Frames {
+  async function* throttleGossipStream(from: PeerName, stream: Stream, frames: Frames): Frames {
     const abortStream = (reason: string, isFault: boolean): void => {
       stream.abort(new NetworkError('too-large', reason))
       if (isFault) onBroken(from, reason)
@@ -90,9 +90,9 @@ export function meterFrames(
       if (!pubsub.peers.has(from)) return stream.abort(new NetworkError('unreachable', 'the peer has left'))
 
       const bytes = frame.subarray()
-      unread -= prefixBytes(bytes.length) + bytes.length
+      unread -= lengthPrefixSize(bytes.length) + bytes.length
       if (unread === 0) chunks = 0
-      if (countFields(bytes) === undefined)
+      if (countGossipFrameFields(bytes) === undefined)
         return abortStream('a gossip frame is malformed or over its limits', true)
       yield bytes
     }
@@ -105,9 +105,11 @@ export function meterFrames(
     const earlier = pubsub.streamsInbound.get(from)
     const replaced = earlier && rawStreamOf(earlier)
     pubsub.pipePeerReadStream = (_, inbound) => {
-      const { source } = internalsOf<typeof inbound>(inbound, 'gossip stream', { source: 'object' })
+      const { source } = requireLibp2pInternals<typeof inbound>(inbound, 'gossip stream', {
+        source: 'object',
+      })
       // Gossipsub compares this object with the peer's current stream, so it must stay the same one.
-      inbound.source = meterStream(from, stream, source)
+      inbound.source = throttleGossipStream(from, stream, source)
       return read(peer, inbound)
     }
     create(peer, stream)
@@ -118,10 +120,11 @@ export function meterFrames(
 
 /** Returns the libp2p stream inside one of gossipsub's inbound or outbound streams. */
 export function rawStreamOf(stream: object): Stream {
-  return internalsOf<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' }).rawStream
+  return requireLibp2pInternals<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' })
+    .rawStream
 }
 
 /** Returns the size of a frame's length prefix, which is a varint. */
-function prefixBytes(length: number): number {
+function lengthPrefixSize(length: number): number {
   return Math.ceil((32 - Math.clz32(length | 1)) / 7)
 }

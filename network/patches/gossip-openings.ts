@@ -8,7 +8,7 @@
 import type { Connection } from '@libp2p/interface'
 import { GOSSIP_OPENING_TIMEOUT_MS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 type Opener = Pick<Connection, 'newStream'>
 
@@ -21,15 +21,15 @@ interface Opening {
  * Patches gossipsub to open its streams to different peers in parallel. A peer's connections are tried one
  * after the other, because gossipsub keeps only one stream to each peer.
  */
-export function separateOpenings(service: object): void {
-  const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })
+export function openGossipStreamsInParallel(service: object): void {
+  const pubsub = requireLibp2pInternals<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })
   const open = pubsub.createOutboundStream.bind(pubsub)
   const waiting = new Map<PeerName, Set<Opener>>()
 
   const openInTurn = async (peer: object, connections: Set<Opener>): Promise<void> => {
     // The loop also visits connections that are added meanwhile.
     for (const connection of connections) {
-      await open(peer, withTimeLimit(connection))
+      await open(peer, withStreamOpenTimeout(connection))
       connections.delete(connection)
     }
     waiting.delete(String(peer))
@@ -47,7 +47,7 @@ export function separateOpenings(service: object): void {
   }
 }
 
-function withTimeLimit(connection: Opener): Opener {
+function withStreamOpenTimeout(connection: Opener): Opener {
   return {
     newStream: (protocols, options) =>
       connection.newStream(protocols, { ...options, signal: AbortSignal.timeout(GOSSIP_OPENING_TIMEOUT_MS) }),

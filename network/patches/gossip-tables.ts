@@ -7,7 +7,7 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import { NetworkError, type PeerName } from '../types.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 export interface GossipTables {
   readonly peers: ReadonlyMap<PeerName, object>
@@ -29,8 +29,8 @@ export interface GossipTables {
 }
 
 /** Patches a gossipsub service so that its tables of peers and messages stay bounded. */
-export function limitTables(service: object): void {
-  const pubsub = internalsOf<GossipTables>(service, 'gossipsub', {
+export function limitGossipsubTables(service: object): void {
+  const pubsub = requireLibp2pInternals<GossipTables>(service, 'gossipsub', {
     peers: 'map',
     components: { events: 'object' },
     removePeer: 'function',
@@ -44,7 +44,7 @@ export function limitTables(service: object): void {
       deliveryRecords: { records: 'map', queue: { shift: 'function' }, ensureRecord: 'function' },
     },
   })
-  forgetLeavers(pubsub)
+  forgetDisconnectedPeers(pubsub)
   capMessageTables(pubsub)
 }
 
@@ -52,7 +52,7 @@ export function limitTables(service: object): void {
  * Lets only connected peers create entries in gossipsub's tables, and removes the entries that gossipsub
  * would keep after a peer has left.
  */
-function forgetLeavers(pubsub: GossipTables): void {
+function forgetDisconnectedPeers(pubsub: GossipTables): void {
   const { peers, score } = pubsub
   // Remove every peer that disconnects. libp2p notifies gossipsub only about peers that advertise the gossip
   // protocol, and a peer can stop advertising it.

@@ -5,7 +5,7 @@
  */
 import { noise } from '@chainsafe/libp2p-noise'
 import { NetworkError } from '../types.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 /** The first bytes of a protobuf-encoded public key: key type Ed25519, key length 32. */
 const KEY_PREFIX = [0x08, 0x01, 0x12, 0x20]
@@ -31,22 +31,22 @@ export function isEd25519Key(bytes: Uint8Array): boolean {
   return bytes.length === KEY_BYTES && KEY_PREFIX.every((byte, i) => bytes[i] === byte)
 }
 
-/** Returns libp2p's Noise encrypter, patched to end a handshake whose payload fails `isPlainPayload`. */
+/** Returns libp2p's Noise encrypter, patched to end a handshake whose payload fails `isEd25519HandshakePayload`. */
 export function createStrictNoise(): ReturnType<typeof noise> {
   return (components) => {
     const encrypter = noise()(components)
-    const { crypto } = internalsOf<{ crypto: Crypto }>(encrypter, 'noise', {
+    const { crypto } = requireLibp2pInternals<{ crypto: Crypto }>(encrypter, 'noise', {
       crypto: { decrypt: 'function' },
     })
-    return Object.defineProperty(encrypter, 'crypto', { get: () => withPayloadCheck(crypto) })
+    return Object.defineProperty(encrypter, 'crypto', { get: () => withHandshakePayloadCheck(crypto) })
   }
 }
 
-function withPayloadCheck(crypto: Crypto): Crypto {
+function withHandshakePayloadCheck(crypto: Crypto): Crypto {
   let decryptions = 0
   const decrypt: Crypto['decrypt'] = (...values) => {
     const plain = crypto.decrypt(...values)
-    if (++decryptions === PAYLOAD_DECRYPTION && !isPlainPayload(plain.subarray()))
+    if (++decryptions === PAYLOAD_DECRYPTION && !isEd25519HandshakePayload(plain.subarray()))
       throw new NetworkError('malformed', 'the handshake has no Ed25519 key')
     return plain
   }
@@ -57,7 +57,7 @@ function withPayloadCheck(crypto: Crypto): Crypto {
  * Whether a handshake payload is exactly an Ed25519 key, a signature and optional extensions. Each field may
  * occur only once, because a second key would replace the checked one.
  */
-function isPlainPayload(payload: Uint8Array): boolean {
+function isEd25519HandshakePayload(payload: Uint8Array): boolean {
   const key = decodeProtobufField(payload, 0, TAGS.key)
   if (key === undefined || !isEd25519Key(key)) return false
 

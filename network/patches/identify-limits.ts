@@ -7,7 +7,7 @@ import type { Identify } from '@libp2p/identify'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { isEd25519Key } from './handshake.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 /** The fields of a peer's identify message that this host uses. */
 interface Identity {
@@ -24,8 +24,8 @@ interface Service {
  * Makes the identify service drop unsafe fields, and also unused fields such as signed records and observed
  * addresses.
  */
-export function limitIdentities(service: Identify): void {
-  const inside = internalsOf<Service>(service, 'identify', { _identify: 'function' })
+export function trimIdentifyMessages(service: Identify): void {
+  const inside = requireLibp2pInternals<Service>(service, 'identify', { _identify: 'function' })
   const read = inside._identify.bind(inside)
   const isShort = (bytes: Uint8Array): boolean => bytes.length <= MAX_REPORTED_ADDRESS_BYTES
   inside._identify = async (...values) => {

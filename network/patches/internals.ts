@@ -26,22 +26,26 @@ interface AnyMembers {
  * Asserts that `object` has these members, and returns it with their types. `what` names the object in the
  * error.
  */
-export function internalsOf<T extends object>(object: unknown, what: string, members: ExpectedMembers<T>): T {
-  checkMembers(object, what, members as AnyMembers)
+export function requireLibp2pInternals<T extends object>(
+  object: unknown,
+  what: string,
+  members: ExpectedMembers<T>,
+): T {
+  assertObjectProperties(object, what, members as AnyMembers)
   return object as T
 }
 
-function checkMembers(object: unknown, path: string, members: AnyMembers): void {
-  if (kindOf(object) !== 'object') throw createLibp2pChangedError(path, 'object')
+function assertObjectProperties(object: unknown, path: string, members: AnyMembers): void {
+  if (typeNameOf(object) !== 'object') throw createLibp2pChangedError(path, 'object')
   for (const [name, expected] of Object.entries(members)) {
     const value = (object as Record<string, unknown>)[name]
-    if (typeof expected === 'object') checkMembers(value, `${path}.${name}`, expected)
-    else if (expected === 'declared' ? !(name in (object as object)) : kindOf(value) !== expected)
+    if (typeof expected === 'object') assertObjectProperties(value, `${path}.${name}`, expected)
+    else if (expected === 'declared' ? !(name in (object as object)) : typeNameOf(value) !== expected)
       throw createLibp2pChangedError(`${path}.${name}`, expected)
   }
 }
 
-function kindOf(value: unknown): string {
+function typeNameOf(value: unknown): string {
   if (value instanceof Map) return 'map'
   if (Array.isArray(value)) return 'array'
   return value === null ? 'null' : typeof value

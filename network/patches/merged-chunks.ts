@@ -8,7 +8,7 @@
  */
 import { concatAll } from '../../core/base/index.ts'
 import { MERGED_CHUNK_BYTES, UNMERGED_CHUNKS } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 interface List {
   readonly bufs: Uint8Array[]
@@ -21,17 +21,20 @@ const patchedPrototypes = new WeakSet<List>()
  * Patches the class of the list `sample`, so that all its instances merge small chunks. The class is found
  * through an instance because `node_modules` has several copies of it.
  */
-export function mergeChunksOfClass(sample: object): void {
+export function patchByteListToMergeChunks(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
   if (patchedPrototypes.has(prototype)) return
-  const { appendAll } = internalsOf<List>(sample, 'Uint8ArrayList', { bufs: 'array', appendAll: 'function' })
+  const { appendAll } = requireLibp2pInternals<List>(sample, 'Uint8ArrayList', {
+    bufs: 'array',
+    appendAll: 'function',
+  })
   patchedPrototypes.add(prototype)
 
   prototype.appendAll = function (added) {
     const firstNew = Math.max(this.bufs.length, UNMERGED_CHUNKS)
     appendAll.call(this, added)
     if (this.bufs.length <= firstNew) return
-    for (const chunk of this.bufs.splice(firstNew)) pushMerged(this.bufs, chunk)
+    for (const chunk of this.bufs.splice(firstNew)) appendAndMergeChunk(this.bufs, chunk)
   }
 }
 
@@ -39,7 +42,7 @@ export function mergeChunksOfClass(sample: object): void {
  * Appends a chunk and merges it with the preceding chunks. A preceding chunk is included only if it is at
  * most twice as large as the data merged so far. This way each byte is copied fewer than 30 times.
  */
-function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
+function appendAndMergeChunk(chunks: Uint8Array[], chunk: Uint8Array): void {
   let start = chunks.length
   let size = chunk.length
   for (; start > UNMERGED_CHUNKS; start--) {
@@ -47,10 +50,12 @@ function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
     if (before > 2 * size || before + size > MERGED_CHUNK_BYTES) break
     size += before
   }
-  chunks.push(start === chunks.length ? detachChunk(chunk) : concatAll([...chunks.splice(start), chunk]))
+  chunks.push(
+    start === chunks.length ? copyChunkOutOfLargerBuffer(chunk) : concatAll([...chunks.splice(start), chunk]),
+  )
 }
 
 /** Returns the chunk, or a copy if the chunk would keep a much larger buffer alive. */
-export function detachChunk(chunk: Uint8Array): Uint8Array {
+export function copyChunkOutOfLargerBuffer(chunk: Uint8Array): Uint8Array {
   return 2 * chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk
 }

@@ -2,9 +2,9 @@
 
 import type { NewStreamOptions, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
 import { yamux } from '@libp2p/yamux'
-import { withFrameLimits } from './frame-limits.ts'
-import { internalsOf } from './internals.ts'
-import { withWholeFrames } from './whole-frames.ts'
+import { createFrameLimitedMuxer } from './frame-limits.ts'
+import { requireLibp2pInternals } from './internals.ts'
+import { withSingleWritePerFrame } from './whole-frames.ts'
 import { withFewUpdates } from './window-updates.ts'
 
 export interface Muxer {
@@ -14,7 +14,7 @@ export interface Muxer {
 }
 
 export function muxerOf(connection: object): Muxer {
-  return internalsOf<{ muxer: Muxer }>(connection, 'connection', {
+  return requireLibp2pInternals<{ muxer: Muxer }>(connection, 'connection', {
     muxer: { activePing: 'declared', ping: 'function' },
   }).muxer
 }
@@ -24,7 +24,9 @@ export function createMuxerFactory(options: Parameters<typeof yamux>[0]): () => 
     const factory: StreamMuxerFactory = yamux(options)()
     const create = factory.createStreamMuxer.bind(factory)
     factory.createStreamMuxer = (connection) =>
-      withFewUpdates(withEarlyStreams(withFrameLimits(withWholeFrames(connection), create)))
+      withFewUpdates(
+        withOptimisticNegotiation(createFrameLimitedMuxer(withSingleWritePerFrame(connection), create)),
+      )
     return factory
   }
 }
@@ -33,7 +35,7 @@ export function createMuxerFactory(options: Parameters<typeof yamux>[0]): () => 
  * Makes a muxer obey `negotiateFully: false` (see `rpc/early-streams.ts`). It sets the stream's protocol
  * in advance, because libp2p skips negotiation for a stream whose protocol is already set.
  */
-function withEarlyStreams(muxer: StreamMuxer): StreamMuxer {
+function withOptimisticNegotiation(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)
   muxer.createStream = async (options: Parameters<typeof open>[0] & NewStreamOptions = {}) => {
     const stream = await open(options)

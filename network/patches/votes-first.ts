@@ -5,10 +5,10 @@
 import { memoize } from '../../core/base/index.ts'
 import { GossipOutbox, type OutboxMessage } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'
-import { monotonic } from '../tuning.ts'
+import { monotonicNowMs } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
 import { rawStreamOf } from './gossip-frames.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 import { type Muxer, muxerOf } from './muxer.ts'
 
 interface Message {
@@ -40,8 +40,8 @@ interface Connection {
 }
 
 /** Patches a gossipsub service to send the messages of `topic` through each peer's outbox. */
-export function sendVotesFirst(service: object, topic: string): void {
-  const pubsub = internalsOf<Sending>(service, 'gossipsub', {
+export function prioritiseVotesOverBatches(service: object, topic: string): void {
+  const pubsub = requireLibp2pInternals<Sending>(service, 'gossipsub', {
     streamsOutbound: 'map',
     idontwants: 'map',
     components: { connectionManager: { getConnections: 'function' } },
@@ -59,8 +59,8 @@ export function sendVotesFirst(service: object, topic: string): void {
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
     const muxer = connection && muxerOf(connection)
-    const ping = async (): Promise<unknown> => muxer && pingAnew(muxer)
-    return new GossipOutbox({ ping, now: monotonic, setTimer: setBackgroundTimer })
+    const ping = async (): Promise<unknown> => muxer && pingAfterPendingPing(muxer)
+    return new GossipOutbox({ ping, now: monotonicNowMs, setTimer: setBackgroundTimer })
   })
 
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
@@ -77,7 +77,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     if (batch === undefined) return sendToAll(peers, rpc)
     for (const peer of peers) {
       const stream = pubsub.streamsOutbound.get(peer)
-      if (stream !== undefined) outboxOf(stream).publish(toOutboxMessage(peer, rpc, batch))
+      if (stream !== undefined) outboxOf(stream).enqueuePublishedBatch(toOutboxMessage(peer, rpc, batch))
     }
   }
   pubsub.sendRpc = (peer, rpc) => {
@@ -87,7 +87,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     // for.
     if (batch === undefined || batch.data.length < ANNOUNCED_BYTES || stream === undefined)
       return send(peer, rpc)
-    outboxOf(stream).forward(toOutboxMessage(peer, rpc, batch))
+    outboxOf(stream).enqueueForwardedBatch(toOutboxMessage(peer, rpc, batch))
     return true
   }
 }
@@ -96,7 +96,7 @@ export function sendVotesFirst(service: object, topic: string): void {
  * Waits until any pending ping is answered, and then sends a new one. Reusing the pending ping would be
  * wrong: its response says nothing about bytes sent after it, and the round trip would seem too short.
  */
-async function pingAnew(muxer: Muxer): Promise<void> {
+async function pingAfterPendingPing(muxer: Muxer): Promise<void> {
   while (muxer.activePing !== undefined) await muxer.ping()
   await muxer.ping()
 }

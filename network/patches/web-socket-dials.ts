@@ -10,7 +10,7 @@ import { multiaddrToUri } from '@multiformats/multiaddr-to-uri'
 import { WebSocket } from 'ws'
 import { CLOSE_TIMEOUT_MS, FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_FRAME_BYTES } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 const OPTIONS = {
   perMessageDeflate: false,
@@ -19,14 +19,14 @@ const OPTIONS = {
   maxBufferedChunks: MAX_WEBSOCKET_READS,
   closeTimeout: CLOSE_TIMEOUT_MS,
   autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS,
-  finishRequest: sendWithLimit,
+  finishRequest: sendLimitedUpgradeRequest,
 }
 
 /**
  * Sends the upgrade request, and aborts it if the response exceeds `MAX_UPGRADE_BYTES`. Otherwise Node.js
  * would skip any number of empty lines before it.
  */
-function sendWithLimit(request: ClientRequest): void {
+function sendLimitedUpgradeRequest(request: ClientRequest): void {
   request.once('socket', (socket) => {
     const count = (): void => {
       if (socket.bytesRead > MAX_UPGRADE_BYTES) request.destroy(new Error('the answer is too long'))
@@ -50,8 +50,8 @@ interface Transport {
 }
 
 /** Patches a WebSocket transport so that it dials with the `ws` package and applies our limits. */
-export function dialWithLimits(transport: object): void {
-  const inside = internalsOf<Transport>(transport, 'WebSocket transport', {
+export function limitWebSocketDials(transport: object): void {
+  const inside = requireLibp2pInternals<Transport>(transport, 'WebSocket transport', {
     dial: 'function',
     _connect: 'function',
   })

@@ -10,7 +10,7 @@ import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
 import { assert } from '../../core/base/index.ts'
 import type { Libp2pTransports } from '../hosts/libp2p-node.ts'
-import { guardHttp } from '../http/server-limits.ts'
+import { limitHttpSocketsAndRequests } from '../http/server-limits.ts'
 import {
   CLOSE_TIMEOUT_MS,
   MAX_WEBSOCKET_FRAME_BYTES,
@@ -18,8 +18,8 @@ import {
   UPGRADE_TIMEOUT_MS,
 } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
-import { internalsOf } from './internals.ts'
-import { dialWithLimits } from './web-socket-dials.ts'
+import { requireLibp2pInternals } from './internals.ts'
+import { limitWebSocketDials } from './web-socket-dials.ts'
 
 type Transport = ReturnType<Libp2pTransports[number]>
 type Listener = ReturnType<Transport['createListener']>
@@ -49,14 +49,15 @@ export function createLimitedWebSockets(
   return (components) => {
     const transport = create(components)
     const createListener = transport.createListener.bind(transport)
-    transport.createListener = (options) => limitListener(createListener(options), upgradeMs, maxSockets)
-    dialWithLimits(transport)
+    transport.createListener = (options) =>
+      limitWebSocketListener(createListener(options), upgradeMs, maxSockets)
+    limitWebSocketDials(transport)
     return transport
   }
 }
 
-function limitListener(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
-  const inside = internalsOf<WebSocketListener>(listener, 'WebSocket listener', {
+function limitWebSocketListener(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
+  const inside = requireLibp2pInternals<WebSocketListener>(listener, 'WebSocket listener', {
     server: 'object',
     http: 'declared',
     https: 'declared',
@@ -100,8 +101,8 @@ function limitListener(listener: Listener, upgradeMs: number, maxSockets: number
     await listen(address)
     const httpServer = inside.http ?? inside.https
     assert(httpServer !== undefined, 'a listener that listens has an HTTP server')
-    guardHttp(httpServer, maxSockets, server)
-    inside.http?.on('connection', limitHead)
+    limitHttpSocketsAndRequests(httpServer, maxSockets, server)
+    inside.http?.on('connection', limitHttpHeaderBytes)
   }
 
   server.on('connection', (socket) => {
@@ -117,7 +118,7 @@ function limitListener(listener: Listener, upgradeMs: number, maxSockets: number
  * Destroys a socket whose request line and headers exceed `MAX_UPGRADE_BYTES`. Node's own header limit is not
  * enough, because it does not count empty lines and spaces.
  */
-function limitHead(socket: Socket & { readonly parser?: unknown }): void {
+function limitHttpHeaderBytes(socket: Socket & { readonly parser?: unknown }): void {
   const count = (): void => {
     // Stop counting after the upgrade, when Node.js removes the socket's parser.
     if (!socket.parser) socket.off('data', count)

@@ -11,7 +11,7 @@
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { NetworkError } from '../types.ts'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 /** A connection of `@chainsafe/libp2p-noise`. */
 interface Encrypted {
@@ -42,15 +42,15 @@ function decodeFrameLength(data: Uint8ArrayList): number {
 }
 
 /** Patches a connection that has finished its handshake, and returns it. */
-export function withWholeFrames(connection: MessageStream): MessageStream {
-  const encrypted = internalsOf<Encrypted>(connection, 'noise', {
+export function withSingleWritePerFrame(connection: MessageStream): MessageStream {
+  const encrypted = requireLibp2pInternals<Encrypted>(connection, 'noise', {
     stream: 'object',
     decoder: { lengthDecoder: 'function' },
   })
   encrypted.decoder.lengthDecoder = decodeFrameLength
   if ('websocket' in encrypted.stream) return connection
 
-  const stream = internalsOf<Tcp>(encrypted.stream, 'TCP connection', {
+  const stream = requireLibp2pInternals<Tcp>(encrypted.stream, 'TCP connection', {
     socket: { cork: 'function', uncork: 'function' },
     sendData: 'function',
   })

@@ -4,7 +4,7 @@
  * out. This patch sends one when half of the window is used, as other yamux implementations do.
  */
 import type { Stream, StreamMuxer } from '@libp2p/interface'
-import { internalsOf } from './internals.ts'
+import { requireLibp2pInternals } from './internals.ts'
 
 interface Windowed {
   readonly state: number
@@ -31,16 +31,16 @@ const ESTABLISHED = 3
 
 export function withFewUpdates(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)
-  muxer.createStream = async (options) => withHalfWindowUpdates(await open(options))
+  muxer.createStream = async (options) => deferUpdatesUntilHalfWindow(await open(options))
 
-  const remote = internalsOf<Muxer>(muxer, 'yamux', { onRemoteStream: 'function' })
+  const remote = requireLibp2pInternals<Muxer>(muxer, 'yamux', { onRemoteStream: 'function' })
   const opened = remote.onRemoteStream.bind(remote)
-  remote.onRemoteStream = (stream) => opened(withHalfWindowUpdates(stream))
+  remote.onRemoteStream = (stream) => opened(deferUpdatesUntilHalfWindow(stream))
   return muxer
 }
 
-function withHalfWindowUpdates(stream: Stream): Stream {
-  const windowed = internalsOf<Windowed>(stream, 'stream', {
+function deferUpdatesUntilHalfWindow(stream: Stream): Stream {
+  const windowed = requireLibp2pInternals<Windowed>(stream, 'stream', {
     state: 'number',
     recvWindowCapacity: 'number',
     recvWindow: 'number',

@@ -13,7 +13,7 @@
 
 import { MAX_ADDRESSES_PER_PEER, MAX_KNOWN_PEERS } from '../limits.ts'
 import type { PeerName } from '../types.ts'
-import { peerAt } from './addresses.ts'
+import { requirePeerIdInAddress } from './addresses.ts'
 
 export interface AddressBook {
   add(peer: PeerName, address: string): void
@@ -36,7 +36,7 @@ export function createAddressBook(maxPeers: number = MAX_KNOWN_PEERS): AddressBo
     setConfigured: (addresses) => {
       const next = new Map<PeerName, readonly string[]>()
       for (const address of addresses) {
-        const peer = peerAt(address)
+        const peer = requirePeerIdInAddress(address)
         next.set(peer, [...(next.get(peer) ?? []), address])
       }
       configured = next

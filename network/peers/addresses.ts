@@ -14,7 +14,7 @@ export function parseAddress(address: string): Multiaddr {
   }
 }
 
-export function peerOf(address: Multiaddr): PeerName | undefined {
+export function peerIdOfMultiaddr(address: Multiaddr): PeerName | undefined {
   return address.getComponents().findLast(({ name }) => name === 'p2p')?.value
 }
 
@@ -22,8 +22,8 @@ export function peerOf(address: Multiaddr): PeerName | undefined {
  * Returns the peer id at the end of an address. Throws a NetworkError if the address is invalid or has no
  * peer id.
  */
-export function peerAt(address: string): PeerName {
-  const peer = peerOf(parseAddress(address))
+export function requirePeerIdInAddress(address: string): PeerName {
+  const peer = peerIdOfMultiaddr(parseAddress(address))
   if (peer === undefined || toPeerId(peer) === undefined)
     throw new NetworkError('malformed', `${address}: the address of a peer ends in /p2p/PEER`)
   return peer
@@ -36,7 +36,7 @@ const DIALLED = /^(?:(?:ip6zone\/)?(?:ip[46]|dns[46]?)\/tcp(?:\/(?:tls|sni|wss?|
  * Returns the peer id of a dialable address. Undefined if the address is not dialable, or if its peer id is
  * not in canonical form.
  */
-export function usablePeerAt(address: string): PeerName | undefined {
+export function findDialablePeerId(address: string): PeerName | undefined {
   try {
     const parts = multiaddr(address).getComponents()
     const peer = toPeerId(parts.at(-1)?.value ?? '')?.toString()
@@ -51,15 +51,15 @@ export function usablePeerAt(address: string): PeerName | undefined {
  * Returns a validator's dialable addresses. Keeps only the addresses with the same peer id as the first
  * dialable one, so that a validator cannot pose as several peers.
  */
-export function usableAddresses(addresses: readonly string[]): readonly string[] {
-  const peers = addresses.map(usablePeerAt)
+export function selectDialableAddresses(addresses: readonly string[]): readonly string[] {
+  const peers = addresses.map(findDialablePeerId)
   const first = peers.find((peer) => peer !== undefined)
   return addresses.filter((_, i) => first !== undefined && peers[i] === first)
 }
 
 /** Appends a peer id to an address that has none. */
 export function appendPeerId(address: Multiaddr, peer: PeerName): string {
-  return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
+  return peerIdOfMultiaddr(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
 }
 
 export interface SocketAddress {
@@ -71,7 +71,7 @@ export interface SocketAddress {
  * Returns the host and port of a listen address. Undefined if the address is not TCP or WebSockets on an IP
  * address.
  */
-export function listenSocket(address: string): SocketAddress | undefined {
+export function parseListenHostAndPort(address: string): SocketAddress | undefined {
   try {
     const components = multiaddr(address).getComponents()
     const [host, port] = components
@@ -98,7 +98,7 @@ export function isWebSocket(address: string): boolean {
  * Filters out WebSocket addresses, because Node.js works better with TCP. If no address would remain, returns
  * the list unchanged.
  */
-export function withoutWebSockets(addresses: readonly string[]): readonly string[] {
+export function preferNonWebSocketAddresses(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))
   return others.length > 0 ? others : addresses
 }

@@ -10,18 +10,25 @@
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { createDeadline, orAborted, sleep, toAbortError } from '../deadline.ts'
+import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
 import { explainDialError } from '../errors.ts'
 import type { Libp2pOptions } from '../hosts/host.ts'
 import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
-import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
+import { monotonicNowMs, scaleSocketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
-import { appendPeerId, parseAddress, peerAt, peerOf, toPeerId, usablePeerAt } from './addresses.ts'
+import {
+  appendPeerId,
+  findDialablePeerId,
+  parseAddress,
+  peerIdOfMultiaddr,
+  requirePeerIdInAddress,
+  toPeerId,
+} from './addresses.ts'
 import { hostOf, isOpen, pickConnectionToPrune } from './connection-pruning.ts'
-import { createDial, type Dial } from './dials.ts'
+import { createDeduplicatingDialer, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
 import type { PeerScores } from './peer-scoring.ts'
 
@@ -47,12 +54,12 @@ export class ConnectionManager {
 
   constructor(options: ConnectionManagerOptions) {
     this.#options = options
-    this.#dial = createDial(options.node)
+    this.#dial = createDeduplicatingDialer(options.node)
     const { libp2p } = options.node
     libp2p.addEventListener('connection:open', ({ detail }) => {
       // Record only open connections. libp2p reports no disconnect for a connection that closed right after
       // its handshake, so that peer's entry would never be removed.
-      if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
+      if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonicNowMs())
       // Defer the check, because libp2p lists the new connection only after it has sent this event to all
       // listeners.
       queueMicrotask(() => this.#pruneIfFull())
@@ -74,11 +81,11 @@ export class ConnectionManager {
   }
 
   /** Records that a peer was useful just now: it sent a request, a response or new gossip. */
-  noteUseful(peer: PeerName): void {
-    if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
+  recordPeerActivity(peer: PeerName): void {
+    if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonicNowMs())
   }
 
-  closeSilent(connection: Connection): void {
+  closeUnresponsiveConnection(connection: Connection): void {
     this.#options.log('peer is silent, closing', { peer: connection.remotePeer.toString() }, 'debug')
     hangUp(connection, 'the peer is silent')
   }
@@ -115,22 +122,22 @@ export class ConnectionManager {
     if (addresses.length === 0) {
       throw new NetworkError('unreachable', `${peer}: not connected, and no address is known`)
     }
-    return this.open(addresses.map(parseAddress), peer, signal, awaitsIdentity)
+    return this.dialAddresses(addresses.map(parseAddress), peer, signal, awaitsIdentity)
   }
 
   /**
    * Connects to whichever of these addresses answers first. If `awaitsIdentity` is true, also waits until the
    * peer has identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
    */
-  async open(
+  async dialAddresses(
     targets: Multiaddr[],
     what: string,
     signal?: AbortSignal,
     awaitsIdentity: boolean = true,
   ): Promise<Connection> {
     const { book, stopping } = this.#options
-    const named = targets.find((target) => peerOf(target) !== undefined)
-    const peer = named && peerAt(`${named}`)
+    const named = targets.find((target) => peerIdOfMultiaddr(target) !== undefined)
+    const peer = named && requirePeerIdInAddress(`${named}`)
     if (peer !== undefined) this.#assertNotDenied(peer, what)
 
     const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
@@ -163,7 +170,7 @@ export class ConnectionManager {
   }
 
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
-  async watchGossip(): Promise<void> {
+  async watchForBrokenGossipStreams(): Promise<void> {
     const { stopping, tuning, log } = this.#options
     // The peers whose gossip stream was missing at the last check. A stream counts as broken only if it is
     // missing at two checks in a row, because it might still be opening.
@@ -185,18 +192,20 @@ export class ConnectionManager {
     const open = node.libp2p
       .getConnections()
       .filter((connection) => isOpen(connection) && !this.#leaving.has(connection))
-    if (open.length <= (tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS))) return
+    if (open.length <= (tuning?.maxConnections ?? scaleSocketLimit(tuning, limits.MAX_CONNECTIONS))) return
 
     const candidates = open.map((connection) => {
       const peer = connection.remotePeer.toString()
-      const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
+      const usedAt = connection.streams.some(isRequestStream)
+        ? monotonicNowMs()
+        : (this.#usedAt.get(peer) ?? 0)
       const index = this.#connectionsTo(peer).indexOf(connection)
       const isProtected = isPersistent(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
       return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent: isProtected, usedAt }
     })
     const pruned = pickConnectionToPrune(
       candidates,
-      tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
+      tuning?.shareOfHost ?? scaleSocketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
     )
 
     if (pruned === undefined) return
@@ -221,7 +230,7 @@ export class ConnectionManager {
    */
   async waitForIdentity(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
     try {
-      await orAborted(this.#identify(connection), signal)
+      await awaitUnlessAborted(this.#identify(connection), signal)
     } catch (error) {
       if (signal.aborted) throw toAbortError(signal, what)
       throw new NetworkError(
@@ -239,7 +248,7 @@ export class ConnectionManager {
       .identify(connection, { signal: AbortSignal.timeout(limits.IDENTIFY_TIMEOUT_MS) })
       .then(
         (identity) => {
-          if (connection.status === 'open') this.#onMember(connection, identity)
+          if (connection.status === 'open') this.#registerIdentifiedPeer(connection, identity)
           return identity
         },
         (error: unknown) => {
@@ -256,9 +265,9 @@ export class ConnectionManager {
     return result
   }
 
-  #onMember(connection: Connection, identity: IdentifyResult): void {
+  #registerIdentifiedPeer(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    this.#members.set(peer, { peer: buildPeer(identity), identity })
+    this.#members.set(peer, { peer: buildPeerFromIdentify(identity), identity })
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
     if (this.#options.isPersistent(peer)) this.updatePriority(peer)
   }
@@ -277,12 +286,12 @@ export class ConnectionManager {
  * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
  * because the peer can report any text and these addresses are shown to operators.
  */
-function buildPeer({ listenAddrs, connection }: IdentifyResult): Peer {
+function buildPeerFromIdentify({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs
     .slice(0, limits.MAX_ADDRESSES_PER_PEER)
     .map((address) => appendPeerId(address, id))
-    .filter((address) => /^[!-~]{1,512}$/.test(address) && usablePeerAt(address) === id)
+    .filter((address) => /^[!-~]{1,512}$/.test(address) && findDialablePeerId(address) === id)
   const addresses = reported.length > 0 ? reported : [appendPeerId(connection.remoteAddr, id)]
   return { id, addresses, connectedAt: connection.timeline.open }
 }
@@ -297,7 +306,7 @@ function hangUp(connection: Connection, reason: string): void {
 }
 
 /** Whether a stream belongs to a running request. A request may run for minutes. */
-function isRequest({ protocol }: Stream): boolean {
+function isRequestStream({ protocol }: Stream): boolean {
   return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
 }
 

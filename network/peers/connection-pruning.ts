@@ -69,7 +69,7 @@ export interface PendingLimit {
   pass(connection: MultiaddrConnection): void
 }
 
-export function createPendingLimit(perHost: number): PendingLimit {
+export function createPendingConnectionLimit(perHost: number): PendingLimit {
   const waiting = new Map<string, Set<MultiaddrConnection>>()
   const pass = (connection: MultiaddrConnection): void => {
     const host = hostOf(connection.remoteAddr)

@@ -7,10 +7,10 @@
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { createDeadline, orAborted } from '../deadline.ts'
+import { awaitUnlessAborted, createDeadline } from '../deadline.ts'
 import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import { DIAL_TIMEOUT_MS } from '../limits.ts'
-import { peerOf } from './addresses.ts'
+import { peerIdOfMultiaddr } from './addresses.ts'
 
 export type Dial = (target: Multiaddr, signal: AbortSignal) => Promise<Connection>
 
@@ -24,7 +24,7 @@ interface Attempt {
  * Creates the dial function. Concurrent dials to the same address share one attempt, which is cancelled only
  * when all its callers have given up.
  */
-export function createDial({ libp2p, direct }: Libp2pNode): Dial {
+export function createDeduplicatingDialer({ libp2p, direct }: Libp2pNode): Dial {
   const attempts = new Map<string, Attempt>()
   const startAttempt = (target: Multiaddr): Attempt => {
     const cancel = new AbortController()
@@ -39,14 +39,14 @@ export function createDial({ libp2p, direct }: Libp2pNode): Dial {
     const address = `${target}`
     // Use libp2p's queue for two cases that only it handles: resolving /dnsaddr, and finding an existing
     // connection to an address without a peer id.
-    if (peerOf(target) === undefined || address.startsWith('/dnsaddr/'))
+    if (peerIdOfMultiaddr(target) === undefined || address.startsWith('/dnsaddr/'))
       return libp2p.dial(target, { signal })
 
     const attempt = attempts.get(address) ?? startAttempt(target)
     attempts.set(address, attempt)
     attempt.callers++
     try {
-      return await orAborted(attempt.connection, signal)
+      return await awaitUnlessAborted(attempt.connection, signal)
     } finally {
       if (--attempt.callers === 0) {
         attempts.delete(address)

@@ -8,7 +8,7 @@ import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import type { DnsResolvers } from '../hosts/libp2p-node.ts'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
-import { peerOf, usablePeerAt } from './addresses.ts'
+import { findDialablePeerId, peerIdOfMultiaddr } from './addresses.ts'
 
 const PREFIX = 'dnsaddr='
 
@@ -19,9 +19,9 @@ type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (reado
  * Returns a resolver that takes the first few addresses listed under a DNS name, and ignores references to
  * other names.
  */
-export function createDnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): DnsResolvers {
+export function createDnsaddrResolvers(readTexts: ReadTexts = fetchDnsTxtRecords): DnsResolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
-    const peer = peerOf(address)
+    const peer = peerIdOfMultiaddr(address)
     const records = await readTexts(`_dnsaddr.${dnsNameOf(address)}`, options?.signal)
     return records
       .map((strings) => strings.join(''))
@@ -29,7 +29,7 @@ export function createDnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns):
       .filter((text) => peer === undefined || text.endsWith(`/p2p/${peer}`))
       .slice(0, MAX_ADDRESSES_PER_PEER)
       .map((text) => text.slice(PREFIX.length))
-      .filter((text) => usablePeerAt(text) !== undefined)
+      .filter((text) => findDialablePeerId(text) !== undefined)
       .map((text) => multiaddr(text))
       .filter((listed) => dnsNameOf(listed) === undefined)
   }
@@ -40,7 +40,7 @@ function dnsNameOf(address: Multiaddr): string | undefined {
   return address.getComponents().find(({ name }) => name === 'dnsaddr')?.value
 }
 
-async function readTextsFromDns(name: string, signal?: AbortSignal): Promise<string[][]> {
+async function fetchDnsTxtRecords(name: string, signal?: AbortSignal): Promise<string[][]> {
   signal?.throwIfAborted()
   const resolver = new Resolver()
   const cancel = (): void => resolver.cancel()

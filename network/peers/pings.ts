@@ -25,7 +25,11 @@ const CHECKS_BEFORE_PING: number = PING_INTERVAL_MS / SILENCE_CHECK_MS
 const CHECKS_BEFORE_END: number = CHECKS_BEFORE_PING + PING_TIMEOUT_MS / SILENCE_CHECK_MS
 
 /** Checks all connections every SILENCE_CHECK_MS. Returns a function that stops the checks. */
-function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
+function watchForSilentConnections<C extends object>({
+  connections,
+  ping,
+  onSilent,
+}: Pinging<C>): () => void {
   const silences = new WeakMap<C, number>()
   const pinged = new WeakSet<C>()
   const checkSilence = (connection: C): void => {
@@ -46,14 +50,14 @@ function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging
 }
 
 /** Pings all peers of a node. Records the ping times in the metric that libp2p's own monitor would use. */
-export function watchPeers(libp2p: Libp2p, onSilent: (connection: Connection) => void): () => void {
+export function startPingingPeers(libp2p: Libp2p, onSilent: (connection: Connection) => void): () => void {
   const times = libp2p.metrics?.registerMetricGroup('libp2p_connection_monitor_ping_time_milliseconds')
   let average: number | undefined
   const onAnswer = (roundTripMs: number): void => {
     average = average === undefined ? roundTripMs : 0.9 * average + 0.1 * roundTripMs
     times?.update({ success: roundTripMs, successMovingAverage: average })
   }
-  return watchSilence({
+  return watchForSilentConnections({
     connections: () => libp2p.getConnections().filter(isOpen),
     ping: (connection) => ping(connection, onAnswer),
     onSilent,

@@ -16,7 +16,7 @@ interface Socket {
  * happens only if that host has at least two more sockets than the new socket's host. Otherwise the new
  * socket is closed.
  */
-export function shareSockets(
+export function limitSocketsFairlyByHost(
   server: { on(event: 'connection', listener: (socket: Socket) => void): unknown },
   max: number,
 ): void {

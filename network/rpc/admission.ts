@@ -11,7 +11,7 @@
 
 import type { ProtocolLimits } from '../protocol-limits.ts'
 import { type IsPersistentPeer, NetworkError, type PeerName, type RequestHandler } from '../types.ts'
-import { displace, type SlotHolder } from './request-slots.ts'
+import { evictRequestOfBusiestHost, type SlotHolder } from './request-slots.ts'
 
 export interface RequestAdmission {
   enter(peer: PeerName, holder?: SlotHolder): boolean
@@ -37,7 +37,7 @@ export function createAdmission(
 
       const ofStrangers = occupied.filter((slot) => !isPersistent(slot.peer))
       if (!isPersistent(peer) && ofStrangers.length >= limits.streams) {
-        const freed = displace(ofStrangers, holder.host)
+        const freed = evictRequestOfBusiestHost(ofStrangers, holder.host)
         if (freed === undefined) return false
         slots.delete(freed)
       }
@@ -52,7 +52,7 @@ export function createAdmission(
   }
 }
 
-export const refuseBusy: RequestHandler = () => ({
+export const rejectRequestAsBusy: RequestHandler = () => ({
   [Symbol.asyncIterator]: () => ({
     next: () =>
       Promise.reject(new NetworkError('refused', 'busy: too many requests at once, try again later')),

@@ -11,7 +11,7 @@ const LATER = Symbol('later')
  * Yields the source's bytes, combined into chunks of about GATHERED_BYTES. Waits at most one turn of the
  * event loop for more bytes.
  */
-export async function* coalesce(
+export async function* coalesceSmallChunks(
   source: AsyncIterable<Uint8Array | Uint8ArrayList>,
 ): AsyncGenerator<Uint8ArrayList> {
   const iterator = source[Symbol.asyncIterator]()

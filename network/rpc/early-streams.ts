@@ -17,12 +17,12 @@ const VERSION = '/multistream/1.0.0'
 
 /**
  * The option that makes libp2p skip the protocol negotiation. The caller must begin the stream with the
- * frames of {@link encodeProtocolChoice}.
+ * frames of {@link encodeMultistreamProposal}.
  */
 export const EARLY: Pick<NewStreamOptions, 'negotiateFully'> = { negotiateFully: false }
 
 /** Returns the frames with which an early stream begins. */
-export function encodeProtocolChoice(protocol: string): readonly Uint8Array[] {
+export function encodeMultistreamProposal(protocol: string): readonly Uint8Array[] {
   return [VERSION, protocol].map((line) => utf8(`${line}\n`))
 }
 
@@ -30,7 +30,7 @@ export function encodeProtocolChoice(protocol: string): readonly Uint8Array[] {
  * Reads the peer's agreement to the protocol, calls `onAgreed`, and then yields the remaining frames. Throws
  * a NetworkError if the peer does not agree.
  */
-export async function* skipAgreement(
+export async function* consumeMultistreamReply(
   frames: AsyncIterable<Uint8Array>,
   protocol: string,
   what: string,

@@ -12,10 +12,10 @@ import type { Uint8ArrayList } from 'uint8arraylist'
 import { createDeadlineFactory, toAbortError } from '../deadline.ts'
 import type { TunedLimits } from '../tuning.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
-import { coalesce } from './coalesce.ts'
-import { encodeProtocolChoice, skipAgreement } from './early-streams.ts'
+import { coalesceSmallChunks } from './coalesce.ts'
+import { consumeMultistreamReply, encodeMultistreamProposal } from './early-streams.ts'
 import { encodeResponse, maxFrameBytes, readResponse } from './response-frames.ts'
-import { receiveBytes, send } from './stream-bytes.ts'
+import { receiveBytes, writeChunksToStream } from './stream-bytes.ts'
 
 /** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
 const MAX_PREFIX_BYTES = 4
@@ -63,14 +63,14 @@ export async function* sendRequest(
 
     stream = opened
     const { signal } = deadline
-    // Must listen before the request is sent, because the whole response may arrive before `send` returns.
+    // Must listen before the request is sent, because the whole response may arrive before `writeChunksToStream` returns.
     const frames = receiveFrames(stream, maxFrameBytes(limits), signal)
-    await send(stream, encode([...encodeProtocolChoice(protocol), request]), signal)
+    await writeChunksToStream(stream, encode([...encodeMultistreamProposal(protocol), request]), signal)
 
     // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
     // lose the request if the stream closes before that.
     const close = (): Promise<void> => opened.close({ signal })
-    yield* readResponse(skipAgreement(frames, protocol, what, close), limits, deadline)
+    yield* readResponse(consumeMultistreamReply(frames, protocol, what, close), limits, deadline)
   } catch (error) {
     throw asFramingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
@@ -115,8 +115,8 @@ export async function handleRequest(stream: Stream, served: ServedProtocol): Pro
     await pipe(
       encodeResponse(handler(from, request, signal), limits, deadline, served.onFailure),
       (frames) => encode(frames),
-      coalesce,
-      (bytes) => send(stream, bytes, signal, deadline.restart),
+      coalesceSmallChunks,
+      (bytes) => writeChunksToStream(stream, bytes, signal, deadline.restart),
     )
     await stream.close({ signal })
   } catch (error) {

@@ -52,7 +52,7 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
    * ends its newest request, and returns that request. If the busiest host has at most one request more than
    * `host`, ends nothing and returns undefined. So a host never loses its only request.
    */
-  displace(host: string): T | undefined {
+  evictRequestOfBusiestHost(host: string): T | undefined {
     if (this.#hostsByCount.length <= (this.#byHost.get(host)?.length ?? 0) + 1) return undefined
 
     const [busiest] = this.#hostsByCount.at(-1) ?? []
@@ -63,9 +63,12 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
   }
 }
 
-/** Like {@link RequestSlots.displace}, for a few requests that are kept elsewhere. */
-export function displace<T extends SlotHolder>(holders: Iterable<T>, host: string): T | undefined {
+/** Like {@link RequestSlots.evictRequestOfBusiestHost}, for a few requests that are kept elsewhere. */
+export function evictRequestOfBusiestHost<T extends SlotHolder>(
+  holders: Iterable<T>,
+  host: string,
+): T | undefined {
   const slots = new RequestSlots<T>()
   for (const holder of holders) slots.add(holder)
-  return slots.displace(host)
+  return slots.evictRequestOfBusiestHost(host)
 }

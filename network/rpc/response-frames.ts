@@ -6,7 +6,7 @@
  * - 2: the request is refused, and a human-readable reason follows. A busy peer's reason begins with "busy"
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
-import { type RestartableDeadline, untilAborted } from '../deadline.ts'
+import { iterateUntilAborted, type RestartableDeadline } from '../deadline.ts'
 import { MAX_DETAIL_BYTES } from '../limits.ts'
 import { truncateDetail } from '../messages/transactions.ts'
 import type { ProtocolLimits } from '../protocol-limits.ts'
@@ -24,7 +24,7 @@ export function maxFrameBytes(limits: ProtocolLimits): number {
  * Returns a function that says whether the next chunk still belongs to a response. It returns false if a list
  * must be cut short there, and throws if another answer exceeds its limits.
  */
-function createSizeCheck(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
+function createResponseSizeCheck(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
   let count = 0
   let total = 0
   return ({ length }) => {
@@ -50,12 +50,12 @@ export interface WholeResponse {
 }
 
 /** Like {@link encodeResponse}, for a response in memory. Returns each frame in parts, to save a copy. */
-export function encodeWholeResponse(
+export function encodeBufferedResponse(
   response: WholeResponse,
   limits: ProtocolLimits,
 ): readonly (readonly Uint8Array[])[] {
   const frames: (readonly Uint8Array[])[] = []
-  const fits = createSizeCheck(limits)
+  const fits = createResponseSizeCheck(limits)
   try {
     for (const chunk of response.chunks) {
       if (!fits(chunk)) break
@@ -78,9 +78,9 @@ export async function* encodeResponse(
   deadline: RestartableDeadline,
   onError: (error: unknown) => void,
 ): AsyncGenerator<Uint8Array> {
-  const fits = createSizeCheck(limits)
+  const fits = createResponseSizeCheck(limits)
   try {
-    for await (const chunk of untilAborted(chunks, deadline.signal)) {
+    for await (const chunk of iterateUntilAborted(chunks, deadline.signal)) {
       if (!fits(chunk)) break
       yield concat(CHUNK, chunk)
       deadline.restart()
@@ -103,7 +103,7 @@ export async function* readResponse(
 ): AsyncGenerator<Uint8Array> {
   let count = 0
   let total = 0
-  for await (const frame of untilAborted(frames, deadline.signal)) {
+  for await (const frame of iterateUntilAborted(frames, deadline.signal)) {
     deadline.pause()
     const body = frame.subarray(1)
     switch (frame[0]) {
@@ -147,7 +147,7 @@ function toPrintableText(bytes: Uint8Array): string {
  * and before sending it. One turn is not enough, because any wait ends a turn. Producing a chunk may wait for
  * the disk, and sending it may wait for the peer to read.
  */
-export async function* scheduleChunks(
+export async function* yieldChunksInFairTurns(
   response: () => AsyncIterable<Uint8Array>,
   takeTurn: () => Promise<void>,
 ): AsyncGenerator<Uint8Array> {

@@ -7,7 +7,7 @@
  */
 import type { Stream, StreamCloseEvent, StreamMessageEvent } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { orAborted } from '../deadline.ts'
+import { awaitUnlessAborted } from '../deadline.ts'
 import { READ_AHEAD_BYTES } from '../limits.ts'
 
 type Bytes = Uint8Array | Uint8ArrayList
@@ -47,7 +47,7 @@ export function receiveBytes(stream: Stream, signal: AbortSignal): AsyncGenerato
   stream.addEventListener('remoteCloseWrite', onRemoteEnd)
   stream.addEventListener('end', onEnd)
   stream.addEventListener('close', onClose)
-  return yieldArrivals(stream, queue, state, signal, () => {
+  return yieldReceivedBytes(stream, queue, state, signal, () => {
     stream.removeEventListener('message', onMessage)
     stream.removeEventListener('remoteCloseWrite', onRemoteEnd)
     stream.removeEventListener('end', onEnd)
@@ -73,14 +73,14 @@ function pauseIfFull(stream: Stream, queue: Uint8ArrayList): void {
  * `stream.resume` has returned, because that call ends by telling the sender to continue. An earlier pause
  * would not stop the sender, and the stream's buffer would overflow.
  */
-function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
+function resumePausedStream(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   state.isResuming = true
   stream.resume()
   state.isResuming = false
   pauseIfFull(stream, queue)
 }
 
-async function* yieldArrivals(
+async function* yieldReceivedBytes(
   stream: Stream,
   queue: Uint8ArrayList,
   state: Arrivals,
@@ -90,7 +90,7 @@ async function* yieldArrivals(
   try {
     while (true) {
       // A paused stream may still hold its last bytes, so resume it before checking whether it has ended.
-      if (queue.length === 0 && stream.readStatus === 'paused') resume(stream, queue, state)
+      if (queue.length === 0 && stream.readStatus === 'paused') resumePausedStream(stream, queue, state)
       const [next] = queue
       if (next !== undefined) {
         queue.consume(next.byteLength)
@@ -101,7 +101,7 @@ async function* yieldArrivals(
         if (state.isClosedByPeer) return
         throw new Error('the connection was closed')
       } else {
-        await orAborted(
+        await awaitUnlessAborted(
           new Promise<void>((resolve) => {
             state.wake = resolve
           }),
@@ -115,7 +115,7 @@ async function* yieldArrivals(
 }
 
 /** Sends all chunks, and waits whenever the stream's buffer is full. Calls `onSent` after each chunk. */
-export async function send(
+export async function writeChunksToStream(
   stream: Stream,
   source: AsyncIterable<Bytes> | Iterable<Bytes>,
   signal: AbortSignal,
@@ -137,7 +137,7 @@ function waitForDrain(stream: Stream, signal: AbortSignal): Promise<void> {
     stream.addEventListener('close', onClose)
     if (stream.status !== 'open') reject(new Error('the stream was closed'))
   })
-  return orAborted(wait, signal).finally(() => {
+  return awaitUnlessAborted(wait, signal).finally(() => {
     stream.removeEventListener('drain', onDrain)
     stream.removeEventListener('close', onClose)
   })

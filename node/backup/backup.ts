@@ -16,28 +16,34 @@ import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/inde
 import { mergeStoredTurnouts } from '../chain/migration.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
-import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, requireNotBackup } from '../home/home.ts'
-import { type HomeNotes, loadNote, type NotedBackup, saveNote } from '../home/notes.ts'
+import {
+  BACKUP_MANIFEST,
+  dataPaths,
+  pathExists,
+  readHomeWithOptionalGenesis,
+  requireNotBackup,
+} from '../home/home.ts'
+import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
 import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
 import { isEmptyDirectory } from '../repair/check-data.ts'
-import { checkHome, listDamageOfCopy } from '../repair/check-home.ts'
+import { checkHome, listBackupDamage } from '../repair/check-home.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
-import { createDirectory } from '../system/files/durable-writes.ts'
-import { nodeError } from '../system/process/lifetime.ts'
-import { takeInventory } from './inventory.ts'
+import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
+import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
+import { listFilesToBackUp } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
   type BackupManifest,
-  copyInto,
-  encodeManifest,
-  hashIn,
-  loadManifest,
-  requireRoom,
+  copyFileKeepingTimes,
+  encodeBackupManifest,
+  findFileHashInManifest,
+  loadBackupManifest,
+  requireDiskSpace,
   syncAndHashFiles,
-  syncKnownTables,
+  syncAndListUnchangedTables,
 } from './manifest.ts'
-import { loadDirectoryIds } from './presence.ts'
+import { loadAncestorDirectoryIds } from './presence.ts'
 import { deleteOldBackups } from './rotation.ts'
 
 interface BackupOptions {
@@ -78,18 +84,23 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   await requireNotBackup(home)
 
   try {
-    const made = await copyHome(options)
+    const made = await createVerifiedHomeCopy(options)
     const place = resolve(out)
-    const noted = { at, height: made.manifest.height, place, directoryIds: await loadDirectoryIds(place) }
+    const noted = {
+      at,
+      height: made.manifest.height,
+      place,
+      directoryIds: await loadAncestorDirectoryIds(place),
+    }
     await updateBackupNote(home, async (before) => ({
-      ...(await addBackupToNote(before, made, noted)),
+      ...(await buildNoteAfterBackup(before, made, noted)),
       verified: made.history?.present,
     }))
 
     const rotates = keep !== undefined && made.missingKeys.length === 0
     return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
-    const failure = nodeError(error)
+    const failure = toNodeErrorWithAdvice(error)
     const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
     await updateBackupNote(home, async (before) => ({
       ...before,
@@ -99,7 +110,7 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   }
 }
 
-async function addBackupToNote(
+async function buildNoteAfterBackup(
   { good, keyless }: HomeNotes['backup'],
   { manifest, missingKeys }: Omit<Backup, 'deleted'>,
   made: NotedBackup,
@@ -107,10 +118,12 @@ async function addBackupToNote(
   // If the home has lost its chain, only the older note shows `repair` that the home is not new.
   const chooseNoted = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
 
-  const older = good && (await loadManifest(good.place).catch(() => undefined))
+  const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
   const hasLostKey =
     missingKeys.length > 0 &&
-    older?.files.some(({ path }) => path.startsWith('keys/') && hashIn(manifest, path) === undefined)
+    older?.files.some(
+      ({ path }) => path.startsWith('keys/') && findFileHashInManifest(manifest, path) === undefined,
+    )
   if (hasLostKey) return { good, keyless: chooseNoted(keyless) }
   return { good: chooseNoted(good), keyless: made.height === 0 ? keyless : undefined }
 }
@@ -120,26 +133,28 @@ async function updateBackupNote(
   home: string,
   update: (before: HomeNotes['backup']) => Promise<HomeNotes['backup']>,
 ): Promise<void> {
-  if (!(await exists(join(home, 'keys')))) return
-  await saveNote(home, 'backup', await update((await loadNote(home, 'backup')) ?? {})).catch(() => undefined)
+  if (!(await pathExists(join(home, 'keys')))) return
+  await saveHomeNote(home, 'backup', await update((await loadHomeNote(home, 'backup')) ?? {})).catch(
+    () => undefined,
+  )
 }
 
-async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
+async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
   const { out, passphrase, onHeight } = options
-  const home = await readAnyHome(options.home)
-  const { paths, skipped } = await takeInventory(home, passphrase?.file ? [out, passphrase.file] : [out])
+  const home = await readHomeWithOptionalGenesis(options.home)
+  const { paths, skipped } = await listFilesToBackUp(home, passphrase?.file ? [out, passphrase.file] : [out])
 
-  return createDirectory(out, 'file-exists', async (draft) => {
+  return createDirectoryAtomically(out, 'file-exists', async (draft) => {
     for (const path of paths)
-      await copyInto(draft, home.directory, path).catch(async (error: unknown) => {
+      await copyFileKeepingTimes(draft, home.directory, path).catch(async (error: unknown) => {
         // The running node may have removed the file.
-        if (await exists(join(home.directory, path))) throw error
+        if (await pathExists(join(home.directory, path))) throw error
       })
-    await copyChain(draft, options)
+    await copyChainDatabase(draft, options)
 
-    const { verified, good } = (await loadNote(home.directory, 'backup')) ?? {}
-    const older = good && (await loadManifest(good.place).catch(() => undefined))
-    const tables = older ? await syncKnownTables(draft, older) : []
+    const { verified, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
+    const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
+    const tables = older ? await syncAndListUnchangedTables(draft, older) : []
     const since = {
       verified,
       soundTables: new Set(tables.map(({ path }) => basename(path))),
@@ -157,7 +172,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
     await (store && count === 0 ? mergeStoredTurnouts(store).finally(close) : close())
 
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
-    const [damage] = listDamageOfCopy(checked)
+    const [damage] = listBackupDamage(checked)
     if (damage !== undefined) throw createDamagedCopyError(withHomePaths(damage), options)
     const { isLocked, faults, trust } = checked.files
     if (isLocked && options.keep !== undefined)
@@ -183,7 +198,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       release: options.release,
       files: await syncAndHashFiles(draft, undefined, tables),
     }
-    await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeManifest(manifest))
+    await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeBackupManifest(manifest))
     const { history } = checked.chain
     return {
       manifest,
@@ -204,19 +219,19 @@ function createDamagedCopyError(what: string, { home, out }: BackupOptions): Nod
   )
 }
 
-async function copyChain(draft: string, options: BackupOptions): Promise<void> {
+async function copyChainDatabase(draft: string, options: BackupOptions): Promise<void> {
   const paths = dataPaths(options.home)
   if (await isEmptyDirectory(paths.database)) return
 
   let total = 0
-  await removeStaleStaging(paths.data)
+  await removeStaleStagingDirectories(paths.data)
   await copyLevelDatabase({
     from: paths.database,
     staging: join(paths.data, `${STAGING}${process.pid}`),
     to: dataPaths(draft).database,
     onSize: async (bytes) => {
       total = bytes
-      await requireRoom(draft, bytes)
+      await requireDiskSpace(draft, bytes)
     },
     onCopied: (bytes) => options.onProgress?.(bytes, total),
   }).catch((error: unknown) => {
@@ -232,15 +247,15 @@ const STAGING = 'backup-'
  * Removes the staging directories that were left behind when a backup process was killed. Otherwise their
  * links to LevelDB's table files would take up disk space after LevelDB has deleted those files.
  */
-async function removeStaleStaging(data: string): Promise<void> {
+async function removeStaleStagingDirectories(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN
-    if (Number.isSafeInteger(pid) && !isRunning(pid))
+    if (Number.isSafeInteger(pid) && !isProcessRunning(pid))
       await rm(join(data, name), { recursive: true, force: true })
   }
 }
 
-function isRunning(pid: number): boolean {
+function isProcessRunning(pid: number): boolean {
   try {
     return process.kill(pid, 0)
   } catch (error) {

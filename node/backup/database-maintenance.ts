@@ -6,7 +6,7 @@ import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from '../../core/base/index.ts'
-import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
+import { decodeHeaderOf, elections, loadStateWithoutEndedLists } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   checkLevelTables,
@@ -19,8 +19,8 @@ import {
 } from '../../storage/index.ts'
 import { mergeStoredTurnouts, openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
-import { dataPaths, exists, type PublicHome } from '../home/home.ts'
-import { nodeError } from '../system/process/lifetime.ts'
+import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
+import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
 
 export interface DatabaseFigures {
   readonly bytes: number
@@ -40,15 +40,17 @@ const DAY_MS = 86_400_000
 const GROWTH_DAYS = 30
 
 export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
-  return withDatabase(home, async (database) => {
+  return withHomeDatabase(home, async (database) => {
     const store = await openStoredChain(database, home.networkId)
-    const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
+    const state = await loadStateWithoutEndedLists(home.genesis, home.networkId, (range) =>
+      store.stateEntries(range),
+    )
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
 
     const records = elections(state.value)
-    const bytes = await measureSizeOnDisk(home)
+    const bytes = await measureDatabaseSizeOnDisk(home)
     const kinds = await measureSizesByKind(database)
-    const growth = await estimateGrowth(database, store, bytes, kinds.blocks)
+    const growth = await estimateDatabaseGrowth(database, store, bytes, kinds.blocks)
     const figures = {
       bytes,
       kinds,
@@ -68,21 +70,21 @@ export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
 export async function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
-  const before = await measureSizeOnDisk(home)
-  await withDatabase(home, async (database) => {
+  const before = await measureDatabaseSizeOnDisk(home)
+  await withHomeDatabase(home, async (database) => {
     await mergeStoredTurnouts(await openStoredChain(database, home.networkId))
     await database.compact()
   })
-  return { before, after: await measureSizeOnDisk(home) }
+  return { before, after: await measureDatabaseSizeOnDisk(home) }
 }
 
-async function withDatabase<T>(
+async function withHomeDatabase<T>(
   home: PublicHome,
   use: (database: Database & DatabaseMaintenance) => Promise<T>,
 ): Promise<T> {
   const path = dataPaths(home.directory).database
   try {
-    if (!(await exists(path)))
+    if (!(await pathExists(path)))
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
     await checkLevelTables(path)
     const database = await openLevelDatabase(path)
@@ -92,15 +94,15 @@ async function withDatabase<T>(
       await database.close()
     }
   } catch (error) {
-    throw nodeError(error, home.directory)
+    throw toNodeErrorWithAdvice(error, home.directory)
   }
 }
 
 /** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
-async function measureSizeOnDisk({ directory }: PublicHome): Promise<number> {
+async function measureDatabaseSizeOnDisk({ directory }: PublicHome): Promise<number> {
   const path = dataPaths(directory).database
   try {
-    if (!(await exists(path))) return 0
+    if (!(await pathExists(path))) return 0
     let bytes = 0
     for (const name of await readdir(path))
       bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
@@ -118,7 +120,7 @@ async function measureSizeOnDisk({ directory }: PublicHome): Promise<number> {
  * Estimates how fast the database grows, assuming that its total size is proportional to the size of the
  * blocks.
  */
-async function estimateGrowth(
+async function estimateDatabaseGrowth(
   database: DatabaseMaintenance,
   store: ChainStore,
   bytes: number,

@@ -4,12 +4,12 @@
  */
 import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
-import { BACKUP_MANIFEST, exists, type HomeOfNoNetwork } from '../home/home.ts'
+import { BACKUP_MANIFEST, type HomeOfNoNetwork, pathExists } from '../home/home.ts'
 import { NOTE_FILES } from '../home/notes.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { ALLOWED_PATH, WAITING_PATH } from '../home/trustee-decryptions.ts'
 import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
-import { isInside } from './manifest.ts'
+import { isAllowedBackupPath } from './manifest.ts'
 
 /** Files that are true only for the present run. A restored trustee must ask its operator again. */
 const TRANSIENT = ['data', 'node.log', 'node.pid', WAITING_PATH, ALLOWED_PATH, ...Object.values(NOTE_FILES)]
@@ -33,7 +33,7 @@ export function listFilesInSettings({ httpTokenFile, pages }: NodeSettings): rea
 }
 
 /** Lists a home's files, without those in `excluded`, which may also name directories. */
-export async function takeInventory(
+export async function listFilesToBackUp(
   { directory, settings }: HomeOfNoNetwork,
   excluded: readonly string[],
 ): Promise<BackupInventory> {
@@ -49,10 +49,12 @@ export async function takeInventory(
     // Otherwise the home's owner could make root copy any file into the backup.
     const mayFollow = isNeeded && (process.geteuid?.() !== 0 || stats?.uid === owner)
     const isUsable =
-      isInside(path) && (!isLinked || mayFollow) && (ESSENTIAL.test(path) || (await canRead(full)))
+      isAllowedBackupPath(path) &&
+      (!isLinked || mayFollow) &&
+      (ESSENTIAL.test(path) || (await canReadFile(full)))
     if (isUsable && stats?.isFile()) paths.add(path)
     else if (!isUsable || !stats?.isDirectory()) skipped.add(path)
-    else if (!(await exists(join(full, BACKUP_MANIFEST)))) await visitFolder(path, isLinked)
+    else if (!(await pathExists(join(full, BACKUP_MANIFEST)))) await visitFolder(path, isLinked)
   }
 
   const visitFolder = async (folder: string, isLinked: boolean): Promise<void> => {
@@ -70,7 +72,7 @@ export async function takeInventory(
 }
 
 /** Opens the file, because `access` would judge by root's rights while root works as the owner. */
-function canRead(path: string): Promise<boolean> {
+function canReadFile(path: string): Promise<boolean> {
   return open(path, constants.O_RDONLY | constants.O_NONBLOCK).then(
     (file) => file.close().then(() => true),
     () => false,

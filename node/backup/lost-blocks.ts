@@ -13,8 +13,8 @@ import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
 import type { CheckedDatabase } from '../repair/check-data.ts'
 import { checkHome } from '../repair/check-home.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
-import { loadManifest } from './manifest.ts'
-import { unpackBackup } from './restore.ts'
+import { loadBackupManifest } from './manifest.ts'
+import { copyAndVerifyBackup } from './restore.ts'
 
 interface Options {
   readonly home: string
@@ -28,13 +28,13 @@ interface Options {
  * Replaces the damaged blocks of a stopped home by those of a backup, and returns their heights. Replaces
  * none if the backup has another chain. Rejects with `backup-invalid` if it is damaged.
  */
-export async function takeLostBlocks({
+export async function restoreDamagedBlocks({
   home,
   backup,
   onHeight,
   agrees,
 }: Options): Promise<readonly number[]> {
-  const manifest = await loadManifest(backup)
+  const manifest = await loadBackupManifest(backup)
   const { chain } = await checkHome(home, { onHeight }).catch(throwNodeError)
 
   let draft: string | undefined
@@ -44,11 +44,12 @@ export async function takeLostBlocks({
 
     draft = await mkdtemp(join(dataPaths(home).data, 'unpacked-'))
     const options = onHeight === undefined ? { backup } : { backup, onHeight }
-    saved = (await unpackBackup(manifest, draft, options)).chain
-    const heights = await findLostHeights(chain.store, saved)
+    saved = (await copyAndVerifyBackup(manifest, draft, options)).chain
+    const heights = await findRestorableHeights(chain.store, saved)
     if (heights.length === 0 || !(await agrees(heights))) return []
 
-    for (const height of heights) await chain.store.replace(height, await loadSavedBlock(saved.store, height))
+    for (const height of heights)
+      await chain.store.replaceBlock(height, await loadBackupBlock(saved.store, height))
     return heights
   } finally {
     await saved?.close()
@@ -58,7 +59,7 @@ export async function takeLostBlocks({
 }
 
 /** Lists the heights at which only the backup has a sound block. Lists none if the chains differ. */
-async function findLostHeights(
+async function findRestorableHeights(
   homeStore: ChainStore,
   { store, sets }: CheckedDatabase,
 ): Promise<readonly number[]> {
@@ -67,8 +68,8 @@ async function findLostHeights(
   const lost: number[] = []
   let shared = 0
   for (let height = 1; height <= Math.min(homeStore.height(), store.height()); height++) {
-    const saved = await loadSavedBlock(store, height)
-    const stored = await loadUnlessDamaged(homeStore, height)
+    const saved = await loadBackupBlock(store, height)
+    const stored = await loadBlockUnlessDamaged(homeStore, height)
     const isSame = stored !== undefined && equalBytes(stored.block, saved.block)
     if (isSame) shared++
     if (isSame && equalBytes(stored.certificate, saved.certificate)) continue
@@ -80,13 +81,13 @@ async function findLostHeights(
   return shared === 0 ? [] : lost
 }
 
-async function loadSavedBlock(store: ChainStore | undefined, height: number): Promise<CertifiedBlock> {
+async function loadBackupBlock(store: ChainStore | undefined, height: number): Promise<CertifiedBlock> {
   const block = await store?.loadBlock(height)
   assert(block !== undefined, 'a checked backup has every block')
   return block
 }
 
-function loadUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {
+function loadBlockUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {
   return store.loadBlock(height).catch((error: unknown) => {
     if (findDamageMessage(error) === undefined) throw error
     return undefined

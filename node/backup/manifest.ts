@@ -20,9 +20,9 @@ import {
   utf8,
 } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { BACKUP_MANIFEST, exists } from '../home/home.ts'
+import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
-import { asCaller } from '../home/owner.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { syncDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
@@ -57,7 +57,7 @@ export interface BackupManifest extends ChainHead {
 
 const HASH: z.ZodType<string> = z.string().refine((text) => fromHex(text, 32) !== undefined)
 const FILE: z.ZodType<BackupFile> = z.strictObject({
-  path: z.string().refine(isInside),
+  path: z.string().refine(isAllowedBackupPath),
   bytes: z.int().nonnegative(),
   sha256: HASH,
 })
@@ -76,7 +76,7 @@ const MANIFEST: z.ZodType<BackupManifest> = z.strictObject({
     .refine((files) => new Set(files.map(({ path }) => path)).size === files.length),
 })
 
-export function encodeManifest({ files, ...fields }: BackupManifest): Uint8Array {
+export function encodeBackupManifest({ files, ...fields }: BackupManifest): Uint8Array {
   const lines = files.map((file) => `    ${JSON.stringify(file)}`).join(',\n')
   const head = JSON.stringify(fields, null, 2).replace(/\n\}$/, '')
   return utf8(`${head},\n  "files": [\n${lines}\n  ]\n}\n`)
@@ -86,7 +86,9 @@ export function encodeManifest({ files, ...fields }: BackupManifest): Uint8Array
  * Decodes a manifest. Refuses it if one of its paths leads outside the backup, or points to the validator's
  * WAL or last-signed record.
  */
-export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, CodedError<'backup-invalid'>> {
+export function decodeBackupManifest(
+  bytes: Uint8Array,
+): Result<BackupManifest, CodedError<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
     return refuse('backup-invalid', `${BACKUP_MANIFEST} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
   const manifest = MANIFEST.safeParse(fromJson(bytes))
@@ -99,9 +101,9 @@ export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, CodedE
 }
 
 /** Loads the manifest of a backup. Fails with `backup-invalid`. */
-export async function loadManifest(backup: string): Promise<BackupManifest> {
+export async function loadBackupManifest(backup: string): Promise<BackupManifest> {
   const path = join(backup, BACKUP_MANIFEST)
-  const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
+  const file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
     throw createInvalidBackupError(
       `there is no ${path}: a backup is the directory that psephos backup made`,
       error,
@@ -111,7 +113,7 @@ export async function loadManifest(backup: string): Promise<BackupManifest> {
   try {
     if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
       throw createInvalidBackupError(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
-    const manifest = decodeManifest(new Uint8Array(await file.readFile()))
+    const manifest = decodeBackupManifest(new Uint8Array(await file.readFile()))
     if (!manifest.ok) throw createInvalidBackupError(manifest.error.detail)
     return manifest.value
   } finally {
@@ -124,7 +126,7 @@ export function createInvalidBackupError(what: string, cause?: unknown): NodeErr
 }
 
 /** Returns the SHA-256 that a manifest lists for a file, or undefined if the backup lacks the file. */
-export function hashIn({ files }: BackupManifest, path: string): string | undefined {
+export function findFileHashInManifest({ files }: BackupManifest, path: string): string | undefined {
   return files.find((file) => file.path === path)?.sha256
 }
 
@@ -132,7 +134,7 @@ export function hashIn({ files }: BackupManifest, path: string): string | undefi
  * Whether a backup may contain this path. The path must be normalised and relative. Inside `data/` only the
  * database is allowed, because the WAL and the last-signed record must not be copied.
  */
-export function isInside(path: string): boolean {
+export function isAllowedBackupPath(path: string): boolean {
   const parts = path.split('/')
   if (parts.some((part) => part === '' || part === '.' || part === '..' || /[\\\p{C}]/u.test(part)))
     return false
@@ -140,7 +142,7 @@ export function isInside(path: string): boolean {
 }
 
 /** Copies a file with its time, by which `../repair/compare-backup.ts` tells an edit from damage. */
-export async function copyInto(to: string, from: string, path: string): Promise<void> {
+export async function copyFileKeepingTimes(to: string, from: string, path: string): Promise<void> {
   const copy = join(to, path)
   const { atime, mtime } = await stat(join(from, path))
   await mkdir(dirname(copy), { recursive: true, mode: 0o700 })
@@ -154,14 +156,14 @@ export async function copyInto(to: string, from: string, path: string): Promise<
  * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB
  * never rewrites a table.
  */
-export async function syncKnownTables(
+export async function syncAndListUnchangedTables(
   directory: string,
   older: BackupManifest,
 ): Promise<readonly BackupFile[]> {
   const unchanged: BackupFile[] = []
   for (const file of older.files) {
     const path = join(directory, file.path)
-    if (!/^data\/chain\/\d+\.ldb$/.test(file.path) || !(await exists(path))) continue
+    if (!/^data\/chain\/\d+\.ldb$/.test(file.path) || !(await pathExists(path))) continue
     if ((await syncAndHashFile(path, undefined)).sha256 === file.sha256) unchanged.push(file)
   }
   return unchanged
@@ -214,7 +216,7 @@ async function syncAndHashFile(
 }
 
 /** Fails with `disk-full` if the directory's disk has less room than `bytes` plus `BACKUP_SLACK_BYTES`. */
-export async function requireRoom(directory: string, bytes: number): Promise<void> {
+export async function requireDiskSpace(directory: string, bytes: number): Promise<void> {
   const { bavail, bsize } = await statfs(directory)
   const [free, needed] = [bavail * bsize, bytes + BACKUP_SLACK_BYTES]
   if (free < needed)

@@ -20,13 +20,13 @@ const LOCAL_TYPES: readonly number[] = [0xef53, 0x58465342, 0x9123683e, 0x2fc12f
 const searches = new Map<string, Promise<boolean>>()
 
 /** Reads the ids of a backup's directory and its ancestors on that disk, the deepest first. Never rejects. */
-export async function loadDirectoryIds(place: string): Promise<readonly string[]> {
+export async function loadAncestorDirectoryIds(place: string): Promise<readonly string[]> {
   const ids: string[] = []
   try {
     if (!LOCAL_TYPES.includes((await statfs(place)).type)) return ids
     const { dev } = await stat(place)
     for (let path = place; (await stat(path)).dev === dev; path = dirname(path)) {
-      ids.push(await loadId(path))
+      ids.push(await loadDirectoryId(path))
       if (path === dirname(path)) break
     }
     return ids
@@ -57,23 +57,23 @@ export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise
 
 async function detectBackupRemoval(place: string, ids: readonly string[]): Promise<boolean> {
   let path = join(place, BACKUP_MANIFEST)
-  if ((await unlessMissing(stat(path))) !== undefined) return false
+  if ((await ignoreMissingFile(stat(path))) !== undefined) return false
 
   for (const id of ids) {
     path = dirname(path)
-    const found = await unlessMissing(loadId(path))
+    const found = await ignoreMissingFile(loadDirectoryId(path))
     if (found !== undefined) return found === id
   }
   return false
 }
 
 /** The id leaves out the device's number, which can change at a boot. */
-async function loadId(directory: string): Promise<string> {
+async function loadDirectoryId(directory: string): Promise<string> {
   const { ino, birthtimeNs } = await stat(directory, { bigint: true })
   return `${ino} ${birthtimeNs}`
 }
 
-function unlessMissing<T>(read: Promise<T>): Promise<T | undefined> {
+function ignoreMissingFile<T>(read: Promise<T>): Promise<T | undefined> {
   return read.catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined
     throw error

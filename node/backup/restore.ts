@@ -9,26 +9,26 @@
 import { dirname, join, resolve } from 'node:path'
 import { assert, toHex } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles } from '../home/home.ts'
+import { BACKUP_MANIFEST, dataPaths, homeKeyFiles, pathExists } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
-import { openDecryptions } from '../home/trustee-decryptions.ts'
-import { adviceFor, type RepairAdvice } from '../repair/advice.ts'
+import { openDecryptionRecords } from '../home/trustee-decryptions.ts'
+import { buildRepairAdvice, type RepairAdvice } from '../repair/advice.ts'
 import type { OnHeight } from '../repair/check-chain.ts'
-import { type CheckedHome, checkHome, listDamageOfCopy } from '../repair/check-home.ts'
+import { type CheckedHome, checkHome, listBackupDamage } from '../repair/check-home.ts'
 import { findNodeAhead, planRepair } from '../repair/plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from '../repair/repair-context.ts'
-import { markRestored } from '../repair/restored-home.ts'
-import { createDirectory } from '../system/files/durable-writes.ts'
+import { markHomeRestored } from '../repair/restored-home.ts'
+import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
 import {
   type BackupManifest,
-  copyInto,
+  copyFileKeepingTimes,
   createInvalidBackupError,
-  loadManifest,
-  requireRoom,
+  loadBackupManifest,
+  requireDiskSpace,
   syncAndHashFiles,
 } from './manifest.ts'
-import { listBackups, listDatedPaths } from './rotation.ts'
+import { listBackups, listDatedBackupPaths } from './rotation.ts'
 
 interface UnpackOptions {
   readonly backup: string
@@ -64,24 +64,24 @@ export interface RestoredHome {
  * what is wrong.
  */
 export async function restoreHome(options: RestoreOptions): Promise<RestoredHome> {
-  const listed = await loadManifest(options.backup).catch(async (error: unknown) => {
-    const [newest] = await listDatedPaths(options.backup)
+  const listed = await loadBackupManifest(options.backup).catch(async (error: unknown) => {
+    const [newest] = await listDatedBackupPaths(options.backup)
     if (newest === undefined) throw error
     const text = `${options.backup} is a folder of backups: name one of them. The newest is ${newest}`
     throw new NodeError('backup-invalid', text, error)
   })
 
-  const manifest = options.withoutChain ? withoutChain(listed) : listed
-  return createDirectory(options.home, 'file-exists', async (draft) => {
-    const checked = await unpackBackup(manifest, draft, options)
-    return finishRestoredHome(manifest, checked, options).finally(checked.chain.close)
+  const manifest = options.withoutChain ? omitChainFromManifest(listed) : listed
+  return createDirectoryAtomically(options.home, 'file-exists', async (draft) => {
+    const checked = await copyAndVerifyBackup(manifest, draft, options)
+    return markRestoredAndPlanRecovery(manifest, checked, options).finally(checked.chain.close)
   }).catch(throwNodeError)
 }
 
-const isOfChain = (path: string): boolean => path.startsWith('data/')
+const isChainDatabasePath = (path: string): boolean => path.startsWith('data/')
 
-function withoutChain(manifest: BackupManifest): BackupManifest {
-  const files = manifest.files.filter(({ path }) => !isOfChain(path))
+function omitChainFromManifest(manifest: BackupManifest): BackupManifest {
+  const files = manifest.files.filter(({ path }) => !isChainDatabasePath(path))
   return { ...manifest, height: 0, blockId: manifest.network, files }
 }
 
@@ -89,16 +89,16 @@ function withoutChain(manifest: BackupManifest): BackupManifest {
  * Copies a backup into an empty directory, and checks all of it there, because opening a database changes its
  * files. Fails with `backup-invalid` or `disk-full`. The caller must close the chain.
  */
-export async function unpackBackup(
+export async function copyAndVerifyBackup(
   manifest: BackupManifest,
   draft: string,
   { backup, onProgress, onHeight }: UnpackOptions,
 ): Promise<CheckedHome> {
   const total = manifest.files.reduce((sum, { bytes }) => sum + bytes, 0)
-  await requireRoom(draft, total)
+  await requireDiskSpace(draft, total)
 
   for (const { path } of manifest.files)
-    await copyInto(draft, backup, path).catch((error: NodeJS.ErrnoException) => {
+    await copyFileKeepingTimes(draft, backup, path).catch((error: NodeJS.ErrnoException) => {
       // An unreadable file is reported below, with the changed ones.
       if (error.code === 'ENOSPC') throw error
     })
@@ -113,15 +113,15 @@ export async function unpackBackup(
   const wrong = manifest.files
     .filter(({ path, sha256 }) => hashes.get(path) !== sha256)
     .map(({ path }) => path)
-  const first = wrong.find((path) => !isOfChain(path)) ?? wrong[0]
+  const first = wrong.find((path) => !isChainDatabasePath(path)) ?? wrong[0]
   if (first !== undefined) {
     const what = hashes.has(first) ? 'was changed after the backup' : 'is missing or cannot be read'
-    throw createRestoreError(`${join(backup, first)} ${what}`, isOfChain(first))
+    throw createRestoreError(`${join(backup, first)} ${what}`, isChainDatabasePath(first))
   }
 
   const checked = await checkHome(draft, { onHeight })
-  const [damage, ...more] = listDamageOfCopy(checked)
-  const what = damage?.replaceAll(draft, backup) ?? findContradiction(manifest, checked)
+  const [damage, ...more] = listBackupDamage(checked)
+  const what = damage?.replaceAll(draft, backup) ?? findManifestMismatch(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
   throw createRestoreError(what, checked.chain.count > 0 && more.length === 0)
@@ -133,7 +133,7 @@ function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }
 
-function findContradiction(manifest: BackupManifest, { files, chain }: CheckedHome): string | undefined {
+function findManifestMismatch(manifest: BackupManifest, { files, chain }: CheckedHome): string | undefined {
   const network = files.trust === undefined ? null : toHex(files.trust.networkId)
   const blockId = chain.state === undefined ? network : toHex(chain.state.head.id)
   if (network !== manifest.network)
@@ -142,18 +142,18 @@ function findContradiction(manifest: BackupManifest, { files, chain }: CheckedHo
   return `its chain ends with block ${chain.height}, and ${BACKUP_MANIFEST} names another last block`
 }
 
-async function finishRestoredHome(
+async function markRestoredAndPlanRecovery(
   manifest: BackupManifest,
   checked: CheckedHome,
   options: RestoreOptions,
 ): Promise<RestoredHome> {
   const { directory: draft, files, members } = checked
-  if (await exists(homeKeyFiles(draft).trusteeSeed.path))
-    await openDecryptions(draft).markRestored(options.now)
+  if (await pathExists(homeKeyFiles(draft).trusteeSeed.path))
+    await openDecryptionRecords(draft).markRestored(options.now)
   // Mark the home as restored even if the backup has no chain, because the original home may have voted after
   // the backup was made.
   if (files.hasValidatorKey)
-    await markRestored(
+    await markHomeRestored(
       dataPaths(draft),
       `Restored from a backup of ${manifest.madeAt}, height ${manifest.height}.`,
     )
@@ -178,5 +178,5 @@ async function finishRestoredHome(
 
   const canAsk = (findNodeAhead(context)?.validators.length ?? members.count) > 1
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
-  return { ...restored, vote, advice: adviceFor(planRepair(context), context) }
+  return { ...restored, vote, advice: buildRepairAdvice(planRepair(context), context) }
 }

@@ -2,17 +2,17 @@
 import { readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { MAX_BACKUP_MS } from './limits.ts'
-import { type BackupManifest, hashIn, loadManifest } from './manifest.ts'
+import { type BackupManifest, findFileHashInManifest, loadBackupManifest } from './manifest.ts'
 
 const DATED = /^\d{4}-\d\d-\d\dT\d{6}Z$/
 
 /** Returns a name such as `2027-01-31T030000Z`. Such names sort by time. */
-export function formatDatedName(time: number): string {
+export function formatDatedBackupName(time: number): string {
   return `${new Date(time).toISOString().slice(0, 19).replaceAll(':', '')}Z`
 }
 
 /** Lists the paths in a folder that have dated names, the newest first. */
-export async function listDatedPaths(folder: string): Promise<readonly string[]> {
+export async function listDatedBackupPaths(folder: string): Promise<readonly string[]> {
   const names = (await readdir(folder).catch(() => [])).filter((name) => DATED.test(name))
   return names
     .sort()
@@ -25,11 +25,12 @@ export async function listBackups(
   folder: string,
   sample: BackupManifest,
 ): Promise<readonly { readonly place: string; readonly height: number }[]> {
-  const peerId = hashIn(sample, 'peer-id')
+  const peerId = findFileHashInManifest(sample, 'peer-id')
   const backups = []
-  for (const place of await listDatedPaths(folder)) {
-    const manifest = await loadManifest(place).catch(() => undefined)
-    const isOwn = manifest !== undefined && peerId !== undefined && hashIn(manifest, 'peer-id') === peerId
+  for (const place of await listDatedBackupPaths(folder)) {
+    const manifest = await loadBackupManifest(place).catch(() => undefined)
+    const isOwn =
+      manifest !== undefined && peerId !== undefined && findFileHashInManifest(manifest, 'peer-id') === peerId
     if (isOwn) backups.push({ place, height: manifest.height })
   }
   return backups
@@ -46,7 +47,7 @@ export async function deleteOldBackups(
 ): Promise<readonly string[]> {
   const now = Date.parse(made.madeAt)
   const others = (await listBackups(folder, made)).filter(
-    ({ place }) => place !== join(folder, formatDatedName(now)),
+    ({ place }) => place !== join(folder, formatDatedBackupName(now)),
   )
   const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)
   for (const { place } of old) {
@@ -57,7 +58,7 @@ export async function deleteOldBackups(
 
   for (const name of await readdir(folder)) {
     const [date = '', rest] = name.split('.new-')
-    if (rest !== undefined && DATED.test(date) && date < formatDatedName(now - MAX_BACKUP_MS))
+    if (rest !== undefined && DATED.test(date) && date < formatDatedBackupName(now - MAX_BACKUP_MS))
       await rm(join(folder, name), { recursive: true, force: true })
   }
   return old.map(({ place }) => place)

@@ -28,9 +28,9 @@ import {
   verifyCertifiedBlock,
 } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { linkAbort } from '../system/linked-abort.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep, type Timer } from '../system/time/clock.ts'
-import { type FetchRange, planFetches } from './fetch-plan.ts'
+import { type FetchRange, planBlockRequests } from './fetch-plan.ts'
 import {
   BLOCKS_TIMEOUT_MS,
   PENALTY_BAD_BLOCK,
@@ -115,7 +115,7 @@ export class BlockFetcher {
    * are ignored, because a faulty validator can choose both freely.
    */
   get isBehind(): boolean {
-    if (this.#hasAllProven()) this.#isBehind = false
+    if (this.#hasImportedAllProven()) this.#isBehind = false
     return this.#isBehind
   }
 
@@ -140,10 +140,10 @@ export class BlockFetcher {
           void task.then(() => tasks.delete(task))
         }
 
-        const blocks = this.#importableBlocks()
+        const blocks = this.#listImportableBlocks()
         if (blocks[0] !== undefined) {
           await commitFetchedBlocks(blocks, this.#dependencies)
-          this.#noteProgress(blocks[0].height)
+          this.#noteWhetherBehind(blocks[0].height)
           onChange()
           logProgress()
           await clock.pause()
@@ -166,7 +166,7 @@ export class BlockFetcher {
   }
 
   /** Returns the arrived blocks that follow the chain's last block without a gap, but at most one batch. */
-  #importableBlocks(): readonly ProvenBlock[] {
+  #listImportableBlocks(): readonly ProvenBlock[] {
     const first = this.#dependencies.chain.height() + 1
     const blocks: ProvenBlock[] = []
     for (let height = first; height < first + SYNC_BATCH_BLOCKS; height++) {
@@ -177,7 +177,7 @@ export class BlockFetcher {
     return blocks
   }
 
-  #hasAllProven(): boolean {
+  #hasImportedAllProven(): boolean {
     return this.#highestProven <= this.#dependencies.chain.height()
   }
 
@@ -191,7 +191,7 @@ export class BlockFetcher {
    * block does not count as behind. Otherwise a peer could stop the node from voting just by relaying each
    * new block to it.
    */
-  #noteProgress(imported: number): void {
+  #noteWhetherBehind(imported: number): void {
     const { clock } = this.#dependencies
     const isBehind = this.#highestProven > imported + 1
     if (isBehind) this.#isBehind = true
@@ -218,7 +218,8 @@ export class BlockFetcher {
   #planRanges(): readonly FetchRange[] {
     const { chain, clock, peerHeights, transport } = this.#dependencies
     const head = chain.height()
-    if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
+    if (this.#options.validatorSets.isSettledAt(this.#unknownFrom))
+      this.#unknownFrom = Number.POSITIVE_INFINITY
 
     const free = peerHeights.listPeersAbove(head).filter(({ peer }) => !this.#requests.has(peer))
     const isPersistent = ({ peer }: { readonly peer: PeerName }): boolean =>
@@ -228,7 +229,7 @@ export class BlockFetcher {
     const isReliedOn = (range: RangeRequest): boolean =>
       range.from > head + 1 || isPersistent(range) || !free.some(isPersistent)
 
-    return planFetches({
+    return planBlockRequests({
       head,
       end: this.#unknownFrom,
       nowMs: clock.monotonic(),
@@ -243,7 +244,7 @@ export class BlockFetcher {
     const { clock, peerHeights } = this.#dependencies
     const request: RangeRequest = { ...range, sinceMs: clock.monotonic(), done: new AbortController() }
     this.#requests.set(range.peer, request)
-    peerHeights.noteAsked(range.peer)
+    peerHeights.noteBlocksRequested(range.peer)
 
     try {
       await this.#receiveBlocks(request, (block) => this.#bufferBlock(block))
@@ -262,7 +263,7 @@ export class BlockFetcher {
   ): Promise<void> {
     const { clock, transport, peerHeights, logger } = this.#dependencies
     const { peer, to, done } = range
-    const requestEnd = linkAbort(done.signal, signal)
+    const requestEnd = createLinkedAbortController(done.signal, signal)
     const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, requestEnd.abort)
     let timer = startTimer()
     const first = range.from
@@ -274,11 +275,11 @@ export class BlockFetcher {
         timer.cancel()
         timer = startTimer()
 
-        const proven = this.#proveChunk(chunk, range.from)
+        const proven = this.#decodeAndVerifyBlock(chunk, range.from)
         // The error `unknown-set` is not the peer's fault if this node does not yet know the validator set at
         // the requested height. Otherwise the error means that the peer has sent a block from a different
         // height.
-        const isEarly = !this.#options.validatorSets.isCertain(range.from)
+        const isEarly = !this.#options.validatorSets.isSettledAt(range.from)
         if (!proven.ok && proven.error.code === 'unknown-set' && isEarly) {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
           return
@@ -288,7 +289,7 @@ export class BlockFetcher {
           const { code, detail } = proven.error
           logger.warn('a peer sent a wrong block', { peer, height: range.from, code, detail })
           transport.penalise(peer, PENALTY_BAD_BLOCK, `a wrong block: ${code}`)
-          return peerHeights.avoid(peer, SYNC_AVOID_MS)
+          return peerHeights.avoidPeerFor(peer, SYNC_AVOID_MS)
         }
 
         range.from++
@@ -305,15 +306,16 @@ export class BlockFetcher {
       requestEnd.letGo()
     }
 
-    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) peerHeights.noteServed(peer)
+    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS)
+      peerHeights.noteBlocksDelivered(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
-    if (range.from === first) peerHeights.avoid(peer, SYNC_PATIENCE_MS)
+    if (range.from === first) peerHeights.avoidPeerFor(peer, SYNC_PATIENCE_MS)
     // Lower the peer's assumed height only if its response is well below the size limit. A longer answer may
     // have ended because of that limit, and not because the peer has no more blocks.
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) peerHeights.lowerHeight(peer, range.from - 1)
   }
 
-  #proveChunk(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
+  #decodeAndVerifyBlock(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
     const certified = decodeCertifiedBlock(chunk)
     if (!certified.ok) return certified
     const proven = verifyCertifiedBlock(certified.value, this.#options)
@@ -358,7 +360,7 @@ export class BlockFetcher {
       let missing = Math.max(from, chain.height() + 1)
       while (missing < to && this.#arrived.has(missing)) missing++
       if (missing < to || from === to || done.signal.aborted) continue
-      if (clock.monotonic() - sinceMs >= SYNC_HEDGE_MS) peerHeights.avoid(peer, SYNC_AVOID_MS)
+      if (clock.monotonic() - sinceMs >= SYNC_HEDGE_MS) peerHeights.avoidPeerFor(peer, SYNC_AVOID_MS)
       done.abort()
     }
   }

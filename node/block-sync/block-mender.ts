@@ -15,7 +15,7 @@ import {
 import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
-import { linkAbort } from '../system/linked-abort.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep } from '../system/time/clock.ts'
 import { BLOCKS_TIMEOUT_MS, MAX_MEND_PEERS, MEND_RETRY_MS } from './limits.ts'
 import type { PeerHeights } from './peer-heights.ts'
@@ -26,34 +26,34 @@ interface Dependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 
 }
 
 /** Mends blocks until the signal is aborted. Rejects if the disk fails. */
-export async function keepMending(
+export async function keepRefetchingDamagedBlocks(
   options: BlockImportOptions,
   dependencies: Dependencies,
   signal: AbortSignal,
 ): Promise<void> {
   const { blocks, clock } = dependencies
   while (!signal.aborted) {
-    const changed = blocks.nextChange()
-    if (blocks.listDamaged().length === 0) await waitForAbort(changed, signal)
+    const changed = blocks.nextDamageChangeSignal()
+    if (blocks.listDamagedHeights().length === 0) await waitForAbort(changed, signal)
     else {
-      await mendDamagedBlocks(options, dependencies, signal)
+      await refetchDamagedBlocks(options, dependencies, signal)
       await sleep(clock, MEND_RETRY_MS, changed, signal)
     }
   }
 }
 
 /** Asks for each damaged block once. A silent peer is not asked for the further ones. */
-async function mendDamagedBlocks(
+async function refetchDamagedBlocks(
   options: BlockImportOptions,
   dependencies: Dependencies,
   signal: AbortSignal,
 ): Promise<void> {
   const { blocks, peerHeights } = dependencies
   const silentPeers = new Set<PeerName>()
-  for (const height of blocks.listDamaged().toReversed()) {
+  for (const height of blocks.listDamagedHeights().toReversed()) {
     const peers = peerHeights.listPeersAbove(height - 1).filter(({ peer }) => !silentPeers.has(peer))
     if (peers.length === 0 || signal.aborted) continue
-    const id = await blocks.readId(height)
+    const id = await blocks.readExpectedBlockId(height)
     if (id === undefined) continue
 
     for (const { peer } of peers.slice(0, MAX_MEND_PEERS)) {
@@ -63,7 +63,7 @@ async function mendDamagedBlocks(
       // A wrong block gets no penalty, because an older release sends its own damaged blocks unchecked.
       const proven = verifyCertifiedBlock(response, options)
       if (!proven.ok || proven.value.id !== id) continue
-      await blocks.replace(proven.value)
+      await blocks.replaceDamagedBlock(proven.value)
       break
     }
   }
@@ -75,7 +75,7 @@ async function fetchBlock(
   { clock, transport, logger }: Dependencies,
   signal: AbortSignal,
 ): Promise<CertifiedBlock | 'lacking' | 'silent'> {
-  const requestEnd = linkAbort(signal)
+  const requestEnd = createLinkedAbortController(signal)
   const timer = clock.setTimer(BLOCKS_TIMEOUT_MS, requestEnd.abort)
 
   try {
@@ -96,7 +96,7 @@ async function fetchBlock(
 }
 
 function waitForAbort(...signals: readonly AbortSignal[]): Promise<void> {
-  const linked = linkAbort(...signals)
+  const linked = createLinkedAbortController(...signals)
   return new Promise<void>((resolve) => {
     if (linked.signal.aborted) resolve()
     else linked.signal.addEventListener('abort', () => resolve())

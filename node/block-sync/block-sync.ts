@@ -26,10 +26,10 @@ import { decodeStatus, NetworkError, type PeerName } from '../../network/index.t
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import { linkAbort } from '../system/linked-abort.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep, type Timer } from '../system/time/clock.ts'
 import { BlockFetcher } from './block-fetcher.ts'
-import { keepMending } from './block-mender.ts'
+import { keepRefetchingDamagedBlocks } from './block-mender.ts'
 import {
   BLOCKS_TIMEOUT_MS,
   FLOWING_STATUS_INTERVAL_MS,
@@ -95,7 +95,7 @@ export class BlockSync {
   #mayVote = false
   /** Requests in progress for the last block of a peer that has our height but reports a different block. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
-  /** Status requests in progress that `expectBlock` has sent. */
+  /** Status requests in progress that `pollPeersUntilHeight` has sent. */
   readonly #overdueRequests = new Map<PeerName, Promise<void>>()
   #overdueTimer: Timer | undefined
   #waking = new AbortController()
@@ -123,8 +123,8 @@ export class BlockSync {
     this.#fetcher.start()
 
     const dependencies = { ...this.#dependencies, peerHeights: this.#peerHeights }
-    const mending = keepMending(this.#options, dependencies, this.#stopping.signal)
-    this.#loops = [this.#keepPolling(), this.#keepFetching(), mending].map((loop) =>
+    const mending = keepRefetchingDamagedBlocks(this.#options, dependencies, this.#stopping.signal)
+    this.#loops = [this.#keepPollingPeerStatus(), this.#keepFetching(), mending].map((loop) =>
       this.#stopOnFailure(loop),
     )
   }
@@ -162,21 +162,21 @@ export class BlockSync {
    */
   get isProvenBehind(): boolean {
     const { chain } = this.#dependencies
-    if (this.#fetcher.isBehind || chain.isBelowPin()) return true
+    if (this.#fetcher.isBehind || chain.isBelowCheckpoint()) return true
     return this.#fetcher.wasJustBehind && this.#peerHeights.listPeersAbove(chain.height() + 1).length > 0
   }
 
   /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
-  isNode(peer: PeerName): boolean {
-    return this.#peerHeights.hasAnswered(peer)
+  isPeerANode(peer: PeerName): boolean {
+    return this.#peerHeights.hasEverSentStatus(peer)
   }
 
-  nodes(): readonly PeerName[] {
+  listNodePeers(): readonly PeerName[] {
     const peers = this.#dependencies.transport.peers().map(({ id }) => id)
-    return peers.filter((peer) => this.isNode(peer))
+    return peers.filter((peer) => this.isPeerANode(peer))
   }
 
-  heightOf(peer: PeerName): number | undefined {
+  peerHeightOf(peer: PeerName): number | undefined {
     return this.#peerHeights.heightOf(peer)
   }
 
@@ -184,21 +184,21 @@ export class BlockSync {
    * Returns the monotonic time since which a peer has answered every status request, or undefined if it
    * missed the last one.
    */
-  answersSince(peer: PeerName): number | undefined {
-    return this.#peerHeights.answersSince(peer)
+  peerResponsiveSince(peer: PeerName): number | undefined {
+    return this.#peerHeights.peerResponsiveSince(peer)
   }
 
-  clockLeadMs(peer: PeerName): number | undefined {
-    return this.#peerHeights.clockLeadMs(peer)
+  peerClockLeadMs(peer: PeerName): number | undefined {
+    return this.#peerHeights.peerClockLeadMs(peer)
   }
 
   /**
    * Records a peer's claim that a height is final. If this node is missing just one block, it waits briefly
    * for gossip to deliver the block before requesting it.
    */
-  noteHeight(peer: PeerName, height: number): void {
+  notePeerHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
-    if (!this.#peerHeights.noteClaim(peer, height) || height <= chain.height()) return
+    if (!this.#peerHeights.noteClaimedHeight(peer, height) || height <= chain.height()) return
     if (height > chain.height() + 1) this.#wakeFetcher()
 
     this.#graceTimer ??= clock.setTimer(SYNC_GRACE_MS, () => {
@@ -208,8 +208,8 @@ export class BlockSync {
   }
 
   /** Requests a missing final block at once. */
-  wantBlock(height: number): void {
-    this.#peerHeights.noteClaimOfAll(height)
+  requestMissingBlock(height: number): void {
+    this.#peerHeights.assumeAllPeersReached(height)
     this.#wakeFetcher()
   }
 
@@ -219,28 +219,28 @@ export class BlockSync {
    * proposer keeps quiet about it. A validator calls this when it sees a commit vote, because the block
    * cannot be final before then.
    */
-  expectBlock(height: number): void {
+  pollPeersUntilHeight(height: number): void {
     if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined)
-      this.#scheduleOverduePoll(0)
+      this.#scheduleExtraStatusPoll(0)
   }
 
-  #scheduleOverduePoll(turn: number): void {
+  #scheduleExtraStatusPoll(turn: number): void {
     const { clock } = this.#dependencies
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
-      for (const peer of this.#pickPeers(this.nodes(), OVERDUE_STATUS_PEERS, turn))
+      for (const peer of this.#pickPeers(this.listNodePeers(), OVERDUE_STATUS_PEERS, turn))
         this.#runOncePerPeer(this.#overdueRequests, peer, () => this.#fetchStatus(peer))
-      this.#scheduleOverduePoll(turn + 1)
+      this.#scheduleExtraStatusPoll(turn + 1)
     })
   }
 
-  async #keepPolling(): Promise<void> {
+  async #keepPollingPeerStatus(): Promise<void> {
     const { signal } = this.#stopping
     while (!signal.aborted) {
       this.#listener?.onPoll()
       await this.#pollPeers()
 
-      this.#hasAskedEnough ||= this.#hasEnoughAnswers()
+      this.#hasAskedEnough ||= this.#hasEnoughPeerStatuses()
       this.#updateCaughtUp()
       if (this.#isAnyPeerAhead()) this.#wakeFetcher()
 
@@ -267,14 +267,14 @@ export class BlockSync {
     this.#waking.abort()
   }
 
-  #hasEnoughAnswers(): boolean {
+  #hasEnoughPeerStatuses(): boolean {
     const { validatorSets } = this.#options
     const { clock, chain } = this.#dependencies
     const next = chain.height() + 1
-    const answered = this.nodes().length
+    const answered = this.listNodePeers().length
     // An observer needs only one response.
     const needed =
-      validatorSets.selfAt(next) === undefined ? 1 : quorum(validatorSets.at(next).keys.length) - 1
+      validatorSets.ownSeatAt(next) === undefined ? 1 : quorum(validatorSets.at(next).keys.length) - 1
     return answered >= needed || clock.monotonic() - this.#startedAt >= START_WAIT_MS
   }
 
@@ -283,7 +283,7 @@ export class BlockSync {
     if (this.#isStarting && this.#hasAskedEnough)
       this.#isStarting = this.#fetcher.mayBeBehind && this.#isAnyPeerAhead()
 
-    const isBehind = this.#fetcher.isBehind || this.#dependencies.chain.isBelowPin()
+    const isBehind = this.#fetcher.isBehind || this.#dependencies.chain.isBelowCheckpoint()
     const isCaughtUp = !this.#isStarting && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
     const mayVote = isCaughtUp || (hasWaited && this.#hasAskedEnough && !isBehind)
@@ -297,7 +297,7 @@ export class BlockSync {
     this.#isCaughtUp = isCaughtUp
     const height = this.#dependencies.chain.height()
     // A node without peers cannot know whether it has caught up.
-    const level = isCaughtUp && this.nodes().length === 0 ? 'debug' : 'info'
+    const level = isCaughtUp && this.listNodePeers().length === 0 ? 'debug' : 'info'
     this.#dependencies.logger[level](isCaughtUp ? 'caught up' : 'catching up', { height })
   }
 
@@ -323,10 +323,10 @@ export class BlockSync {
     const isPersistent = (peer: PeerName): boolean =>
       this.#dependencies.transport.isPersistent?.(peer) === true
     const groups = [peers.filter(isPersistent), peers.filter((peer) => !isPersistent(peer))]
-    return groups.flatMap((group) => pickInTurn(group, count, turn))
+    return groups.flatMap((group) => pickRoundRobin(group, count, turn))
   }
 
-  #compareHeads(peer: PeerName): void {
+  #startForkCheck(peer: PeerName): void {
     this.#runOncePerPeer(this.#comparisons, peer, () =>
       this.#fetcher.checkForFork(peer, this.#stopping.signal),
     )
@@ -341,7 +341,7 @@ export class BlockSync {
 
   async #fetchStatus(peer: PeerName): Promise<void> {
     const { transport, chain, logger, clock } = this.#dependencies
-    const requestEnd = linkAbort(this.#stopping.signal)
+    const requestEnd = createLinkedAbortController(this.#stopping.signal)
     const timer = clock.setTimer(STATUS_TIMEOUT_MS, requestEnd.abort)
     const askedAt = clock.now()
     const { signal } = requestEnd
@@ -359,15 +359,15 @@ export class BlockSync {
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
         // block to find out.
         if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
-          this.#compareHeads(peer)
+          this.#startForkCheck(peer)
       }
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       // Clients are not logged, because no log may link a client's connection to the arrival of a ballot
       // (T38).
-      if (this.#peerHeights.hasAnswered(peer))
+      if (this.#peerHeights.hasEverSentStatus(peer))
         logger.debug('a peer sent no status', { peer, code: error.code })
-      this.#peerHeights.noteSilence(peer)
+      this.#peerHeights.noteUnansweredPoll(peer)
     } finally {
       timer.cancel()
       requestEnd.letGo()
@@ -376,7 +376,7 @@ export class BlockSync {
 }
 
 /** Picks at most `count` items. Successive turns rotate through the list. */
-function pickInTurn<T>(items: readonly T[], count: number, turn: number): readonly T[] {
+function pickRoundRobin<T>(items: readonly T[], count: number, turn: number): readonly T[] {
   if (items.length <= count) return items
   const first = (turn * count) % items.length
   return [...items.slice(first), ...items.slice(0, first)].slice(0, count)

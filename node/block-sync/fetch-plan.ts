@@ -45,7 +45,7 @@ export interface FetchView {
   readonly heldBytes: number
 }
 
-export function planFetches(view: FetchView): readonly FetchRange[] {
+export function planBlockRequests(view: FetchView): readonly FetchRange[] {
   const { head, underWay, heldBytes } = view
   const free = [...view.free]
   const ranges: FetchRange[] = []

@@ -59,12 +59,12 @@ export class PeerHeights {
   }
 
   /** Whether a peer has ever answered a status request. Nodes answer such requests, and clients do not. */
-  hasAnswered(peer: PeerName): boolean {
+  hasEverSentStatus(peer: PeerName): boolean {
     return this.#recordOf(peer).clockLeadMs !== undefined
   }
 
   /** Returns how far the peer's clock is ahead of ours, if it has sent a status. */
-  clockLeadMs(peer: PeerName): number | undefined {
+  peerClockLeadMs(peer: PeerName): number | undefined {
     return this.#recordOf(peer).clockLeadMs
   }
 
@@ -72,7 +72,7 @@ export class PeerHeights {
    * Returns the time since which the peer has answered every status request, or undefined if it missed the
    * last one.
    */
-  answersSince(peer: PeerName): number | undefined {
+  peerResponsiveSince(peer: PeerName): number | undefined {
     return this.#recordOf(peer).answers?.since
   }
 
@@ -110,24 +110,24 @@ export class PeerHeights {
     })
   }
 
-  noteSilence(peer: PeerName): void {
+  noteUnansweredPoll(peer: PeerName): void {
     const silentUntil = this.#clock.monotonic() + STATUS_SILENCE_MS
-    this.#updateRecord(peer, this.hasAnswered(peer) ? { answers: undefined } : { silentUntil })
+    this.#updateRecord(peer, this.hasEverSentStatus(peer) ? { answers: undefined } : { silentUntil })
   }
 
   /**
    * Records a peer's claim that a height is final. Returns false if the peer has already claimed that height
    * or a higher one.
    */
-  noteClaim(peer: PeerName, height: number): boolean {
+  noteClaimedHeight(peer: PeerName, height: number): boolean {
     if (height <= this.#recordOf(peer).height) return false
     this.#updateRecord(peer, { height })
     return true
   }
 
   /** Assumes that every connected peer has reached this height, which a quorum has finalised. */
-  noteClaimOfAll(height: number): void {
-    for (const peer of this.#connectedPeers()) this.noteClaim(peer, height)
+  assumeAllPeersReached(height: number): void {
+    for (const peer of this.#connectedPeers()) this.noteClaimedHeight(peer, height)
   }
 
   /** Lowers a peer's recorded height to the height of the last block that it has delivered. */
@@ -135,15 +135,15 @@ export class PeerHeights {
     this.#updateRecord(peer, { height: Math.min(height, this.#recordOf(peer).height) })
   }
 
-  noteAsked(peer: PeerName): void {
+  noteBlocksRequested(peer: PeerName): void {
     this.#updateRecord(peer, { askedAt: this.#clock.monotonic(), hasServed: false })
   }
 
-  noteServed(peer: PeerName): void {
+  noteBlocksDelivered(peer: PeerName): void {
     this.#updateRecord(peer, { hasServed: true })
   }
 
-  avoid(peer: PeerName, forMs: number): void {
+  avoidPeerFor(peer: PeerName, forMs: number): void {
     const until = this.#clock.monotonic() + forMs
     this.#updateRecord(peer, {
       avoidedUntil: Math.max(until, this.#recordOf(peer).avoidedUntil),

@@ -50,7 +50,7 @@ type BlockPosition = Pick<FoundTransaction, 'block' | 'index'>
 
 /** `checkedStore` reads the blocks of `store`, and rejects if one is damaged. */
 export function createBallotArchive(
-  store: Pick<ChainStore, 'loadBlock' | 'findLocations'>,
+  store: Pick<ChainStore, 'loadBlock' | 'findTransactionLocations'>,
   checkedStore: Pick<ChainStore, 'loadBlock'> = store,
 ): BoardArchive {
   const cachedBlocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
@@ -74,7 +74,7 @@ export function createBallotArchive(
     })
 
   const findTransaction = async (id: Uint8Array): Promise<FoundTransaction | undefined> => {
-    for (const { height, index } of await store.findLocations(id)) {
+    for (const { height, index } of await store.findTransactionLocations(id)) {
       const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
       const isSound = block !== undefined && soundBlocks.has(block)
       let found = findTransactionAt(block, index, id)
@@ -105,7 +105,7 @@ export function createBallotArchive(
     createTextReader: () => {
       let lastPosition: BlockPosition | undefined
       return async (id) => {
-        const next = lastPosition && findTextAfter(lastPosition, id)
+        const next = lastPosition && findBallotJsonAfter(lastPosition, id)
         if (next !== undefined) {
           lastPosition = next
           return next.text
@@ -139,7 +139,7 @@ function findTransactionAt(
 }
 
 /** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */
-function findTextAfter(
+function findBallotJsonAfter(
   { block, index }: BlockPosition,
   id: Uint8Array,
 ): (BlockPosition & { readonly text: string }) | undefined {

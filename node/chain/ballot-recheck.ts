@@ -20,9 +20,9 @@ import {
 import type { ChainStore } from '../../storage/index.ts'
 import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
 import { NodeError } from '../error.ts'
-import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
+import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
-import { unlessDamaged } from './damaged-block.ts'
+import { catchDamagedBlock } from './damaged-block.ts'
 import { createInvalidProofError } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 import type { StoredBlocks } from './stored-blocks.ts'
@@ -54,12 +54,12 @@ export class BallotRecheck {
    * mark, if it was stored while the recheck was saving its progress.
    */
   afterCommit(): void {
-    this.#startIfBehind()
+    this.#startIfBlocksUnverified()
   }
 
   setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.#startIfBehind()
+    this.#startIfBlocksUnverified()
   }
 
   /**
@@ -71,8 +71,8 @@ export class BallotRecheck {
     await this.#work
   }
 
-  #startIfBehind(): void {
-    if (this.#work !== undefined || !this.#mayWork() || !this.#isBehind()) return
+  #startIfBlocksUnverified(): void {
+    if (this.#work !== undefined || !this.#mayWork() || !this.#hasUnverifiedBlocks()) return
 
     this.#work = this.#verifyRemainingBlocks()
       .catch((error: unknown) => {
@@ -82,7 +82,7 @@ export class BallotRecheck {
       })
       .finally(() => {
         this.#work = undefined
-        this.#startIfBehind()
+        this.#startIfBlocksUnverified()
       })
   }
 
@@ -90,7 +90,7 @@ export class BallotRecheck {
     return this.#isAllowed && !this.#stopping.signal.aborted
   }
 
-  #isBehind(): boolean {
+  #hasUnverifiedBlocks(): boolean {
     const { store } = this.#dependencies
     return store.proofsVerifiedTo() < store.height()
   }
@@ -102,7 +102,7 @@ export class BallotRecheck {
     let loggedAt = clock.monotonic()
     let height = store.proofsVerifiedTo()
     while (this.#mayWork() && height < store.height()) {
-      const verifiedCount = await this.#verifyBlock(height + 1)
+      const verifiedCount = await this.#verifyBallotsOfBlock(height + 1)
       if (verifiedCount === undefined) return
       height++
 
@@ -116,7 +116,7 @@ export class BallotRecheck {
       await clock.pause()
     }
 
-    if (this.#isBehind()) return
+    if (this.#hasUnverifiedBlocks()) return
     logger.info('proofs verified', { height })
     onDone()
   }
@@ -125,17 +125,17 @@ export class BallotRecheck {
    * Verifies the unverified ballots of a block and returns how many there were. Returns undefined if the node
    * is stopping.
    */
-  async #verifyBlock(height: number): Promise<number | undefined> {
+  async #verifyBallotsOfBlock(height: number): Promise<number | undefined> {
     const { blocks, verifier } = this.#dependencies
     const { signal } = this.#stopping
-    let stored = await unlessDamaged(blocks.loadBlock(height))
+    let stored = await catchDamagedBlock(blocks.loadBlock(height))
     while (stored === undefined) {
-      await blocks.awaitMend(height, signal)
+      await blocks.waitForBlockRefetch(height, signal)
       if (signal.aborted) return undefined
-      stored = await unlessDamaged(blocks.loadBlock(height))
+      stored = await catchDamagedBlock(blocks.loadBlock(height))
     }
 
-    const jobs = this.#createJobs(height, stored.block)
+    const jobs = this.#createVerificationJobs(height, stored.block)
     if (jobs === undefined)
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
 
@@ -155,7 +155,7 @@ export class BallotRecheck {
   /**
    * Returns a verification job for each unverified ballot of a block; undefined if the block is unreadable.
    */
-  #createJobs(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
+  #createVerificationJobs(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
     const { chain } = this.#dependencies
     const block = decodeBlock(bytes)
     if (!block.ok) return undefined
@@ -168,11 +168,11 @@ export class BallotRecheck {
       const decoded = decodeLazilyWithId(encoded, findElection)
       if (!decoded.ok) return undefined
       const { transaction, id } = decoded.value
-      if (transaction.kind !== 'ballot' || chain.isVerified(id)) continue
+      if (transaction.kind !== 'ballot' || chain.isTransactionVerified(id)) continue
 
       const election = findElection(transaction.ballot.uuid)
       if (election === undefined) throw createInvalidProofError(height, id, 'unknown-election')
-      jobs.push(createBallotJob(election, decoded.value))
+      jobs.push(createBallotVerifyJob(election, decoded.value))
     }
     return jobs
   }

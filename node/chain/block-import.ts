@@ -31,7 +31,7 @@ import {
   type ProofsBy,
 } from './chain.ts'
 import { createCheckpointConflictError, createDivergenceError, createForkError } from './divergence.ts'
-import { knowsNextVersion } from './protocol-upgrade.ts'
+import { supportsNextBlockProtocol } from './protocol-upgrade.ts'
 
 /**
  * Why a block's certificate could not be verified. `unknown-set` means that this node does not know the
@@ -42,7 +42,7 @@ export type BlockProofRejection = CodedError<'malformed' | 'bad-certificate' | '
 export type ImportRejection = BlockProofRejection | CodedError<'not-next'>
 
 export interface BlockImportOptions {
-  readonly validatorSets: Pick<ValidatorSets, 'at' | 'isCertain'>
+  readonly validatorSets: Pick<ValidatorSets, 'at' | 'isSettledAt'>
   readonly networkId: Uint8Array
   readonly pin?: CheckpointPin | undefined
 }
@@ -102,7 +102,10 @@ function verifyCertifiedHeader(
     return refuse('bad-certificate', 'the block contradicts the checkpoint')
 
   const validators = validatorSets.at(height)
-  if (!validatorSets.isCertain(height) && !equalBytes(header.validatorsRoot, validatorsRoot(validators.keys)))
+  if (
+    !validatorSets.isSettledAt(height) &&
+    !equalBytes(header.validatorsRoot, validatorsRoot(validators.keys))
+  )
     return refuse('unknown-set', `the validators of height ${height} are not known yet`)
   const verified = verifyCertificate(certificate.value, validators, networkId)
   if (!verified.ok) return refuse('bad-certificate', verified.error.detail)
@@ -154,7 +157,7 @@ function executeLeadingEmptyBlocks(parent: State, blocks: readonly ProvenBlock[]
   const executed: FinalBlock[] = []
   let state = parent
   for (const { bytes, certificate, isEmpty } of blocks) {
-    if (!isEmpty || !knowsNextVersion(state)) break
+    if (!isEmpty || !supportsNextBlockProtocol(state)) break
     const whole = decodeWholeBlock(bytes)
     if (!whole.ok) break
     const execution = executeWholeBlock(state, whole.value, NO_INPUTS)
@@ -177,14 +180,16 @@ async function executeAndCommit(
   { chain, logger }: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {
   const { height, blockId } = certificate
-  const executed = block.ok ? await chain.execute(block.value, proofsBy) : block
+  const executed = block.ok ? await chain.executeBlock(block.value, proofsBy) : block
   // Consensus may have committed this height while the block was being executed.
   if (chain.height() >= height) return
 
   if (!executed.ok) {
     const { code, detail } = executed.error
     logger.error('a certified block does not execute', { height, blockId, code, detail })
-    throw chain.isBelowPin() ? createCheckpointConflictError(height) : createDivergenceError(height, code)
+    throw chain.isBelowCheckpoint()
+      ? createCheckpointConflictError(height)
+      : createDivergenceError(height, code)
   }
   await chain.commit(executed.value, certificate)
 }

@@ -19,6 +19,7 @@ import {
 } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
 import {
+  areElectionListsEvicted,
   type Block,
   type BlockHeader,
   type BlockRejection,
@@ -30,12 +31,11 @@ import {
   decodeBlock,
   type ElectionState,
   type Execution,
-  evictEnded,
+  evictEndedElectionLists,
   executeWholeBlock,
   type Genesis,
-  isEvicted,
   listInnerBallotIds,
-  loadLiveState,
+  loadStateWithoutEndedLists,
   neededBallots,
   type Rejection,
   type Release,
@@ -44,20 +44,20 @@ import {
   subjectsOf,
   transactionsRoot,
   type WholeBlock,
-  withLists,
+  withElectionListsRestored,
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
+import { type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
-import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
+import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { createCheckpointConflictError, createForkError } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
-import { requireKnownVersion } from './protocol-upgrade.ts'
+import { requireSupportedProtocol } from './protocol-upgrade.ts'
 import type { StartCacheFile } from './start-cache-file.ts'
 
 /** A block and the result of executing it on top of its parent. */
@@ -139,7 +139,9 @@ interface ExecutionInputs {
 }
 
 /** Returns the same object until the next block, because answers cache their proofs by state. */
-const attachLists = memoize((state: State) => memoize((lists: ElectionState) => withLists(state, lists)))
+const attachLists = memoize((state: State) =>
+  memoize((lists: ElectionState) => withElectionListsRestored(state, lists)),
+)
 
 /** The chain of one node. Commits run one after the other. Executions may overlap. */
 export class Chain {
@@ -175,7 +177,7 @@ export class Chain {
     const { genesis, networkId, release } = options
 
     const cache = await startCache?.load()
-    const state = await loadLiveState(
+    const state = await loadStateWithoutEndedLists(
       genesis,
       networkId,
       (range) => store.stateEntries(range),
@@ -198,13 +200,13 @@ export class Chain {
       throw new NodeError('storage-damaged', `the stored state does not have the root of block ${height}`)
     }
 
-    requireKnownVersion(state.value)
+    requireSupportedProtocol(state.value)
     await startCache?.update(state.value)
     const head = { header: block.value.header, certificate: stored.certificate }
     return new Chain(state.value, head, dependencies)
   }
 
-  /** Returns the state after the last block. It lacks the lists of ended elections; see {@link loadSnapshot}. */
+  /** Returns the state after the last block. It lacks the lists of ended elections; see {@link loadStateWithElection}. */
   state(): State {
     return this.#state
   }
@@ -214,16 +216,16 @@ export class Chain {
    * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are
    * damaged.
    */
-  async loadSnapshot(uuid: string, host = ''): Promise<ChainSnapshot> {
-    const lists = isEvicted(this.#state, uuid)
-      ? await this.#lists.loadOrRefuse(this.#state, uuid, host)
+  async loadStateWithElection(uuid: string, host = ''): Promise<ChainSnapshot> {
+    const lists = areElectionListsEvicted(this.#state, uuid)
+      ? await this.#lists.loadEvictedElection(this.#state, uuid, host)
       : undefined
     const [state, head] = [lists ? attachLists(this.#state)(lists) : this.#state, this.#head]
     return { state: () => state, head: () => head }
   }
 
   /** Shares the lists of a snapshot with later ones, until the returned function is called. */
-  pinLists(uuid: string): () => void {
+  pinElectionInCache(uuid: string): () => void {
     return this.#lists.cache.pin(uuid)
   }
 
@@ -235,7 +237,7 @@ export class Chain {
    * Whether the chain has not reached its checkpoint. Until then, former validators may have signed its
    * blocks.
    */
-  isBelowPin(): boolean {
+  isBelowCheckpoint(): boolean {
     return this.height() < (this.#dependencies.pin?.height ?? 0)
   }
 
@@ -250,7 +252,7 @@ export class Chain {
   }
 
   /** Returns the time, on the monotonic clock, at which the last block was committed or loaded. */
-  committedAt(): number {
+  lastCommittedAt(): number {
     return this.#committedAt
   }
 
@@ -262,7 +264,7 @@ export class Chain {
    * Remembers that a transaction's signature and proofs are valid, so that executing a block does not verify
    * them again.
    */
-  rememberVerified(id: string): void {
+  markTransactionVerified(id: string): void {
     this.#verified.set(id, true)
   }
 
@@ -274,7 +276,7 @@ export class Chain {
     this.#isVerifiedElsewhere = isVerified
   }
 
-  isVerified(id: string): boolean {
+  isTransactionVerified(id: string): boolean {
     return this.#isVerifiedElsewhere(id) || this.#verified.has(id)
   }
 
@@ -282,25 +284,25 @@ export class Chain {
    * Whether a final block contains this transaction. The index stores just 8 bytes of each id, so a false
    * match is possible. Only the transaction mempool may rely on the answer.
    */
-  async isFinal(id: Uint8Array): Promise<boolean> {
-    return (await this.#dependencies.store.findLocations(id)).length > 0
+  async isTransactionFinal(id: Uint8Array): Promise<boolean> {
+    return (await this.#dependencies.store.findTransactionLocations(id)).length > 0
   }
 
   /**
    * Builds the next block from the candidate transactions. Also returns the candidates that the ledger
    * rejected, with the reasons. A candidate that needs a damaged ballot is left for a later block.
    */
-  async build(
+  async buildBlock(
     candidates: readonly Decoded[],
     time: number,
   ): Promise<{ readonly block: ExecutedBlock; readonly rejected: ReadonlyMap<string, Rejection> }> {
     const state = this.#state
-    requireKnownVersion(state)
+    requireSupportedProtocol(state)
 
-    const { usable, inputs } = await this.#loadUsableInputs(state, candidates)
+    const { usable, inputs } = await this.#loadInputsSkippingDamaged(state, candidates)
     const built = buildWholeBlock(state, usable, time, inputs)
 
-    const block = this.#cacheExecuted({
+    const block = this.#cacheExecutedBlock({
       ...built.block,
       execution: built.execution,
       areProofsDeferred: false,
@@ -310,7 +312,7 @@ export class Chain {
   }
 
   /** Returns the cached execution of a block, if that block directly follows the last final block. */
-  findExecuted(id: string): ExecutedBlock | undefined {
+  findExecutedBlock(id: string): ExecutedBlock | undefined {
     const block = this.#executed.get(id)
     return block !== undefined && block.header.height === this.height() + 1 ? block : undefined
   }
@@ -322,15 +324,15 @@ export class Chain {
    * If `proofsBy` is `certificate`, proofs that are not verified yet are left for later. In that case the
    * block is not cached as valid, and the caller must not use the result for anything but a commit.
    */
-  async execute(
+  async executeBlock(
     block: WholeBlock,
     proofsBy: ProofsBy = 'verification',
   ): Promise<Result<ExecutedBlock, BlockRejection>> {
-    const cached = this.findExecuted(block.id)
+    const cached = this.findExecutedBlock(block.id)
     if (cached !== undefined) return ok(cached)
 
     const state = this.#state
-    requireKnownVersion(state)
+    requireSupportedProtocol(state)
 
     // Check the header and the number, size and order of the transactions first, so that no time is spent on
     // verifying and loading the ballots of an invalid block. The ledger repeats these checks.
@@ -340,19 +342,19 @@ export class Chain {
     if (!arranged.ok) return arranged
 
     const unverified = block.transactions.filter(
-      ({ transaction, id }) => transaction.kind === 'ballot' && !this.isVerified(id),
+      ({ transaction, id }) => transaction.kind === 'ballot' && !this.isTransactionVerified(id),
     )
     const deferred = new Set(proofsBy === 'certificate' ? unverified.map(({ id }) => id) : [])
     const proofs = proofsBy === 'certificate' ? ok(undefined) : await this.#verifyBallots(state, unverified)
     if (!proofs.ok) return proofs
 
-    const inputs = await this.#loadInputsAwaitingMends(state, block.transactions, deferred)
+    const inputs = await this.#loadInputsAwaitingRefetch(state, block.transactions, deferred)
     const execution = executeWholeBlock(state, block, inputs)
     if (!execution.ok) return execution
 
     const areProofsDeferred = deferred.size > 0
     const executed = { ...block, execution: execution.value, areProofsDeferred }
-    return ok(areProofsDeferred ? executed : this.#cacheExecuted(executed))
+    return ok(areProofsDeferred ? executed : this.#cacheExecutedBlock(executed))
   }
 
   /**
@@ -411,7 +413,7 @@ export class Chain {
     }
     if (added.length === 0) return false
 
-    await this.#dependencies.store.append(...added.map(toFinalisedHeight))
+    await this.#dependencies.store.append(...added.map(toStorableBlock))
     for (const committed of added) this.#advanceHead(committed)
     return true
   }
@@ -419,7 +421,7 @@ export class Chain {
   /** Makes a stored block the head, and tells the listeners. */
   #advanceHead(stored: CommittedBlock): void {
     const { height, block, certificate } = stored
-    const { state, evicted } = evictEnded(this.#state, stored.state)
+    const { state, evicted } = evictEndedElectionLists(this.#state, stored.state)
     const committed = { ...stored, state }
 
     this.#state = state
@@ -435,12 +437,12 @@ export class Chain {
     const areProofsVerified = this.proofsVerifiedTo() >= height
     for (const { id } of block.transactions)
       if (areProofsVerified) this.#verified.delete(id)
-      else if (this.isVerified(id)) this.rememberVerified(id)
+      else if (this.isTransactionVerified(id)) this.markTransactionVerified(id)
 
     for (const listener of this.#listeners) listener(committed)
   }
 
-  #cacheExecuted(executed: ExecutedBlock): ExecutedBlock {
+  #cacheExecutedBlock(executed: ExecutedBlock): ExecutedBlock {
     this.#executed.set(executed.id, executed)
     return executed
   }
@@ -453,7 +455,7 @@ export class Chain {
     const jobs = ballots.flatMap((decoded) => {
       const { transaction } = decoded
       const election = transaction.kind === 'ballot' && beleniosElection(state, transaction.ballot.uuid)
-      return election ? [createBallotJob(election, decoded, decoded.accelerator)] : []
+      return election ? [createBallotVerifyJob(election, decoded, decoded.accelerator)] : []
     })
 
     const outcomes = await this.#dependencies.verifier.verify(jobs, 'urgent')
@@ -463,34 +465,34 @@ export class Chain {
       const id = jobs[index]?.id
       assert(id !== undefined, 'an outcome is that of a job')
       if (!verdict.ok) return refuse('rejected-transaction', `ballot ${id}: ${verdict.error.code}`)
-      this.rememberVerified(id)
+      this.markTransactionVerified(id)
     }
     return ok(undefined)
   }
 
   /** Loads the inputs of all candidates, apart from those that need a damaged ballot. */
-  async #loadUsableInputs(
+  async #loadInputsSkippingDamaged(
     state: State,
     candidates: readonly Decoded[],
   ): Promise<{ readonly usable: readonly Decoded[]; readonly inputs: ExecutionInputs }> {
-    const inputs = await unlessDamaged(this.#loadInputs(state, candidates))
+    const inputs = await catchDamagedBlock(this.#loadExecutionInputs(state, candidates))
     if (inputs !== undefined) return { usable: candidates, inputs }
 
     const usable: Decoded[] = []
     for (const candidate of candidates)
-      if (await unlessDamaged(this.#loadInputs(state, [candidate]))) usable.push(candidate)
-    return this.#loadUsableInputs(state, usable)
+      if (await catchDamagedBlock(this.#loadExecutionInputs(state, [candidate]))) usable.push(candidate)
+    return this.#loadInputsSkippingDamaged(state, usable)
   }
 
   /** Loads the inputs of a block. Rejects with `storage-damaged` if no peer mends a block that it needs. */
-  async #loadInputsAwaitingMends(
+  async #loadInputsAwaitingRefetch(
     state: State,
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string>,
   ): Promise<ExecutionInputs> {
     for (;;) {
       try {
-        return await this.#loadInputs(state, transactions, deferred)
+        return await this.#loadExecutionInputs(state, transactions, deferred)
       } catch (error) {
         if (!(error instanceof DamagedBlockError)) throw error
         if (await this.#dependencies.awaitMend?.(error.height)) continue
@@ -500,7 +502,7 @@ export class Chain {
     }
   }
 
-  async #loadInputs(
+  async #loadExecutionInputs(
     state: State,
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string> = new Set(),
@@ -510,11 +512,11 @@ export class Chain {
     for (const id of neededBallots(state, bodies)) {
       ballots.set(toHex(id), await this.#dependencies.ballots.loadBallot(id))
     }
-    return { isVerified: (id) => this.isVerified(id) || deferred.has(id), ballots }
+    return { isVerified: (id) => this.isTransactionVerified(id) || deferred.has(id), ballots }
   }
 }
 
-function toFinalisedHeight({ height, block, certificate }: CommittedBlock): FinalisedHeight {
+function toStorableBlock({ height, block, certificate }: CommittedBlock): FinalisedHeight {
   return {
     height,
     block: block.bytes,

@@ -6,9 +6,9 @@
 import {
   CHECKPOINT_CHANGES_MAX,
   type Checkpoint,
-  checkpointFile,
   compareCheckpoints,
   decodeSentLightBlock,
+  encodeCheckpointFile,
   type LightBlock,
   lastValidatorChangeOf,
   NO_CHANGES,
@@ -22,7 +22,7 @@ import type { PublicHome } from '../home/home.ts'
 import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { CheckpointPin } from './chain.ts'
-import { unlessDamaged } from './damaged-block.ts'
+import { catchDamagedBlock } from './damaged-block.ts'
 import { createCheckpointConflictError } from './divergence.ts'
 
 export class CheckpointUpdater {
@@ -54,18 +54,20 @@ export class CheckpointUpdater {
   }
 
   /** Returns the bytes of the current checkpoint, or undefined if the validators have never changed. */
-  file(): Uint8Array | undefined {
+  encodeCheckpointFile(): Uint8Array | undefined {
     const checkpoint = this.#checkpoint
-    return checkpoint.changes.length === 0 ? undefined : checkpointFile(this.#home.networkId, checkpoint)
+    return checkpoint.changes.length === 0
+      ? undefined
+      : encodeCheckpointFile(this.#home.networkId, checkpoint)
   }
 
   /** Returns the addresses of the checkpoint's validators if a chain of this height has not reached them. */
-  addressesAbove(height: number): Checkpoint['addresses'] {
-    return height < this.pin().height ? this.#checkpoint.addresses : []
+  validatorAddressesIfAhead(height: number): Checkpoint['addresses'] {
+    return height < this.createBlockConstraint().height ? this.#checkpoint.addresses : []
   }
 
   /** Returns the rule by which the node refuses blocks that contradict the checkpoint. */
-  pin(): CheckpointPin {
+  createBlockConstraint(): CheckpointPin {
     const trust = { checkpoint: this.#checkpoint }
     return {
       height: lastValidatorChangeOf(trust)?.header.height ?? 0,
@@ -84,7 +86,7 @@ export class CheckpointUpdater {
       const state = node.chain.state()
       const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
       for (const height of heights.slice(this.#chainChanges.length)) {
-        const stored = await unlessDamaged(node.lightBlock(height))
+        const stored = await catchDamagedBlock(node.lightBlock(height))
         // The file stands in for a damaged block, because the node must start to fetch that block again.
         const change = stored
           ? unwrap(decodeSentLightBlock(stored))
@@ -123,12 +125,12 @@ export class CheckpointUpdater {
 
   async #replaceCheckpoint(checkpoint: Checkpoint): Promise<void> {
     const { directory, networkId } = this.#home
-    const oldFile = this.file()
+    const oldFile = this.encodeCheckpointFile()
     this.#checkpoint = checkpoint
-    if (oldFile !== undefined && equalBytes(oldFile, checkpointFile(networkId, checkpoint))) return
+    if (oldFile !== undefined && equalBytes(oldFile, encodeCheckpointFile(networkId, checkpoint))) return
 
     await saveCheckpoint(directory, networkId, checkpoint).then(
-      () => this.#logger.info('checkpoint written', { height: this.pin().height }),
+      () => this.#logger.info('checkpoint written', { height: this.createBlockConstraint().height }),
       (error: unknown) => this.#logger.error('the checkpoint cannot be written', { reason: reasonOf(error) }),
     )
   }

@@ -48,7 +48,7 @@ interface Dependencies extends Omit<CommonDependencies, 'transport'> {
   readonly ballots: Pick<BoardArchive, 'loadPiece'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace
-  /** Called when {@link CountReviewer.findVerifiedRows} may have a new answer. */
+  /** Called when {@link CountReviewer.findVerifiedCiphertexts} may have a new answer. */
   readonly onChange: () => void
 }
 
@@ -90,7 +90,7 @@ export class CountReviewer {
   }
 
   /** Returns the ciphertexts after the record's shuffles; undefined until this node has verified them. */
-  findVerifiedRows({ draft, mixing }: ElectionRecord): FlatRows | undefined {
+  findVerifiedCiphertexts({ draft, mixing }: ElectionRecord): FlatRows | undefined {
     const progress = this.#counts.get(draft.uuid)
     if (progress === undefined) return undefined
 
@@ -119,7 +119,7 @@ export class CountReviewer {
 
     const next = due.find(({ record }) => statusOf(record) === 'decrypting') ?? due[0]
     if (next === undefined || this.#job !== undefined || clock.monotonic() < this.#retryAt) return
-    this.#job = this.#verifyWork(next.record, next.progress, next.work).then(() => {
+    this.#job = this.#verifyCountStep(next.record, next.progress, next.work).then(() => {
       this.#job = undefined
       this.advanceReviews()
     })
@@ -136,7 +136,7 @@ export class CountReviewer {
 
     const { latest } = progress
     if (work === undefined && !isCounting) this.#counts.delete(record.draft.uuid)
-    if (work === undefined || latest === undefined || !isSameWork(latest.work, work)) return work
+    if (work === undefined || latest === undefined || !isSameCountStep(latest.work, work)) return work
 
     if (work.outcome === undefined) {
       this.#submitFinding(record, latest)
@@ -147,7 +147,7 @@ export class CountReviewer {
       return undefined
     }
     if (work.missing.length > 0) {
-      this.#submitMissingPieces(record, work, latest)
+      this.#submitMissingOutputPieces(record, work, latest)
       return undefined
     }
 
@@ -158,7 +158,7 @@ export class CountReviewer {
     return this.#advanceReview(record, progress)
   }
 
-  #submitMissingPieces({ draft }: ElectionRecord, work: ReviewedWork, { output }: Reviewed): void {
+  #submitMissingOutputPieces({ draft }: ElectionRecord, work: ReviewedWork, { output }: Reviewed): void {
     const [content] = output
     assert(content !== undefined, 'a work with missing pieces has an output')
     const pieces = mixingPieces(draft.uuid, work, content)
@@ -188,7 +188,7 @@ export class CountReviewer {
     mempool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
   }
 
-  async #verifyWork(record: ElectionRecord, progress: Progress, work: ReviewedWork): Promise<void> {
+  async #verifyCountStep(record: ElectionRecord, progress: Progress, work: ReviewedWork): Promise<void> {
     const { draft, voted } = record
     const { chain, clock, ballots, mixer, scratch, logger } = this.#dependencies
     const { signal } = this.#abort
@@ -200,7 +200,7 @@ export class CountReviewer {
     this.#counts.set(draft.uuid, progress)
 
     try {
-      const state = (await chain.loadSnapshot(draft.uuid)).state()
+      const state = (await chain.loadStateWithElection(draft.uuid)).state()
       await clock.pause()
       const answer = await scratch(reviewInput(record, work, ballots.loadPiece), (input) =>
         mixer(reviewJob(state, draft.uuid, work, progress.rows, input), signal),
@@ -228,6 +228,6 @@ export class CountReviewer {
 }
 
 /** Compares two works of one election. A trustee uses each of its steps only once. */
-function isSameWork(a: ReviewedWork, b: ReviewedWork): boolean {
+function isSameCountStep(a: ReviewedWork, b: ReviewedWork): boolean {
   return a.kind === b.kind && a.owner === b.owner && a.step === b.step
 }

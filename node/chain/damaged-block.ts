@@ -12,7 +12,7 @@ export class DamagedBlockError extends NetworkError {
 }
 
 /** Returns the value of a read, or undefined if it needs a damaged block. */
-export function unlessDamaged<T>(read: Promise<T>): Promise<T | undefined> {
+export function catchDamagedBlock<T>(read: Promise<T>): Promise<T | undefined> {
   return read.catch((error: unknown) => {
     if (error instanceof DamagedBlockError) return undefined
     throw error

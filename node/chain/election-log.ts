@@ -20,16 +20,16 @@ const OFFICES = {
   trustee: 'trustees',
 } as const
 
-export function logChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
+export function watchAndLogChainChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
   let before = chain.state()
   chain.onCommit(({ height, state }) => {
-    logElections(before, state, logger)
-    logMembers(genesisAt(before, height), genesisAt(state, height + 1), height, logger)
+    logElectionStatusChanges(before, state, logger)
+    logMembershipChanges(genesisAt(before, height), genesisAt(state, height + 1), height, logger)
     before = state
   })
 }
 
-function logElections(before: State, after: State, logger: Logger): void {
+function logElectionStatusChanges(before: State, after: State, logger: Logger): void {
   for (const { uuid, isCourseChanged } of findChangedElections(before, after)) {
     if (!isCourseChanged) continue
     const [old, record] = [electionRecord(before, uuid), electionRecord(after, uuid)]
@@ -40,13 +40,13 @@ function logElections(before: State, after: State, logger: Logger): void {
 }
 
 /** Logs the changes that apply after the block at `height`. A member with a new key leaves and joins. */
-function logMembers(before: Genesis, after: Genesis, height: number, logger: Logger): void {
+function logMembershipChanges(before: Genesis, after: Genesis, height: number, logger: Logger): void {
   if (before === after) return
 
   for (const [office, list] of Object.entries(OFFICES)) {
     const logMissing = (message: string, members: readonly Party[], among: readonly Party[]): void => {
       for (const { name, publicKey } of members)
-        if (findMember(among, publicKey) === undefined)
+        if (findPartyByPublicKey(among, publicKey) === undefined)
           logger.info(message, { office, member: name, publicKey: toHex(publicKey), height })
     }
     logMissing('a member has left', before[list], after[list])
@@ -54,12 +54,12 @@ function logMembers(before: Genesis, after: Genesis, height: number, logger: Log
   }
 
   for (const { name, publicKey, addresses } of after.validators) {
-    const old = findMember(before.validators, publicKey)
+    const old = findPartyByPublicKey(before.validators, publicKey)
     if (old !== undefined && old.addresses.join() !== addresses.join())
       logger.info('a validator has moved', { moved: { name, addresses } })
   }
 }
 
-function findMember<T extends Party>(members: readonly T[], publicKey: Uint8Array): T | undefined {
+function findPartyByPublicKey<T extends Party>(members: readonly T[], publicKey: Uint8Array): T | undefined {
   return members.find((member) => equalBytes(member.publicKey, publicKey))
 }

@@ -4,7 +4,7 @@
  * The limit does not count the largest group of elections with one closing, such as the ballot papers of a
  * vote. The node has held these together before, and on election night they would push each other out.
  */
-import { type ElectionState, estimateListBytes } from '../../core/ledger/index.ts'
+import { type ElectionState, estimateElectionListsMemory } from '../../core/ledger/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_IDLE_MS, MAX_CACHED_LIST_BYTES } from './limits.ts'
 
@@ -39,7 +39,7 @@ export class ListCache {
     const { record } = lists
     this.#cached.set(record.draft.uuid, {
       lists,
-      bytes: estimateListBytes(record),
+      bytes: estimateElectionListsMemory(record),
       usedAt: this.#clock.monotonic(),
     })
 

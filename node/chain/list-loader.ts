@@ -13,8 +13,8 @@ import {
   type ElectionRecord,
   type ElectionState,
   electionRecord,
-  estimateListBytes,
-  loadLists,
+  estimateElectionListsMemory,
+  loadElectionLists,
   type State,
 } from '../../core/ledger/index.ts'
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
@@ -58,10 +58,10 @@ export class ListLoader {
   }
 
   /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
-  async loadOrRefuse(state: State, uuid: string, host: string): Promise<ElectionState> {
+  async loadEvictedElection(state: State, uuid: string, host: string): Promise<ElectionState> {
     const cached = this.cache.get(uuid)
     if (cached !== undefined) return cached
-    if (this.#damaged.has(uuid)) throw createDamagedError()
+    if (this.#damaged.has(uuid)) throw createDamagedElectionError()
 
     // A host gets half as many slots as stay free, so that there is room for the next host.
     const hostWaiters = [...this.#waiters].filter((waiter) => waiter.host === host).length
@@ -79,7 +79,10 @@ export class ListLoader {
       const waiter = { uuid, host, settle }
       this.#waiters.add(waiter)
 
-      const size = estimateListBytes(requireRecord(state, uuid)) <= SMALL_LIST_BYTES ? 'small' : 'large'
+      const size =
+        estimateElectionListsMemory(requireElectionRecord(state, uuid)) <= SMALL_LIST_BYTES
+          ? 'small'
+          : 'large'
       void this.#lanes[size].run(host, () => this.#serveWaiter(waiter, state))
     })
   }
@@ -108,7 +111,7 @@ export class ListLoader {
       pausedAt = clock.monotonic()
     }
 
-    const loaded = await loadLists(state, uuid, (range) => store.stateEntries(range), pause).catch(
+    const loaded = await loadElectionLists(state, uuid, (range) => store.stateEntries(range), pause).catch(
       (error) => {
         if (error instanceof StorageError && error.code === 'damaged')
           return refuse(error.code, error.message)
@@ -121,12 +124,12 @@ export class ListLoader {
     }
 
     this.#damaged.add(uuid)
-    onDamage?.({ uuid, name: requireRecord(state, uuid).draft.name, reason: loaded.error.detail })
-    throw createDamagedError()
+    onDamage?.({ uuid, name: requireElectionRecord(state, uuid).draft.name, reason: loaded.error.detail })
+    throw createDamagedElectionError()
   }
 }
 
-function requireRecord(state: State, uuid: string): ElectionRecord {
+function requireElectionRecord(state: State, uuid: string): ElectionRecord {
   const record = electionRecord(state, uuid)
   assert(record !== undefined, 'an evicted election keeps its record')
   return record
@@ -136,6 +139,6 @@ function createBusyError(): NetworkError {
   return new NetworkError('refused', `${BUSY_LOADING} from its disk, try again later`)
 }
 
-function createDamagedError(): NetworkError {
+function createDamagedElectionError(): NetworkError {
   return new NetworkError('refused', "this node's copy of the election is damaged; ask another node")
 }

@@ -2,7 +2,7 @@
  * Opens the stored chain. If an older release wrote the database, first converts it to the current layout,
  * and logs the progress. Also converts it back, so that release 0.7 can open a stopped home or a backup.
  */
-import { type Change, mergeTurnouts, subjectsOfBlock } from '../../core/ledger/index.ts'
+import { type Change, readTurnoutMergeChanges, subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
 import { type Logger, SILENT } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
@@ -37,7 +37,7 @@ export async function mergeStoredTurnouts(
   store: Pick<ChainStore, 'stateEntries' | 'rewriteState'>,
 ): Promise<void> {
   const batch: Change[] = []
-  for await (const changes of mergeTurnouts((range) => store.stateEntries(range))) {
+  for await (const changes of readTurnoutMergeChanges((range) => store.stateEntries(range))) {
     batch.push(...changes)
     if (batch.length >= MAX_MERGED_CHANGES) await store.rewriteState(batch.splice(0))
   }

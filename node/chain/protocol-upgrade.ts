@@ -91,13 +91,13 @@ export class UpgradeWatch {
 }
 
 /** Whether this release knows the protocol version of the next block. */
-export function knowsNextVersion(state: State): boolean {
+export function supportsNextBlockProtocol(state: State): boolean {
   return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1)) !== undefined
 }
 
 /** Throws `upgrade-needed` if this release does not know the protocol version of the next block. */
-export function requireKnownVersion(state: State): void {
-  if (knowsNextVersion(state)) return
+export function requireSupportedProtocol(state: State): void {
+  if (supportsNextBlockProtocol(state)) return
 
   const height = state.head.height + 1
   const version = protocolVersionAt(state, height)
@@ -109,11 +109,11 @@ export function requireKnownVersion(state: State): void {
   throw new NodeError(
     'upgrade-needed',
     `protocol version ${version} holds from height ${height} on, and this release knows ` +
-      `${describeKnownVersions(state.release)}: ${advice}, and start again; the home stays as it is`,
+      `${describeSupportedProtocols(state.release)}: ${advice}, and start again; the home stays as it is`,
   )
 }
 
-function describeKnownVersions(release: Release): string {
+function describeSupportedProtocols(release: Release): string {
   const [oldest, newest] = [release.oldest, newestOf(release)]
   return oldest === newest ? `version ${oldest} only` : `versions ${oldest} to ${newest}`
 }

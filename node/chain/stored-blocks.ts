@@ -17,11 +17,11 @@ import { ValidatorSets } from '../consensus/validator-sets.ts'
 import { sleep } from '../system/time/clock.ts'
 import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
-import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
+import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { MAX_CHECKED_BLOCKS, MAX_DAMAGED_BLOCKS, MAX_FRESH_BLOCKS, MEND_WAIT_MS } from './limits.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
-  readonly store: Pick<ChainStore, 'loadBlock' | 'replace'>
+  readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock'>
   /** Is called with the heights of all damaged blocks whenever they change. */
   readonly onChange?: ((heights: readonly number[]) => void) | undefined
 }
@@ -52,12 +52,12 @@ export class StoredBlocks {
   /** Checks the last block, and those that an earlier run has found damaged. Call it before serving. */
   async start(damagedEarlier: readonly number[] = []): Promise<void> {
     const { chain, onChange } = this.#dependencies
-    const head = await unlessDamaged(this.loadBlock(chain.height()))
+    const head = await catchDamagedBlock(this.loadBlock(chain.height()))
     if (head === undefined) chain.replaceHead(undefined)
     else this.#newest.set(chain.height(), head)
 
-    for (const height of damagedEarlier) await unlessDamaged(this.loadBlock(height))
-    if (damagedEarlier.length > 0) onChange?.(this.listDamaged())
+    for (const height of damagedEarlier) await catchDamagedBlock(this.loadBlock(height))
+    if (damagedEarlier.length > 0) onChange?.(this.listDamagedHeights())
   }
 
   /** Ends the waits for damaged blocks. */
@@ -82,49 +82,49 @@ export class StoredBlocks {
   }
 
   /** Lists the heights of the blocks that are known to be damaged, in ascending order. */
-  listDamaged(): readonly number[] {
+  listDamagedHeights(): readonly number[] {
     return [...this.#damaged].sort((a, b) => a - b)
   }
 
-  /** Returns a signal that is aborted at the next change of {@link listDamaged}. */
-  nextChange(): AbortSignal {
+  /** Returns a signal that is aborted at the next change of {@link listDamagedHeights}. */
+  nextDamageChangeSignal(): AbortSignal {
     return this.#changed.signal
   }
 
   /** Waits up to `MEND_WAIT_MS` for a damaged block to be replaced. Returns whether to read it again. */
-  async awaitMend(height: number, signal: AbortSignal = this.#stopping.signal): Promise<boolean> {
+  async waitForBlockRefetch(height: number, signal: AbortSignal = this.#stopping.signal): Promise<boolean> {
     const { clock } = this.#dependencies
     const deadline = clock.monotonic() + MEND_WAIT_MS
     const isPending = (): boolean => this.#damaged.has(height) || this.#damaged.size >= MAX_DAMAGED_BLOCKS
 
     while (isPending() && clock.monotonic() < deadline && !signal.aborted)
-      await sleep(clock, deadline - clock.monotonic(), this.nextChange(), signal)
+      await sleep(clock, deadline - clock.monotonic(), this.nextDamageChangeSignal(), signal)
     return !isPending()
   }
 
   /** Reads the id that this chain has at a height, without that block. Undefined if the next is damaged. */
-  async readId(height: number): Promise<string | undefined> {
+  async readExpectedBlockId(height: number): Promise<string | undefined> {
     const { head } = this.#dependencies.chain.state()
     if (height === head.height) return toHex(head.id)
-    const next = await unlessDamaged(this.loadBlock(height + 1))
+    const next = await catchDamagedBlock(this.loadBlock(height + 1))
     return next && toHex(unwrap(decodeHeaderOf(next.block)).parent)
   }
 
   /**
-   * Stores a block in place of a damaged one. It must have the id that {@link readId} gives, because former
+   * Stores a block in place of a damaged one. It must have the id that {@link readExpectedBlockId} gives, because former
    * validators can certify another block for an old height.
    */
-  async replace({ height, bytes, certificate }: ProvenBlock): Promise<void> {
+  async replaceDamagedBlock({ height, bytes, certificate }: ProvenBlock): Promise<void> {
     const { store, chain, logger } = this.#dependencies
     const certified = { block: bytes, certificate: encodeCertificate(certificate) }
-    await store.replace(height, certified)
+    await store.replaceBlock(height, certified)
 
     if (height === chain.height())
       chain.replaceHead({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
     logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#damaged.delete(height)
-    await unlessDamaged(this.loadBlock(height - 1))
-    this.#notifyChange()
+    await catchDamagedBlock(this.loadBlock(height - 1))
+    this.#notifyDamageChange()
   }
 
   async #loadAndVerify(height: number, takeTurn?: TakeTurn): Promise<Result<CertifiedBlock, CodedError>> {
@@ -166,13 +166,13 @@ export class StoredBlocks {
       reason,
     })
     this.#damaged.add(height)
-    this.#notifyChange()
+    this.#notifyDamageChange()
   }
 
-  #notifyChange(): void {
+  #notifyDamageChange(): void {
     const changed = this.#changed
     this.#changed = new AbortController()
     changed.abort()
-    this.#dependencies.onChange?.(this.listDamaged())
+    this.#dependencies.onChange?.(this.listDamagedHeights())
   }
 }

@@ -26,7 +26,7 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import { keepAcceleratorIfSizeFits } from '../mempool/entry.ts'
 import type { QueueFill } from '../metrics/meter.ts'
-import { linkAbort } from '../system/linked-abort.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep } from '../system/time/clock.ts'
 import {
   ASSEMBLY_HEDGE_MS,
@@ -78,31 +78,32 @@ export class BlockAssembly {
    * if too many messages are already waiting for transactions. Returns `false` if the transactions do not
    * match the block's header, which is the sender's fault.
    */
-  async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
+  async fillInTransactions(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
     const completed = this.#completedBlocks.get(block.id)
-    if (completed !== undefined) return haveSameItems(completed.transactions, block.items) && completed
+    if (completed !== undefined)
+      return haveSameTransactionIds(completed.transactions, block.items) && completed
 
     const missing = missingFrom(block, find)
     if (missing.size === 0) return this.#assemble(block, find) ?? false
 
-    const isPersistent = this.#isPersistent(from)
+    const isPersistent = this.#isPersistentPeer(from)
     const runningFetch = [...this.#fetches].find(
       (fetch) =>
         fetch.block.id === block.id &&
         fetch.isPersistent === isPersistent &&
-        haveSameItems(fetch.block.items, block.items),
+        haveSameTransactionIds(fetch.block.items, block.items),
     )
     runningFetch?.senders.add(from)
 
     if ((this.#waitingByPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
-    if (!isPersistent && this.#countWaitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
+    if (!isPersistent && this.#countWaitingStrangerMessages() >= MAX_ASSEMBLIES) return undefined
 
-    this.#addWaiting(from, 1)
+    this.#adjustPeerWaitingCount(from, 1)
     try {
       return await (runningFetch ?? this.#startFetch(block, missing, from)).whole
     } finally {
-      this.#addWaiting(from, -1)
+      this.#adjustPeerWaitingCount(from, -1)
     }
   }
 
@@ -111,7 +112,7 @@ export class BlockAssembly {
     const whole = this.#fetchAndAssemble(block, missing, from, senders).finally(() =>
       this.#fetches.delete(fetch),
     )
-    const fetch: Fetch = { block, isPersistent: this.#isPersistent(from), senders, whole }
+    const fetch: Fetch = { block, isPersistent: this.#isPersistentPeer(from), senders, whole }
     this.#fetches.add(fetch)
     return fetch
   }
@@ -123,15 +124,15 @@ export class BlockAssembly {
     senders: ReadonlySet<PeerName>,
   ): Promise<WholeBlock | undefined> {
     const { find, logger } = this.#dependencies
-    const isPersistent = this.#isPersistent(from)
-    const fetched = this.#partialBlocks.resume(block.id, missing)
-    await this.#fetchMissing(missing, fetched, from, senders)
+    const isPersistent = this.#isPersistentPeer(from)
+    const fetched = this.#partialBlocks.collectEarlierFetched(block.id, missing)
+    await this.#fetchMissingTransactions(missing, fetched, from, senders)
 
     const findAnywhere = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
     const isWhole = missingFrom(block, findAnywhere).size === 0
     const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    if (!isWhole) this.#partialBlocks.keep(block.id, fetched, senders, isPersistent)
+    if (!isWhole) this.#partialBlocks.saveFetchedTransactions(block.id, fetched, senders, isPersistent)
     return isWhole ? this.#assemble(block, findAnywhere) : undefined
   }
 
@@ -145,7 +146,9 @@ export class BlockAssembly {
   }
 
   queues(): readonly QueueFill[] {
-    return [{ queue: 'blocks by reference', length: this.#countWaitingOfStrangers(), limit: MAX_ASSEMBLIES }]
+    return [
+      { queue: 'blocks by reference', length: this.#countWaitingStrangerMessages(), limit: MAX_ASSEMBLIES },
+    ]
   }
 
   stop(): void {
@@ -156,32 +159,32 @@ export class BlockAssembly {
     this.#responseMs.set(peer, ((this.#responseMs.get(peer) ?? tookMs) + tookMs) / 2)
   }
 
-  #isPersistent(peer: PeerName): boolean {
+  #isPersistentPeer(peer: PeerName): boolean {
     return this.#dependencies.transport.isPersistent?.(peer) === true
   }
 
-  #countWaitingOfStrangers(): number {
+  #countWaitingStrangerMessages(): number {
     return [...this.#waitingByPeer].reduce(
-      (sum, [peer, count]) => sum + (this.#isPersistent(peer) ? 0 : count),
+      (sum, [peer, count]) => sum + (this.#isPersistentPeer(peer) ? 0 : count),
       0,
     )
   }
 
-  #addWaiting(from: PeerName, change: 1 | -1): void {
+  #adjustPeerWaitingCount(from: PeerName, change: 1 | -1): void {
     const waiting = (this.#waitingByPeer.get(from) ?? 0) + change
     if (waiting === 0) this.#waitingByPeer.delete(from)
     else this.#waitingByPeer.set(from, waiting)
   }
 
   /** Fetches the missing transactions into `fetched`. Peers may be added to `senders` during the fetch. */
-  async #fetchMissing(
+  async #fetchMissingTransactions(
     missing: ReadonlySet<string>,
     fetched: FetchedTransactions,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
-    const fetchEnd = linkAbort(this.#stopping.signal)
+    const fetchEnd = createLinkedAbortController(this.#stopping.signal)
     // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
     // requests.
     setMaxListeners(Number.POSITIVE_INFINITY, fetchEnd.signal)
@@ -191,7 +194,7 @@ export class BlockAssembly {
     const isUnasked = (peer: PeerName): boolean => !asked.has(peer)
     const ask = async (peer: PeerName): Promise<void> => {
       asked.add(peer)
-      await this.#askPeer(peer, missing, fetched, fetchEnd.signal)
+      await this.#fetchTransactionsFromPeer(peer, missing, fetched, fetchEnd.signal)
       if (fetched.count === missing.size || fetched.isTooLarge) fetchEnd.abort()
     }
 
@@ -201,7 +204,7 @@ export class BlockAssembly {
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
-        : this.#sharedStreams.runInTurn(peer, from, fetchEnd.signal, async () =>
+        : this.#sharedStreams.runWhenStreamIsFree(peer, from, fetchEnd.signal, async () =>
             isUnasked(peer) ? ask(peer) : undefined,
           )
 
@@ -215,8 +218,10 @@ export class BlockAssembly {
       if (fetchEnd.signal.aborted) return
 
       const unasked = [...new Set([...senders, ...nodes()])].filter(isUnasked)
-      const persistent = this.#isPersistent(from) ? unasked.filter((peer) => this.#isPersistent(peer)) : []
-      const others = [...persistent, ...unasked.filter((peer) => !this.#isPersistent(peer))]
+      const persistent = this.#isPersistentPeer(from)
+        ? unasked.filter((peer) => this.#isPersistentPeer(peer))
+        : []
+      const others = [...persistent, ...unasked.filter((peer) => !this.#isPersistentPeer(peer))]
       const requests = [firstRequest, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
 
       // Peers that send the block later are asked one at a time, because each answer may be as large as a
@@ -239,13 +244,13 @@ export class BlockAssembly {
    * Asks one peer for the transactions that are still missing. A network error does not make the promise
    * reject.
    */
-  async #askPeer(
+  async #fetchTransactionsFromPeer(
     peer: PeerName,
     missing: ReadonlySet<string>,
     fetched: FetchedTransactions,
     signal: AbortSignal,
   ): Promise<void> {
-    const wanted = [...missing].filter((id) => !fetched.find(id)).map(decodeId)
+    const wanted = [...missing].filter((id) => !fetched.find(id)).map(transactionIdFromHex)
     if (wanted.length === 0 || fetched.isTooLarge) return
 
     const { clock, electionBy } = this.#dependencies
@@ -282,7 +287,7 @@ interface Fetch {
   readonly whole: Promise<WholeBlock | undefined>
 }
 
-function decodeId(id: string): Uint8Array {
+function transactionIdFromHex(id: string): Uint8Array {
   const bytes = fromHex(id, 32)
   assert(bytes !== undefined, 'a transaction id is 32 bytes in hexadecimal')
   return bytes
@@ -292,7 +297,7 @@ function decodeId(id: string): Uint8Array {
  * Whether two copies of a block name the same transactions. Without this check, a copy with false transaction
  * ids from one peer could make the correct copy from another peer fail.
  */
-function haveSameItems(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
+function haveSameTransactionIds(a: ReferringBlock['items'], b: ReferringBlock['items']): boolean {
   const idOf = (item: Decoded | string | undefined): string | undefined =>
     typeof item === 'string' ? item : item?.id
   return a.length === b.length && a.every((item, index) => idOf(item) === idOf(b[index]))

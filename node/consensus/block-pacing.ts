@@ -12,15 +12,15 @@
  */
 import { memoize } from '../../core/base/index.ts'
 import {
-  agendaOf,
   type ElectionRecord,
-  hasOutdatedWait,
+  hasOutdatedCountWaitReason,
   listActiveElections,
   MAX_BLOCK_BYTES,
   nextTurnOf,
   type Parameters,
   type State,
   statusOf,
+  sumLiveElectionAgendas,
 } from '../../core/ledger/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
@@ -45,7 +45,7 @@ export interface BlockPacerDependencies {
   readonly workDueAt: () => number
   /**
    * Returns the time from the last block to an empty one, or undefined while the node rests. The caller must
-   * call `scheduleHeight` when that changes.
+   * call `beginHeightWhenDue` when that changes.
    */
   readonly idleMs: () => number | undefined
   readonly onWork: (height: number) => void
@@ -53,9 +53,9 @@ export interface BlockPacerDependencies {
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
 const electionsDueAt = memoize((state: State): number => {
-  if (hasOutdatedWait(state)) return 0
+  if (hasOutdatedCountWaitReason(state)) return 0
   const active = listActiveElections(state).map(({ record }) => record)
-  return Math.min(agendaOf(state).turnAt, findNextOpeningOrClosing(active))
+  return Math.min(sumLiveElectionAgendas(state).turnAt, findNextOpeningOrClosing(active))
 })
 
 export class BlockPacer {
@@ -110,7 +110,7 @@ export class BlockPacer {
 
   setAwaitedHeight(height: number): void {
     this.#awaitedHeight = height
-    this.scheduleHeight()
+    this.beginHeightWhenDue()
   }
 
   /** Only work that is due before this block time can make the height begin sooner. */
@@ -119,7 +119,7 @@ export class BlockPacer {
   }
 
   /** Begins the awaited height if it is due, or else sets a timer. Call it again when new work arrives. */
-  scheduleHeight(): void {
+  beginHeightWhenDue(): void {
     const { clock, chain, workDueAt, onWork } = this.#dependencies
     const heartbeatMs = this.#dependencies.idleMs()
     this.#timer?.cancel()
@@ -129,7 +129,7 @@ export class BlockPacer {
     if (this.#awaitedHeight !== chain.height() + 1 || heartbeatMs === undefined) return
     this.#workDueAt = workDueAt()
 
-    const sinceCommitMs = clock.monotonic() - chain.committedAt()
+    const sinceCommitMs = clock.monotonic() - chain.lastCommittedAt()
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
@@ -138,11 +138,11 @@ export class BlockPacer {
 
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - sinceCommitMs
-    const earliestAt = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalAt(blockTime)
+    const earliestAt = (this.#lastBegunAt ?? chain.lastCommittedAt()) + this.#intervalAt(blockTime)
     const waitMs = Math.max(pauseMs, earliestAt - clock.monotonic(), idleMs)
 
     if (waitMs > 0) {
-      this.#timer = clock.setTimer(waitMs, () => this.scheduleHeight())
+      this.#timer = clock.setTimer(waitMs, () => this.beginHeightWhenDue())
       return
     }
 
@@ -156,7 +156,7 @@ export class BlockPacer {
    * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
    * ballots have stretched the interval, and also before a closing and on a node that did not vote.
    */
-  slackMs(): number {
+  computeBallotSlackMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
     const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs

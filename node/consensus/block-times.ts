@@ -48,7 +48,7 @@ export class BlockTimes {
    */
   #finalAges: readonly number[] = []
   /**
-   * The smallest value in `#finalAges`, but at least 0. A new block's age may exceed `maxDelayMs` by this
+   * The smallest value in `#finalAges`, but at least 0. A new block's age may exceed `maxProposalAgeMs` by this
    * much [T4].
    */
   #usualAgeMs = 0
@@ -62,7 +62,11 @@ export class BlockTimes {
    * Waits until the time of a proposed next block is at most `MAX_CLOCK_LEAD_MS` ahead of our clock [T1].
    * Stops waiting when `isExempt` returns true or the signal is aborted.
    */
-  async waitUntilTimely({ header }: DatedBlock, isExempt: () => boolean, signal: AbortSignal): Promise<void> {
+  async waitForClockToReachBlock(
+    { header }: DatedBlock,
+    isExempt: () => boolean,
+    signal: AbortSignal,
+  ): Promise<void> {
     if (header.time <= this.#chain.state().head.time + 1) return
     while (!signal.aborted && !isExempt()) {
       const leadMs = header.time - MAX_CLOCK_LEAD_MS - this.#clock.now()
@@ -77,16 +81,18 @@ export class BlockTimes {
    * - Its old timestamp would postpone an election's opening, its closing, or a deadline of its key ceremony.
    *   Or it would date transactions back into a rest, whose remainder would then count as a standstill.
    */
-  isLate(block: DatedBlock, round: number): boolean {
+  isProposalTooOld(block: DatedBlock, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
     if (this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
 
-    const excessMs = ageMs - maxDelayMs(round) - this.#usualAgeMs
+    const excessMs = ageMs - maxProposalAgeMs(round) - this.#usualAgeMs
     if (excessMs <= 0) return false
 
     const state = this.#chain.state()
     const isDatedIntoRest = block.transactions.length > 0 && restsUntil(state) !== undefined
-    return isDatedIntoRest || isDueWithin(state, block.header.time, block.header.time + excessMs)
+    return (
+      isDatedIntoRest || hasElectionDeadlineBetween(state, block.header.time, block.header.time + excessMs)
+    )
   }
 
   /** Records that a block became final. `n` is the number of validators at its height. */
@@ -104,7 +110,7 @@ export class BlockTimes {
  * Returns how old a newly proposed block may be when it arrives, in milliseconds. The limit applies only if
  * the block's old timestamp would do harm [T2] [T3].
  */
-export function maxDelayMs(round: number): number {
+export function maxProposalAgeMs(round: number): number {
   return MAX_BLOCK_DELAY_MS * BLOCK_DELAY_GROWTH ** round
 }
 
@@ -112,7 +118,7 @@ export function maxDelayMs(round: number): number {
  * Whether any election is due to open, close, or reach a deadline of its key ceremony between the times
  * `from` (exclusive) and `to` (inclusive).
  */
-export function isDueWithin(state: State, from: number, to: number): boolean {
+export function hasElectionDeadlineBetween(state: State, from: number, to: number): boolean {
   const isWithin = (time: number): boolean => from < time && time <= to
   return liveElections(state).some((record) => {
     const { draft } = record

@@ -21,23 +21,23 @@ import type { SigningSlot } from '../../storage/index.ts'
 /** Order of the statements within a round (`SigningSlot`). */
 const STEP: Readonly<Record<StatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
 
-export function slotOf({ height, round, kind }: Statement): SigningSlot {
+export function signingSlotOf({ height, round, kind }: Statement): SigningSlot {
   return { height, round, step: STEP[kind] }
 }
 
 /** Returns a map key for a statement's signer and slot (height, round and kind). */
-export function slotKey({ validator, statement: { height, round, kind } }: Signed): string {
+export function signerAndSlotKey({ validator, statement: { height, round, kind } }: Signed): string {
   return `${height}/${validator}/${round}/${kind}`
 }
 
 /** Returns a map key for a signed statement. Ignores the message's unsigned parts, which anyone can vary. */
-export function statementKey(signed: Signed): string {
+export function signedStatementKey(signed: Signed): string {
   const { statement } = signed
-  if (statement.kind !== 'roundChange') return `${slotKey(signed)}/${statement.blockId}`
-  return `${slotKey(signed)}/${statement.prepared?.round}/${statement.prepared?.blockId}`
+  if (statement.kind !== 'roundChange') return `${signerAndSlotKey(signed)}/${statement.blockId}`
+  return `${signerAndSlotKey(signed)}/${statement.prepared?.round}/${statement.prepared?.blockId}`
 }
 
-export function hasStatement(state: State, signed: Signed): boolean {
+export function stateHasStatement(state: State, signed: Signed): boolean {
   const { validator, statement } = signed
   const votes = state.rounds.get(statement.round)
   const held = [
@@ -47,8 +47,8 @@ export function hasStatement(state: State, signed: Signed): boolean {
     votes?.roundChanges.get(validator),
     state.farRoundChanges.get(validator),
   ]
-  const key = statementKey(signed)
-  return held.some((vote) => vote !== undefined && statementKey(vote) === key)
+  const key = signedStatementKey(signed)
+  return held.some((vote) => vote !== undefined && signedStatementKey(vote) === key)
 }
 
 /**
@@ -61,7 +61,7 @@ export function attachedBlockId({ signed: { statement } }: Message): BlockId | u
 }
 
 /** Encodes a message for peers. The block lists only the ids of its transactions. */
-export function encodeWithBlock(
+export function encodeMessageWithBlock(
   message: Message,
   block: WholeBlock | undefined,
   repeat?: number,
@@ -72,7 +72,7 @@ export function encodeWithBlock(
 }
 
 /** Returns the id of the block that an input of the consensus core refers to, if there is one. */
-export function blockIdOf(input: Input): BlockId | undefined {
+export function blockIdOfInput(input: Input): BlockId | undefined {
   if (input.type === 'message') return attachedBlockId(input.message)
   return input.type === 'blockBuilt' || input.type === 'blockChecked' ? input.blockId : undefined
 }

@@ -49,7 +49,7 @@ export class EvidenceSubmitter {
     const { validator, statement } = evidence.first
     const { height } = statement
     const publicKey = validatorSets.signerKeyOf(evidence.first)
-    const isAgainstUs = validatorSets.selfAt(height)?.index === validator
+    const isAgainstUs = validatorSets.ownSeatAt(height)?.index === validator
     if (publicKey === undefined || isAgainstUs || this.#waiting.has(publicKey)) return
 
     const bytes = encodeTransaction(buildEvidenceTransaction(evidence, validatorSets.at(height), networkId))

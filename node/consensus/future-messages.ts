@@ -4,7 +4,7 @@
  */
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
-import { statementKey } from './consensus-message.ts'
+import { signedStatementKey } from './consensus-message.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 
 interface FutureMessage {
@@ -16,7 +16,7 @@ export class FutureMessages {
   readonly #byValidator = new Map<number, FutureMessage[]>()
 
   /** The largest number of messages that this buffer holds from any one validator. */
-  get longestQueue(): number {
+  get longestQueueLength(): number {
     return Math.max(0, ...[...this.#byValidator.values()].map(({ length }) => length))
   }
 
@@ -30,8 +30,8 @@ export class FutureMessages {
 
     const kept = this.#byValidator.get(validator) ?? []
     // Keep each statement only once. Otherwise any peer could fill a validator's space with copies.
-    const key = statementKey(message.signed)
-    if (kept.some((earlier) => statementKey(earlier.message.signed) === key)) return
+    const key = signedStatementKey(message.signed)
+    if (kept.some((earlier) => signedStatementKey(earlier.message.signed) === key)) return
 
     const bytes = kept.reduce(
       (sum, earlier) => sum + (earlier.block?.bytes.length ?? 0),
@@ -47,7 +47,7 @@ export class FutureMessages {
    * Removes and returns the messages for a height. They are grouped by validator, and in order of arrival
    * within each group. Drops the messages for lower heights.
    */
-  take(height: number): readonly FutureMessage[] {
+  takeForHeight(height: number): readonly FutureMessage[] {
     const taken: FutureMessage[] = []
     for (const [validator, messages] of [...this.#byValidator]) {
       const later = messages.filter(({ message }) => message.signed.statement.height > height)

@@ -43,14 +43,14 @@ import { NodeError } from '../error.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
-import { blockIdOf } from './consensus-message.ts'
+import { blockIdOfInput } from './consensus-message.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
 import type { Proposer } from './proposer.ts'
-import { completeInput, shortenInput } from './short-round-change.ts'
+import { restorePreparesInInput, stripPreparesFromInput } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
-import { decodeRecord, encodeRecord, isSilent } from './wal-record.ts'
+import { decodeWalRecord, encodeWalRecord, hasNoVoteMarker } from './wal-record.ts'
 
 export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
   /** Undefined for an observer. */
@@ -62,7 +62,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly wal: WriteAheadLog
   readonly meter: Meter
   /** Fetches a final block that this node does not have. */
-  readonly sync: Pick<BlockSync, 'wantBlock' | 'expectBlock'>
+  readonly sync: Pick<BlockSync, 'requestMissingBlock' | 'pollPeersUntilHeight'>
   readonly times: BlockTimes
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
@@ -98,12 +98,12 @@ export class HeightRun {
     this.#state = createState(present({ height, validators, timing, self: self?.index }))
   }
 
-  report(): HeightReport {
+  buildProgressReport(): HeightReport {
     return report(this.#state)
   }
 
   queues(): readonly QueueFill[] {
-    const rounds = this.report().rounds.length
+    const rounds = this.buildProgressReport().rounds.length
     return [
       { queue: 'blocks of a height', length: this.#blocks.size, limit: MAX_BLOCKS_PER_HEIGHT },
       { queue: 'rounds of a height', length: rounds, limit: MAX_ROUNDS_BEHIND + 1 + MAX_ROUNDS_AHEAD },
@@ -119,20 +119,20 @@ export class HeightRun {
   }
 
   /** Rebuilds the consensus state from the WAL's records. Signs and sends nothing, and starts no timer. */
-  replay(records: readonly Uint8Array[]): void {
+  replayWal(records: readonly Uint8Array[]): void {
     this.#logStep('replay', ['R21'])
     for (const [index, bytes] of records.entries()) {
-      if (index === 0 && isSilent(records)) continue
-      const record = decodeRecord(bytes)
+      if (index === 0 && hasNoVoteMarker(records)) continue
+      const record = decodeWalRecord(bytes)
       if (!record.ok) {
         throw new NodeError('storage-damaged', `journal record ${index}: ${record.error.detail}`)
       }
 
       const { block } = record.value
-      const input = completeInput(record.value.input, this.#state)
-      if (block !== undefined) this.#restoreBlock(input, block, index)
-      if (input.type === 'message') this.#signer?.remember(input.message)
-      this.#step(input)
+      const input = restorePreparesInInput(record.value.input, this.#state)
+      if (block !== undefined) this.#restoreBlockFromWal(input, block, index)
+      if (input.type === 'message') this.#signer?.rememberForResending(input.message)
+      this.#stepStateMachine(input)
     }
   }
 
@@ -142,24 +142,24 @@ export class HeightRun {
   }
 
   /** Starts to take part in this height: carries out the consensus core's pending and future requests. */
-  async takePart(): Promise<void> {
+  async startVoting(): Promise<void> {
     if (this.isOver || this.#isActive) return
     this.#isActive = true
-    this.#signer?.startRepeating()
+    this.#signer?.startResending()
     this.#dependencies.meter.enterConsensusStep(phaseOf(this.#state))
     await this.#carryOutEffects([])
   }
 
-  /** Stops signing until the next call of `takePart`. */
-  pause(): void {
+  /** Stops signing until the next call of `startVoting`. */
+  pauseVoting(): void {
     this.#isActive = false
     this.#dependencies.meter.enterConsensusStep(undefined)
-    this.#signer?.stopRepeating()
+    this.#signer?.stopResending()
   }
 
   end(): void {
     this.#isActive = false
-    this.#signer?.stopRepeating()
+    this.#signer?.stopResending()
     this.#roundTimer?.cancel()
     this.#ended.abort()
   }
@@ -181,11 +181,11 @@ export class HeightRun {
    * Feeds an input to the consensus core, and then feeds it each message that this validator signs as a
    * result. If the input is a message and the core refuses it, resolves with the reason.
    */
-  async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
+  async processInput(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
     if (this.isOver) return undefined
 
-    const timedInput: Input = this.#isLate(input, block) ? { ...input, isLate: true } : input
-    const effects = await this.#stepAndAppend(timedInput, block)
+    const timedInput: Input = this.#isLateProposal(input, block) ? { ...input, isLate: true } : input
+    const effects = await this.#stepAndAppendToWal(timedInput, block)
     await this.#carryOutEffects(effects)
 
     const refused = effects.find((effect) => effect.type === 'refuse')
@@ -193,25 +193,28 @@ export class HeightRun {
   }
 
   /** Whether the input is a proposal of a new block that arrives too late by our clock [R23]. */
-  #isLate(input: Input, block: WholeBlock | undefined): input is Input & { readonly type: 'message' } {
+  #isLateProposal(
+    input: Input,
+    block: WholeBlock | undefined,
+  ): input is Input & { readonly type: 'message' } {
     const { chain, times } = this.#dependencies
     if (input.type !== 'message' || input.message.kind !== 'proposal' || block === undefined) return false
     const { signed, prepares } = input.message
 
     if (prepares.length > 0 || chain.height() >= this.height) return false
-    return times.isLate(block, signed.statement.round)
+    return times.isProposalTooOld(block, signed.statement.round)
   }
 
   /** Steps the consensus core, keeps the input's block, and appends both to the WAL if a replay needs them. */
-  async #stepAndAppend(input: Input, attached?: WholeBlock): Promise<readonly Effect[]> {
+  async #stepAndAppendToWal(input: Input, attached?: WholeBlock): Promise<readonly Effect[]> {
     const isCommit = input.type === 'message' && input.message.kind === 'commit'
-    if (isCommit && this.#signer !== undefined) this.#dependencies.sync.expectBlock(this.height)
+    if (isCommit && this.#signer !== undefined) this.#dependencies.sync.pollPeersUntilHeight(this.height)
 
     const before = this.#state
-    const effects = this.#step(input)
+    const effects = this.#stepStateMachine(input)
     const changedNothing = this.#state === before && effects.every(({ type }) => type === 'refuse')
 
-    const id = blockIdOf(input)
+    const id = blockIdOfInput(input)
     if (
       id !== undefined &&
       attached !== undefined &&
@@ -226,8 +229,8 @@ export class HeightRun {
     }
 
     const block = id === undefined || this.#blocksInWal.has(id) ? undefined : this.#blocks.get(id)
-    const storedInput = this.#hasShortForms ? shortenInput(input, before) : input
-    await this.#dependencies.wal.append(encodeRecord(present({ input: storedInput, block: block?.bytes })))
+    const storedInput = this.#hasShortForms ? stripPreparesFromInput(input, before) : input
+    await this.#dependencies.wal.append(encodeWalRecord(present({ input: storedInput, block: block?.bytes })))
     if (id !== undefined && block !== undefined) this.#blocksInWal.add(id)
     return effects
   }
@@ -236,12 +239,12 @@ export class HeightRun {
    * Whether a request from the consensus core can be carried out now. `checkBlock` must wait until this node
    * has the block's bytes. The bytes may be missing when a block from an earlier round is proposed again.
    */
-  #mayStart(request: PendingEffect): boolean {
+  #canStartEffect(request: PendingEffect): boolean {
     if (request.type === 'finalise') return true
     return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))
   }
 
-  #step(input: Input): readonly Effect[] {
+  #stepStateMachine(input: Input): readonly Effect[] {
     const next = step(this.#state, input)
     if (next.fired.size > 0) this.#logStep(input.type, [...next.fired])
     if (next.fired.has('R23') && input.type === 'message') this.#logLateProposal(input.message)
@@ -250,17 +253,17 @@ export class HeightRun {
     if (this.#isActive) this.#dependencies.meter.enterConsensusStep(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
 
-    this.#pendingEffects.removeAnswered(input)
+    this.#pendingEffects.removeAnsweredBy(input)
     for (const effect of next.effects) this.#pendingEffects.add(effect)
     return next.effects
   }
 
   /** Carries out every pending request that can start now, and repeats until no new requests appear. */
   async #carryOutEffects(effects: readonly Effect[]): Promise<void> {
-    this.#resendAndReport(effects)
+    this.#resendAndReportEvidence(effects)
     for (;;) {
       if (this.isOver) return
-      const requests = this.#pendingEffects.takeStartable((request) => this.#mayStart(request))
+      const requests = this.#pendingEffects.takeStartable((request) => this.#canStartEffect(request))
       if (requests.length === 0) return
 
       if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
@@ -270,16 +273,16 @@ export class HeightRun {
       const ownMessages: AuthenticMessage[] = []
       for (const request of requests) {
         if (this.isOver) return
-        const message = await this.#carryOut(request)
+        const message = await this.#carryOutEffect(request)
         if (message !== undefined) ownMessages.push(message)
       }
 
       for (const message of ownMessages)
-        this.#resendAndReport(await this.#stepAndAppend({ type: 'message', message }))
+        this.#resendAndReportEvidence(await this.#stepAndAppendToWal({ type: 'message', message }))
     }
   }
 
-  async #carryOut(request: PendingEffect): Promise<AuthenticMessage | undefined> {
+  async #carryOutEffect(request: PendingEffect): Promise<AuthenticMessage | undefined> {
     const { enqueue } = this.#dependencies
     switch (request.type) {
       case 'sign': {
@@ -297,7 +300,7 @@ export class HeightRun {
       case 'setTimer':
         this.#roundTimer?.cancel()
         this.#roundTimer = this.#dependencies.clock.setTimer(request.afterMs, () =>
-          enqueue(async () => void (await this.feed({ type: 'timeout', round: request.round }))),
+          enqueue(async () => void (await this.processInput({ type: 'timeout', round: request.round }))),
         )
         return undefined
       case 'checkBlock':
@@ -317,7 +320,7 @@ export class HeightRun {
   async #buildBlock(round: number): Promise<void> {
     const block = await this.#dependencies.proposer.buildBlock()
     this.#dependencies.enqueue(async () => {
-      await this.feed({ type: 'blockBuilt', round, blockId: block.id }, block)
+      await this.processInput({ type: 'blockBuilt', round, blockId: block.id }, block)
     })
   }
 
@@ -333,26 +336,28 @@ export class HeightRun {
 
     const { chain, logger, enqueue, times } = this.#dependencies
     const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)
-    await times.waitUntilTimely(block, isExempt, this.#ended.signal)
+    await times.waitForClockToReachBlock(block, isExempt, this.#ended.signal)
     if (this.isOver || chain.height() >= this.height) return
 
-    const executed = await chain.execute(block)
+    const executed = await chain.executeBlock(block)
     if (this.isOver || chain.height() >= this.height) return
     if (!executed.ok) {
       const { code, detail } = executed.error
       logger.warn('a proposed block is refused', { height: this.height, blockId: id, code, detail })
     }
 
-    enqueue(async () => void (await this.feed({ type: 'blockChecked', blockId: id, isValid: executed.ok })))
+    enqueue(
+      async () => void (await this.processInput({ type: 'blockChecked', blockId: id, isValid: executed.ok })),
+    )
   }
 
   async #finalise(certificate: Certificate): Promise<void> {
     const { chain, sync, times } = this.#dependencies
     const block = this.#blocks.get(certificate.blockId)
-    let executed = chain.findExecuted(certificate.blockId)
+    let executed = chain.findExecutedBlock(certificate.blockId)
     if (executed === undefined) {
-      if (block === undefined) return sync.wantBlock(this.height)
-      const outcome = await chain.execute(block)
+      if (block === undefined) return sync.requestMissingBlock(this.height)
+      const outcome = await chain.executeBlock(block)
       if (!outcome.ok) {
         if (chain.height() >= this.height) return
         throw createDivergenceError(this.height, outcome.error.code)
@@ -372,8 +377,8 @@ export class HeightRun {
     }
   }
 
-  #restoreBlock(input: Input, bytes: Uint8Array, index: number): void {
-    const id = blockIdOf(input)
+  #restoreBlockFromWal(input: Input, bytes: Uint8Array, index: number): void {
+    const id = blockIdOfInput(input)
     const block = decodeWholeBlock(bytes)
     if (id === undefined || !block.ok || block.value.id !== id) {
       throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
@@ -397,9 +402,9 @@ export class HeightRun {
    * Handles the effects for which the consensus core expects no answer: resends messages and reports
    * evidence. Not called during a replay.
    */
-  #resendAndReport(effects: readonly Effect[]): void {
+  #resendAndReportEvidence(effects: readonly Effect[]): void {
     for (const effect of effects) {
-      if (effect.type === 'resend' && this.#isActive) this.#signer?.repeat(effect.message)
+      if (effect.type === 'resend' && this.#isActive) this.#signer?.resend(effect.message)
       if (effect.type === 'evidence') this.#reportEvidence(effect.evidence)
     }
   }

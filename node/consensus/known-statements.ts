@@ -7,7 +7,7 @@
  */
 import { type AuthenticMessage, isSameStatement, type Signed, signaturesOf } from '../../consensus/index.ts'
 import { equalBytes, LruMap } from '../../core/base/index.ts'
-import { slotKey } from './consensus-message.ts'
+import { signerAndSlotKey } from './consensus-message.ts'
 import { MAX_KNOWN_STATEMENTS } from './limits.ts'
 
 export class KnownStatements {
@@ -16,7 +16,7 @@ export class KnownStatements {
   /** Records the statements of a message. The validator set of its height must be certain. */
   note(message: AuthenticMessage): void {
     for (const signed of signaturesOf(message)) {
-      const key = slotKey(signed)
+      const key = signerAndSlotKey(signed)
       // Copy the signature, because a view would keep the whole message in memory.
       if (!this.#firstBySlot.has(key))
         this.#firstBySlot.set(key, { ...signed, signature: new Uint8Array(signed.signature) })
@@ -25,14 +25,14 @@ export class KnownStatements {
 
   /** Whether this statement was recorded with exactly this signature. */
   readonly has = (signed: Signed): boolean => {
-    const first = this.#firstBySlot.get(slotKey(signed))
+    const first = this.#firstBySlot.get(signerAndSlotKey(signed))
     if (first === undefined) return false
     return isSameStatement(first.statement, signed.statement) && equalBytes(first.signature, signed.signature)
   }
 
   /** Returns the recorded statement that this one contradicts, if there is one. */
   findContradicted(signed: Signed): Signed | undefined {
-    const first = this.#firstBySlot.get(slotKey(signed))
+    const first = this.#firstBySlot.get(signerAndSlotKey(signed))
     return first === undefined || isSameStatement(first.statement, signed.statement) ? undefined : first
   }
 }

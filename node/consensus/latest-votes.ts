@@ -15,10 +15,10 @@ import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { slotOf } from './consensus-message.ts'
+import { signingSlotOf } from './consensus-message.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
-import { decodeRecord } from './wal-record.ts'
+import { decodeWalRecord } from './wal-record.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {
@@ -46,7 +46,7 @@ export class LatestVotes {
     this.#onVote = onVote
   }
 
-  highestOf(publicKey: Uint8Array): Signed | undefined {
+  highestVoteOf(publicKey: Uint8Array): Signed | undefined {
     return this.#highest.get(toHex(publicKey))
   }
 
@@ -63,7 +63,7 @@ export class LatestVotes {
     const signerKey = this.#validatorSets.signerKeyOf(signed)
     const known = this.#highest.get(signerKey ?? '')
     const isHigher =
-      known === undefined || compareSlots(slotOf(signed.statement), slotOf(known.statement)) > 0
+      known === undefined || compareSlots(signingSlotOf(signed.statement), signingSlotOf(known.statement)) > 0
     if (signerKey !== undefined && isHigher) this.#highest.set(signerKey, signed)
     this.#onVote(signed)
   }
@@ -88,7 +88,7 @@ export class LatestVotes {
    */
   async loadRecentVotes(store: Pick<ChainStore, 'height' | 'loadBlock'>, wal: WriteAheadLog): Promise<void> {
     for (const record of wal.records()) {
-      const decoded = decodeRecord(record)
+      const decoded = decodeWalRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)
     }
 
@@ -99,7 +99,7 @@ export class LatestVotes {
     }
   }
 
-  noteHeard(signed: Signed): void {
+  noteSignOfLife(signed: Signed): void {
     const { kind, height, round } = signed.statement
     const signerKey = this.#validatorSets.signerKeyOf(signed)
     if (signerKey !== undefined)

@@ -39,7 +39,7 @@ export class PartialBlocks {
   readonly #ofPersistent = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_PERSISTENT_PEERS)
   readonly #ofStrangers = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_STRANGERS)
 
-  keep(
+  saveFetchedTransactions(
     blockId: string,
     fetched: FetchedTransactions,
     senders: Iterable<PeerName>,
@@ -59,7 +59,7 @@ export class PartialBlocks {
    * Returns those transactions in `missing` that earlier fetches of this block already received. It does not
    * matter which peer sent a transaction, because a transaction's id is the hash of its content.
    */
-  resume(blockId: string, missing: ReadonlySet<string>): FetchedTransactions {
+  collectEarlierFetched(blockId: string, missing: ReadonlySet<string>): FetchedTransactions {
     const fetched = new FetchedTransactions()
     for (const earlier of new Set(this.#cachesOfAllSenders().flatMap((blocks) => blocks.get(blockId) ?? [])))
       for (const id of missing) {

@@ -6,7 +6,7 @@
 import { decodeMessage } from '../../consensus/index.ts'
 import { RateLimiter, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
@@ -19,13 +19,13 @@ const LIMITS = {
 }
 
 export class PeerRateLimits {
-  readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'signerKeyOf'>
+  readonly #validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis' | 'signerKeyOf'>
   readonly #clock: Pick<Clock, 'monotonic'>
   readonly #generalLimiter = new RateLimiter(LIMITS)
   readonly #ownVoteLimiter = new RateLimiter(LIMITS)
 
   constructor(
-    validatorSets: Pick<ValidatorSets, 'genesis' | 'signerKeyOf'>,
+    validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis' | 'signerKeyOf'>,
     clock: Pick<Clock, 'monotonic'>,
   ) {
     this.#validatorSets = validatorSets
@@ -33,7 +33,7 @@ export class PeerRateLimits {
   }
 
   /** Charges a peer's rate limit for a message. Returns false if the peer has sent too many messages. */
-  admit(from: PeerName, payload: Uint8Array): boolean {
+  tryChargeMessage(from: PeerName, payload: Uint8Array): boolean {
     const now = this.#clock.monotonic()
     return (
       this.#generalLimiter.consume(from, 1, now) ||
@@ -43,8 +43,8 @@ export class PeerRateLimits {
 
   /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */
   #isSendersOwnVote(from: PeerName, payload: Uint8Array): boolean {
-    const { validators } = this.#validatorSets.genesis()
-    const validatorsAtPeer = validators.filter((validator) => isPeerOf(validator, from))
+    const { validators } = this.#validatorSets.currentAmendedGenesis()
+    const validatorsAtPeer = validators.filter((validator) => isPeerOfValidator(validator, from))
     if (validatorsAtPeer.length === 0) return false
 
     const envelope = decodeEnvelope(payload)

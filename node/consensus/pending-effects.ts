@@ -28,8 +28,8 @@ export class PendingEffects {
     this.#requests.push({ request: effect, isStarted: false })
   }
 
-  removeAnswered(input: Input): void {
-    this.#removeWhere((request) => isResponse(input, request, this.#self))
+  removeAnsweredBy(input: Input): void {
+    this.#removeWhere((request) => isResponseToEffect(input, request, this.#self))
   }
 
   drop(dropped: PendingEffect): void {
@@ -60,7 +60,7 @@ export class PendingEffects {
   }
 }
 
-function isResponse(input: Input, request: PendingEffect, self: number | undefined): boolean {
+function isResponseToEffect(input: Input, request: PendingEffect, self: number | undefined): boolean {
   if (request.type === 'buildBlock') return input.type === 'blockBuilt' && input.round === request.round
   if (request.type === 'checkBlock') return input.type === 'blockChecked' && input.blockId === request.blockId
   if (request.type === 'setTimer') return input.type === 'timeout' && input.round === request.round

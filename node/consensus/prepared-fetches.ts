@@ -34,7 +34,7 @@ export class PreparedFetches {
   }
 
   /** Passes a round change to `receive` as soon as it can be completed. `payload` is its short form. */
-  async fetch(from: PeerName, signed: Signed, payload: Uint8Array): Promise<void> {
+  async fetchFullRoundChange(from: PeerName, signed: Signed, payload: Uint8Array): Promise<void> {
     const { clock, transport, logger, isMissing, receive } = this.#dependencies
     const { signal } = this.#stopping
     if (this.#waiting.has(from)) return

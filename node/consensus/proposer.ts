@@ -15,7 +15,7 @@ import { BUILD_ROUND_FRACTION, CONSENSUS_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIO
 
 export interface ProposerDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly mempool: Mempool
-  readonly ownTransactions: Pick<OwnTransactions, 'flush'>
+  readonly ownTransactions: Pick<OwnTransactions, 'gossipPendingBatch'>
 }
 
 type RoundTimes = Pick<Parameters, 'roundTimeoutMs' | 'roundTimeoutStepMs' | 'roundTimeoutCapMs'>
@@ -46,13 +46,13 @@ export class Proposer {
   async buildBlock(): Promise<ExecutedBlock> {
     const { chain, mempool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
-    ownTransactions.flush()
+    ownTransactions.gossipPendingBatch()
 
     const time = nextBlockTime(chain.state(), clock.now())
-    const candidates = mempool.selectCandidates(this.#maxTransactions(), MAX_BLOCK_BYTES)
+    const candidates = mempool.selectBlockTransactions(this.#computeMaxTransactions(), MAX_BLOCK_BYTES)
 
     const startedAt = clock.monotonic()
-    const { block, rejected } = await chain.build(candidates, time)
+    const { block, rejected } = await chain.buildBlock(candidates, time)
     if (candidates.length >= MIN_PROPOSED_TRANSACTIONS)
       this.#transactionMs = (this.#transactionMs + (clock.monotonic() - startedAt) / candidates.length) / 2
 
@@ -82,7 +82,7 @@ export class Proposer {
     this.#agreeableTransactions = isSmall ? Math.max(agreeable, this.#agreeableTransactions) : agreeable
   }
 
-  #maxTransactions(): number {
+  #computeMaxTransactions(): number {
     const budgetMs = this.#parameters().roundTimeoutMs / BUILD_ROUND_FRACTION
     const buildable = this.#transactionMs === 0 ? Number.POSITIVE_INFINITY : budgetMs / this.#transactionMs
     const max = Math.floor(Math.min(buildable, this.#agreeableTransactions))

@@ -29,7 +29,7 @@ import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
-import { encodeWithBlock } from './consensus-message.ts'
+import { encodeMessageWithBlock } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
@@ -39,7 +39,7 @@ import { PreparedFetches } from './prepared-fetches.ts'
 import { Proposer } from './proposer.ts'
 import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
 import { SeatAcceptance } from './seat-acceptance.ts'
-import { hasShortForms, isShortRoundChange } from './short-round-change.ts'
+import { isShortRoundChange, usesShortRoundChanges } from './short-round-change.ts'
 import { SignerRateLimits } from './signer-rate-limits.ts'
 import { TwinDetector, type TwinDetectorDependencies } from './twin-detection.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
@@ -94,16 +94,21 @@ export class ConsensusReactor {
 
     const find = (id: string): Decoded | undefined => this.findTransaction(id)
     const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
-    this.#assembly = new BlockAssembly({ ...dependencies, find, electionBy, nodes: () => sync.nodes() })
+    this.#assembly = new BlockAssembly({
+      ...dependencies,
+      find,
+      electionBy,
+      nodes: () => sync.listNodePeers(),
+    })
     this.#preparedFetches = new PreparedFetches({
       ...dependencies,
-      isMissing: (signed) => this.#runner.findPrepared(signed) === undefined,
+      isMissing: (signed) => this.#runner.findPreparedBlockAndVotes(signed) === undefined,
       receive: (from, payload) => this.receive(from, payload),
     })
 
     this.#runner = new ConsensusRunner(options, {
       ...dependencies,
-      proposer: new Proposer(() => validatorSets.genesis().parameters, dependencies),
+      proposer: new Proposer(() => validatorSets.currentAmendedGenesis().parameters, dependencies),
       onEvidence: (evidence) => this.#onEvidence(evidence),
     })
   }
@@ -116,15 +121,15 @@ export class ConsensusReactor {
 
   /** Turns this node's voting on or off. */
   setMayAct(isAllowed: boolean): void {
-    this.#runner.allowVoting(isAllowed)
-    if (isAllowed) this.#acceptance?.submit()
+    this.#runner.setVotingAllowed(isAllowed)
+    if (isAllowed) this.#acceptance?.submitIfSeatOffered()
   }
 
   afterCommit(committed: CommittedBlock): void {
     this.#latestVotes.noteCertificate(committed.certificate)
     this.#evidence.afterCommit(committed)
     this.#runner.afterCommit(committed)
-    if (this.#runner.isAllowed) this.#acceptance?.submit()
+    if (this.#runner.isVotingAllowed) this.#acceptance?.submitIfSeatOffered()
   }
 
   async stop(): Promise<void> {
@@ -136,7 +141,7 @@ export class ConsensusReactor {
   /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
   async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
     const { clock, chain, sync } = this.#dependencies
-    if (!this.#peerLimits.admit(from, payload)) return 'ignore'
+    if (!this.#peerLimits.tryChargeMessage(from, payload)) return 'ignore'
 
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
@@ -149,7 +154,7 @@ export class ConsensusReactor {
     const { signed } = decoded.value
     const { height } = signed.statement
     const next = chain.height() + 1
-    if (height < next) return this.#receiveLate(decoded.value)
+    if (height < next) return this.#receiveForPastHeight(decoded.value)
 
     const { validatorSets, networkId } = this.#options
     const message = authenticate(
@@ -159,18 +164,22 @@ export class ConsensusReactor {
       this.#knownStatements.has,
     )
     // If this node is far behind, it may not know the validators of the message's height yet.
-    if (!message.ok) return validatorSets.isCertain(height) ? 'reject' : 'ignore'
+    if (!message.ok) return validatorSets.isSettledAt(height) ? 'reject' : 'ignore'
     this.#latestVotes.noteMessage(message.value)
-    sync.noteHeight(from, height - 1)
+    sync.notePeerHeight(from, height - 1)
 
     // Ignore the message if the validator set of its height can still change, because the signer may lose its
     // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
     // authenticated the message.
-    if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
+    if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isSettledAt(height)) return 'ignore'
 
     const blockBytes = envelope.value.block
-    if (blockBytes === undefined && isShortRoundChange(message.value) && hasShortForms(chain.state(), height))
-      return this.#receiveShort(from, payload, message.value, hash)
+    if (
+      blockBytes === undefined &&
+      isShortRoundChange(message.value) &&
+      usesShortRoundChanges(chain.state(), height)
+    )
+      return this.#receiveShortRoundChange(from, payload, message.value, hash)
 
     // Check the message for errors here, because the consensus core does not check it if the core already
     // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
@@ -179,7 +188,7 @@ export class ConsensusReactor {
     if (!isNamedBlockAttached(decoded.value, blockBytes)) return 'reject'
 
     const round = this.#runner.roundAt(height)
-    if (!this.#signerLimits.admit(signed, round)) return 'ignore'
+    if (!this.#signerLimits.tryChargeStatement(signed, round)) return 'ignore'
     this.#knownStatements.note(message.value)
 
     // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
@@ -196,7 +205,7 @@ export class ConsensusReactor {
 
     // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
     // transaction ids, and that copy must not make the node ignore a correct copy.
-    const wholeBlock = block.value && (await this.#assembly.complete(block.value, from))
+    const wholeBlock = block.value && (await this.#assembly.fillInTransactions(block.value, from))
     if (wholeBlock === false) return 'reject'
     if (block.value !== undefined && wholeBlock === undefined) return 'ignore'
     return this.#feedRunner(message.value, wholeBlock, hash, round)
@@ -206,7 +215,7 @@ export class ConsensusReactor {
    * Handles a message for a height that is already final. It is only worth verifying if it may be evidence,
    * if another process may be using our key, or if it may be the only sign that a slow validator is alive.
    */
-  #receiveLate(unverified: Message): ValidationResult {
+  #receiveForPastHeight(unverified: Message): ValidationResult {
     const { chain, meter } = this.#dependencies
     const { validatorSets, networkId } = this.#options
     const { signed } = unverified
@@ -216,7 +225,7 @@ export class ConsensusReactor {
     const contradicted = this.#knownStatements.findContradicted(signed)
     const isUseful =
       contradicted !== undefined ||
-      this.#twinDetector.isForeign(signed) ||
+      this.#twinDetector.isSignedByTwin(signed) ||
       this.#latestVotes.isSignOfLife(signed, chain.height())
     if (!isUseful) return 'ignore'
 
@@ -225,12 +234,12 @@ export class ConsensusReactor {
 
     this.#latestVotes.noteMessage(message.value)
     if (contradicted !== undefined) this.#onEvidence({ first: contradicted, second: signed })
-    this.#latestVotes.noteHeard(signed)
+    this.#latestVotes.noteSignOfLife(signed)
     return 'ignore'
   }
 
   /** Completes the short form of a round change with our own prepares and block, or has them fetched. */
-  async #receiveShort(
+  async #receiveShortRoundChange(
     from: PeerName,
     payload: Uint8Array,
     short: AuthenticMessage,
@@ -239,14 +248,14 @@ export class ConsensusReactor {
     const { signed } = short
     const { height } = signed.statement
     const round = this.#runner.roundAt(height)
-    if (!this.#signerLimits.admit(signed, round)) return 'ignore'
+    if (!this.#signerLimits.tryChargeStatement(signed, round)) return 'ignore'
     this.#knownStatements.note(short)
 
-    const prepared = this.#runner.findPrepared(signed)
+    const prepared = this.#runner.findPreparedBlockAndVotes(signed)
     if (prepared === undefined) {
       // Do not wait for the answer, because a faulty sender could then block the validation of gossip.
       if (height === this.#dependencies.chain.height() + 1)
-        void this.#preparedFetches.fetch(from, signed, payload)
+        void this.#preparedFetches.fetchFullRoundChange(from, signed, payload)
       return 'ignore'
     }
 
@@ -256,10 +265,10 @@ export class ConsensusReactor {
   }
 
   /** Encodes a round change with its prepares and block, for a peer that got its short form. */
-  encodeWholeRoundChange(signed: Signed): Uint8Array | undefined {
-    const prepared = this.#runner.findPrepared(signed)
+  encodeFullRoundChange(signed: Signed): Uint8Array | undefined {
+    const prepared = this.#runner.findPreparedBlockAndVotes(signed)
     if (prepared === undefined) return undefined
-    return encodeWithBlock(
+    return encodeMessageWithBlock(
       { kind: 'roundChange', signed, prepares: prepared.prepares } as Message,
       prepared.block,
     )
@@ -273,21 +282,21 @@ export class ConsensusReactor {
   ): Promise<ValidationResult> {
     const { signed } = message
     this.#fedAt.set(hash, this.#dependencies.clock.monotonic())
-    this.#latestVotes.noteHeard(signed)
+    this.#latestVotes.noteSignOfLife(signed)
 
     const outcome = await this.#runner.receive(message, block)
     if (outcome === 'ignore') return outcome
-    return this.#signerLimits.admitForwarding(signed, outcome, round) ? 'accept' : 'ignore'
+    return this.#signerLimits.tryChargeForwarding(signed, outcome, round) ? 'accept' : 'ignore'
   }
 
   #onEvidence(evidence: Evidence): void {
     this.#evidence.submit(evidence)
-    this.#twinDetector.checkEvidence(evidence)
+    this.#twinDetector.stopIfEvidenceAgainstUs(evidence)
   }
 
   /** Fills in a block's transactions. Returns false if they are wrong, and undefined if some are missing. */
-  completeBlock(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
-    return this.#assembly.complete(block, from)
+  fillInBlockTransactions(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
+    return this.#assembly.fillInTransactions(block, from)
   }
 
   /** Finds a transaction that is not final yet, by id: in the mempool or in a proposed block. */
@@ -299,26 +308,26 @@ export class ConsensusReactor {
    * Asks a peer for the last vote that the peer has received from this validator, unless the peer has
    * answered before and `isAgain` is false. Returns whether the peer has answered.
    */
-  askForOwnVote(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
-    return this.#twinDetector.askPeer(peer, signal, isAgain)
+  fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
+    return this.#twinDetector.fetchOwnLastVoteFromPeer(peer, signal, isAgain)
   }
 
   /** Checks an encoded statement that a relay has passed on, if this validator has signed it. */
-  checkOwnVote(bytes: Uint8Array): void {
+  checkVoteForTwin(bytes: Uint8Array): void {
     this.#twinDetector.checkEncodedStatement(bytes)
   }
 
-  slackMs(): number {
-    return this.#runner.slackMs()
+  computeBallotSlackMs(): number {
+    return this.#runner.computeBallotSlackMs()
   }
 
   highestOwnVote(): Statement | undefined {
-    return this.#twinDetector.highestHeard
+    return this.#twinDetector.highestOwnVoteHeard
   }
 
   /** Leaves the current height because the guards are locked. Resolves when the WAL is no longer used. */
-  leaveHeight(): Promise<void> {
-    return this.#runner.leaveHeight()
+  abandonCurrentHeight(): Promise<void> {
+    return this.#runner.abandonCurrentHeight()
   }
 
   /**
@@ -327,7 +336,7 @@ export class ConsensusReactor {
    */
   resumeAfterUnlock(): void {
     const { signer } = this.#options.validatorSets
-    const ownVote = signer && this.#latestVotes.highestOf(signer.publicKey)
+    const ownVote = signer && this.#latestVotes.highestVoteOf(signer.publicKey)
     // Check our latest known vote now. It could not be checked while the last-signed record was locked.
     if (ownVote !== undefined) this.#twinDetector.checkStatement(ownVote)
 
@@ -337,15 +346,15 @@ export class ConsensusReactor {
   }
 
   latestVoteOf(publicKey: Uint8Array): Signed | undefined {
-    return this.#latestVotes.highestOf(publicKey)
+    return this.#latestVotes.highestVoteOf(publicKey)
   }
 
   lastHeardByValidator(): ReadonlyMap<string, LastHeard> {
     return this.#latestVotes.lastHeardByValidator()
   }
 
-  reportHeight(): ReturnType<ConsensusRunner['reportHeight']> {
-    return this.#runner.reportHeight()
+  buildHeightReport(): ReturnType<ConsensusRunner['buildHeightReport']> {
+    return this.#runner.buildHeightReport()
   }
 
   queues(): readonly QueueFill[] {

@@ -9,22 +9,22 @@ import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
 import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import { requireKnownVersion } from '../chain/protocol-upgrade.ts'
+import { requireSupportedProtocol } from '../chain/protocol-upgrade.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { BlockPacer } from './block-pacing.ts'
 import { BlockTimes } from './block-times.ts'
-import { hasStatement } from './consensus-message.ts'
+import { stateHasStatement } from './consensus-message.ts'
 import { FutureMessages } from './future-messages.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
-import { hasShortForms } from './short-round-change.ts'
+import { usesShortRoundChanges } from './short-round-change.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
-import { isSilent } from './wal-record.ts'
+import { hasNoVoteMarker } from './wal-record.ts'
 
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
-  readonly mempool: Pick<Mempool, 'blockDueAt' | 'onAdded'>
+  readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
@@ -56,18 +56,18 @@ export class ConsensusRunner {
     this.#blockTimes = new BlockTimes(dependencies)
 
     const { clock, chain, mempool, rest } = dependencies
-    this.#pacer = new BlockPacer(() => options.validatorSets.genesis().parameters, {
+    this.#pacer = new BlockPacer(() => options.validatorSets.currentAmendedGenesis().parameters, {
       clock,
       chain,
-      workDueAt: () => mempool.blockDueAt(),
+      workDueAt: () => mempool.nextBlockNeededAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
-      onWork: (height) => this.#beginHeight(height),
+      onWork: (height) => this.#signalBlockIsDue(height),
     })
 
-    rest.onWake(() => this.#pacer.scheduleHeight())
+    rest.onWake(() => this.#pacer.beginHeightWhenDue())
     mempool.onAdded((entry) => {
       const { workDueAt } = this.#pacer
-      if (workDueAt > 0 && mempool.blockDueAt([entry]) < workDueAt) this.#pacer.scheduleHeight()
+      if (workDueAt > 0 && mempool.nextBlockNeededAt([entry]) < workDueAt) this.#pacer.beginHeightWhenDue()
     })
   }
 
@@ -76,7 +76,7 @@ export class ConsensusRunner {
   }
 
   /** Forgets the current height, so that `start` can begin it again with another WAL. */
-  leaveHeight(): Promise<void> {
+  abandonCurrentHeight(): Promise<void> {
     return this.#enqueue(async () => {
       this.#run?.end()
       this.#run = undefined
@@ -90,26 +90,26 @@ export class ConsensusRunner {
     void this.#enqueue(() => this.#enterNextHeight())
   }
 
-  allowVoting(isAllowed: boolean): void {
+  setVotingAllowed(isAllowed: boolean): void {
     if (this.#isAllowed === isAllowed) return
     this.#isAllowed = isAllowed
     void this.#enqueue(async () => {
-      if (this.#isAllowed) await this.#joinHeight()
-      else this.#run?.pause()
+      if (this.#isAllowed) await this.#startVotingAtHeight()
+      else this.#run?.pauseVoting()
     })
   }
 
-  slackMs(): number {
-    return this.#pacer.slackMs()
+  computeBallotSlackMs(): number {
+    return this.#pacer.computeBallotSlackMs()
   }
 
-  get isAllowed(): boolean {
+  get isVotingAllowed(): boolean {
     return this.#isAllowed
   }
 
-  #beginHeight(height: number): void {
+  #signalBlockIsDue(height: number): void {
     void this.#enqueue(async () => {
-      if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
+      if (this.#run?.height === height) await this.#run.processInput({ type: 'work' })
     })
   }
 
@@ -121,13 +121,13 @@ export class ConsensusRunner {
    * Returns a report on the current height, and the time at which that height began. Returns undefined while
    * the node is catching up.
    */
-  reportHeight(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
+  buildHeightReport(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
-    return run && { report: run.report(), begunAt: run.begunAt }
+    return run && { report: run.buildProgressReport(), begunAt: run.begunAt }
   }
 
   /** Finds the prepared block that a round change names, and a quorum of prepares for it. */
-  findPrepared(
+  findPreparedBlockAndVotes(
     signed: Signed,
   ): { readonly prepares: readonly Signed<'prepare'>[]; readonly block: WholeBlock } | undefined {
     const run = this.#run
@@ -150,7 +150,7 @@ export class ConsensusRunner {
       { queue: 'mailbox', length: this.#queuedMessages, limit: MAX_MAILBOX },
       {
         queue: 'inbox of a validator',
-        length: this.#futureMessages.longestQueue,
+        length: this.#futureMessages.longestQueueLength,
         limit: MAX_INBOX_PER_VALIDATOR,
       },
       ...(this.#run?.queues() ?? []),
@@ -179,13 +179,13 @@ export class ConsensusRunner {
       if (run?.height !== height || run.isOver) return
 
       const before = run.state
-      const refusal = await run.feed({ type: 'message', message }, block)
+      const refusal = await run.processInput({ type: 'message', message }, block)
 
       // Forward the message only if this node has stored its block, because peers will ask this node for the
       // block's transactions.
       const canServe = block === undefined || run.findBlock(block.id) !== undefined
       if (refusal !== undefined || !canServe) return
-      if (hasStatement(before, message.signed)) outcome = 'known'
+      if (stateHasStatement(before, message.signed)) outcome = 'known'
       else if (run.state !== before) outcome = 'new'
     })
     this.#queuedMessages--
@@ -227,7 +227,7 @@ export class ConsensusRunner {
 
     this.#run?.end()
     this.#run = undefined
-    requireKnownVersion(chain.state())
+    requireSupportedProtocol(chain.state())
 
     if (wal.height() > height) {
       // The WAL is ahead of the chain if the database was lost and its blocks are being fetched again. Do
@@ -244,37 +244,37 @@ export class ConsensusRunner {
     if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return
 
-    const run = this.#createRun(height, isRecovered && isSilent(wal.records()))
+    const run = this.#createHeightRun(height, isRecovered && hasNoVoteMarker(wal.records()))
     this.#run = run
     if (isRecovered && wal.records().length > 0) {
-      run.replay(wal.records())
+      run.replayWal(wal.records())
       logger.info('height recovered from the journal', { height, records: wal.records().length })
       await run.commitIfFinal()
     }
-    if (this.#isAllowed) await this.#joinHeight()
+    if (this.#isAllowed) await this.#startVotingAtHeight()
   }
 
   /** Starts to take part in the current height, and processes the messages that arrived for it earlier. */
-  async #joinHeight(): Promise<void> {
+  async #startVotingAtHeight(): Promise<void> {
     const run = this.#run
     if (run === undefined || run.isOver) return
-    await run.takePart()
+    await run.startVoting()
 
     this.#pacer.setAwaitedHeight(run.height)
-    for (const { message, block } of this.#futureMessages.take(run.height)) {
-      await run.feed({ type: 'message', message }, block)
+    for (const { message, block } of this.#futureMessages.takeForHeight(run.height)) {
+      await run.processInput({ type: 'message', message }, block)
     }
   }
 
   /** Creates the run of a height. If `isSilent`, this validator follows the height without voting [R20]. */
-  #createRun(height: number, isSilent: boolean): HeightRun {
+  #createHeightRun(height: number, isSilent: boolean): HeightRun {
     assert(!this.#isStopped, 'a stopped runner begins nothing')
     if (isSilent)
       this.#dependencies.logger.warn('no vote at this height: the storage was repaired', { height })
 
     const { networkId, validatorSets } = this.#options
-    const self = isSilent ? undefined : validatorSets.selfAt(height)
-    const timing = validatorSets.genesis().parameters
+    const self = isSilent ? undefined : validatorSets.ownSeatAt(height)
+    const timing = validatorSets.currentAmendedGenesis().parameters
     return new HeightRun(
       {
         networkId,
@@ -282,7 +282,7 @@ export class ConsensusRunner {
         validators: validatorSets.at(height),
         timing,
         self,
-        hasShortForms: hasShortForms(this.#dependencies.chain.state(), height),
+        hasShortForms: usesShortRoundChanges(this.#dependencies.chain.state(), height),
       },
       { ...this.#dependencies, times: this.#blockTimes, enqueue: (work) => void this.#enqueue(work) },
     )

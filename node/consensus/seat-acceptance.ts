@@ -28,7 +28,7 @@ export class SeatAcceptance {
    * Submits an acceptance if the validators have offered this validator a seat. Call this method only when
    * the node has caught up and could vote.
    */
-  submit(): void {
+  submitIfSeatOffered(): void {
     const { chain, mempool, logger, onFailure } = this.#dependencies
     const state = chain.state()
     const validator = this.#publicKey

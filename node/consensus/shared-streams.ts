@@ -28,7 +28,7 @@ export class SharedStreams {
   readonly #running = new Set<Request>()
 
   /** Calls `ask` when a shared stream to `peer` is free for `sender`, unless the signal is aborted first. */
-  async runInTurn(
+  async runWhenStreamIsFree(
     peer: PeerName,
     sender: PeerName,
     signal: AbortSignal,
@@ -44,7 +44,7 @@ export class SharedStreams {
 
     signal.addEventListener('abort', begin)
     this.#waiting.add(request)
-    this.#startWaiting(peer)
+    this.#startQueuedRequests(peer)
 
     try {
       await turn
@@ -52,12 +52,12 @@ export class SharedStreams {
     } finally {
       signal.removeEventListener('abort', begin)
       this.#waiting.delete(request)
-      if (this.#running.delete(request)) this.#moveToEnd(peer, sender)
-      this.#startWaiting(peer)
+      if (this.#running.delete(request)) this.#moveSenderToBackOfQueue(peer, sender)
+      this.#startQueuedRequests(peer)
     }
   }
 
-  #moveToEnd(peer: PeerName, sender: PeerName): void {
+  #moveSenderToBackOfQueue(peer: PeerName, sender: PeerName): void {
     for (const request of listRequestsTo(peer, this.#waiting).filter(
       (waiting) => waiting.sender === sender,
     )) {
@@ -66,7 +66,7 @@ export class SharedStreams {
     }
   }
 
-  #startWaiting(peer: PeerName): void {
+  #startQueuedRequests(peer: PeerName): void {
     const senders = new Set(listRequestsTo(peer, this.#running).map(({ sender }) => sender))
     for (const request of listRequestsTo(peer, this.#waiting)) {
       if (senders.size >= SHARED_STREAMS || senders.has(request.sender)) continue

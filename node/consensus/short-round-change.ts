@@ -11,7 +11,7 @@ import { applies, type State as Ledger, protocolVersionAt, validatorsAt } from '
 import { SHORT_FORM_VALIDATORS } from './limits.ts'
 
 /** Whether the round changes of a height travel in the short form. */
-export function hasShortForms(ledger: Ledger, height: number): boolean {
+export function usesShortRoundChanges(ledger: Ledger, height: number): boolean {
   const isLarge = validatorsAt(ledger, height).length >= SHORT_FORM_VALIDATORS
   return isLarge && applies('shortRoundChanges', protocolVersionAt(ledger, height))
 }
@@ -22,26 +22,28 @@ export function isShortRoundChange(message: Message): boolean {
 }
 
 /** Returns the short form of a round change, and any other message unchanged. */
-export function shortenMessage<M extends Message>(message: M): M {
+export function stripRoundChangePrepares<M extends Message>(message: M): M {
   return message.kind === 'roundChange' ? { ...message, prepares: [] } : message
 }
 
 /** Adds the prepares to a short form, if the state has them. Returns any other message unchanged. */
-function completeMessage<M extends Message>(message: M, state: State): M {
+function restoreRoundChangePrepares<M extends Message>(message: M, state: State): M {
   return isShortRoundChange(message)
     ? { ...message, prepares: preparesFor(state, message.signed) ?? [] }
     : message
 }
 
 /** Shortens an input for the WAL, if a replay gets the same input back from the state before it. */
-export function shortenInput(input: Input, before: State): Input {
+export function stripPreparesFromInput(input: Input, before: State): Input {
   if (input.type !== 'message' || input.message.kind !== 'roundChange') return input
   const { message } = input
   return message.prepares === preparesFor(before, message.signed)
-    ? { ...input, message: shortenMessage(message) }
+    ? { ...input, message: stripRoundChangePrepares(message) }
     : input
 }
 
-export function completeInput(input: Input, before: State): Input {
-  return input.type === 'message' ? { ...input, message: completeMessage(input.message, before) } : input
+export function restorePreparesInInput(input: Input, before: State): Input {
+  return input.type === 'message'
+    ? { ...input, message: restoreRoundChangePrepares(input.message, before) }
+    : input
 }

@@ -9,7 +9,7 @@
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
 import { LruMap, RateLimiter } from '../../core/base/index.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { slotKey, statementKey } from './consensus-message.ts'
+import { signedStatementKey, signerAndSlotKey } from './consensus-message.ts'
 import {
   FAR_ROUND_INTERVAL_MS,
   FAR_ROUNDS_BURST,
@@ -49,17 +49,17 @@ export class SignerRateLimits {
    * Charges an authentic statement to its signer's limits, and returns whether it may go to the consensus
    * core. `ourRound` is this node's round at the statement's height.
    */
-  admit(signed: Signed, ourRound: number): boolean {
-    const key = statementKey(signed)
+  tryChargeStatement(signed: Signed, ourRound: number): boolean {
+    const key = signedStatementKey(signed)
     if (this.#forwardedAt.has(key)) return true
 
     const { kind, round } = signed.statement
     const now = this.#clock.monotonic()
-    const signer = signerKey(signed)
+    const signer = heightAndSignerKey(signed)
     const highestRound = Math.max(round, this.#highestRounds.get(signer) ?? 0)
     this.#highestRounds.set(signer, highestRound)
 
-    const countInSlot = this.#countBySlot.get(slotKey(signed)) ?? 0
+    const countInSlot = this.#countBySlot.get(signerAndSlotKey(signed)) ?? 0
     if (kind === 'roundChange' && round > ourRound + MAX_ROUNDS_AHEAD) {
       // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
       // use up the rate limit that the validator's latest round change needs.
@@ -68,26 +68,26 @@ export class SignerRateLimits {
       if (!this.#unusualLimiter.consume(signer, 1, now)) return false
     }
 
-    this.#countBySlot.set(slotKey(signed), countInSlot + 1)
+    this.#countBySlot.set(signerAndSlotKey(signed), countInSlot + 1)
     this.#forwardedAt.set(key, Number.NEGATIVE_INFINITY)
     return true
   }
 
   wasForwarded(signed: Signed): boolean {
-    return Number.isFinite(this.#forwardedAt.get(statementKey(signed)))
+    return Number.isFinite(this.#forwardedAt.get(signedStatementKey(signed)))
   }
 
   /**
    * Whether to forward a statement that the consensus core has just accepted (`new`) or already had
    * (`known`).
    */
-  admitForwarding(signed: Signed, outcome: 'new' | 'known', ourRound: number): boolean {
-    const key = statementKey(signed)
+  tryChargeForwarding(signed: Signed, outcome: 'new' | 'known', ourRound: number): boolean {
+    const key = signedStatementKey(signed)
     const now = this.#clock.monotonic()
     if (now - (this.#forwardedAt.get(key) ?? Number.NEGATIVE_INFINITY) < REPEAT_INTERVAL_MS) return false
 
     // An honest validator repeats only the statements of its last two rounds.
-    const isOutdated = signed.statement.round < (this.#highestRounds.get(signerKey(signed)) ?? 0) - 1
+    const isOutdated = signed.statement.round < (this.#highestRounds.get(heightAndSignerKey(signed)) ?? 0) - 1
     if (outcome === 'known' && isOutdated) return false
 
     const isFree = outcome === 'new' && isNearOwnRound(signed, ourRound)
@@ -102,7 +102,7 @@ function isNearOwnRound({ statement }: Signed, ourRound: number): boolean {
   return Math.abs(statement.round - ourRound) <= 1
 }
 
-function signerKey({ statement, validator }: Signed): string {
+function heightAndSignerKey({ statement, validator }: Signed): string {
   return `${statement.height}/${validator}`
 }
 

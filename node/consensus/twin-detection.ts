@@ -25,7 +25,7 @@ import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/i
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { slotOf } from './consensus-message.ts'
+import { signingSlotOf } from './consensus-message.ts'
 import { PENALTY_BAD_STATEMENT } from './limits.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
 
@@ -54,33 +54,35 @@ export class TwinDetector {
   /**
    * Whether a statement would show that another process uses our key, assuming that its signature is valid.
    */
-  isForeign(signed: Signed): boolean {
-    return this.#isOurs(signed) && this.#isUnknown(signed.statement)
+  isSignedByTwin(signed: Signed): boolean {
+    return this.#isSignedWithOurKey(signed) && this.#isUnknownToLastSigned(signed.statement)
   }
 
-  #isOurs({ validator, statement }: Signed): boolean {
-    return this.#options.validatorSets.selfAt(statement.height)?.index === validator
+  #isSignedWithOurKey({ validator, statement }: Signed): boolean {
+    return this.#options.validatorSets.ownSeatAt(statement.height)?.index === validator
   }
 
   /**
    * Given a statement signed with our key, returns true if it cannot have come from this node's home
    * directory.
    */
-  #isUnknown(statement: Statement): boolean {
+  #isUnknownToLastSigned(statement: Statement): boolean {
     const bytes = statementBytes(this.#options.networkId, statement)
-    return !this.#dependencies.lastSigned.mayHaveSigned(slotOf(statement), bytes)
+    return !this.#dependencies.lastSigned.mayHaveSigned(signingSlotOf(statement), bytes)
   }
 
-  get highestHeard(): Statement | undefined {
+  get highestOwnVoteHeard(): Statement | undefined {
     return this.#highestHeard
   }
 
   #checkOwnStatement(statement: Statement): void {
-    const slot = slotOf(statement)
+    const slot = signingSlotOf(statement)
     const highest = this.#highestHeard
-    if (highest === undefined || compareSlots(slot, slotOf(highest)) > 0) this.#highestHeard = statement
+    if (highest === undefined || compareSlots(slot, signingSlotOf(highest)) > 0)
+      this.#highestHeard = statement
 
-    if (this.#isUnknown(statement) && !this.#dependencies.tryRecoverFrom(slot)) this.#stopNode(slot)
+    if (this.#isUnknownToLastSigned(statement) && !this.#dependencies.tryRecoverFrom(slot))
+      this.#stopNode(slot)
   }
 
   /**
@@ -88,7 +90,7 @@ export class TwinDetector {
    * directory.
    */
   checkStatement(signed: Signed): void {
-    if (this.#isOurs(signed)) this.#checkOwnStatement(signed.statement)
+    if (this.#isSignedWithOurKey(signed)) this.#checkOwnStatement(signed.statement)
   }
 
   /**
@@ -96,11 +98,11 @@ export class TwinDetector {
    * already blocked signing at the evidence's height, because that means an operator has dealt with the
    * cause.
    */
-  checkEvidence({ first }: Evidence): void {
-    if (!this.#isOurs(first)) return
+  stopIfEvidenceAgainstUs({ first }: Evidence): void {
+    if (!this.#isSignedWithOurKey(first)) return
 
-    const last = this.#dependencies.lastSigned.last()
-    const slot = slotOf(first.statement)
+    const last = this.#dependencies.lastSigned.lastSlot()
+    const slot = signingSlotOf(first.statement)
     const isDealtWith = last?.round === MAX_ROUND && last.height >= slot.height
     if (!isDealtWith) this.#stopNode(slot)
   }
@@ -109,7 +111,7 @@ export class TwinDetector {
    * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
    * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
    */
-  async askPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
+  async fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
     const { transport, logger } = this.#dependencies
     const { signer } = this.#options.validatorSets
     if (signer === undefined || (this.#answeredPeers.has(peer) && !isAgain)) return true
@@ -147,21 +149,27 @@ export class TwinDetector {
 
   #stopNode(slot: SigningSlot): void {
     const { logger, lastSigned, onFailure } = this.#dependencies
-    const last = lastSigned.last()
-    const fields = { height: slot.height, heard: describeSlot(slot), recorded: describeSlot(last) }
+    const last = lastSigned.lastSlot()
+    const fields = {
+      height: slot.height,
+      heard: describeSigningSlot(slot),
+      recorded: describeSigningSlot(last),
+    }
     logger.error('another process signs with the key of this validator', fields)
 
-    const heard = `the key of this validator has signed ${describeSlot(slot)}`
-    onFailure(createKeyInUseError(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
+    const heard = `the key of this validator has signed ${describeSigningSlot(slot)}`
+    onFailure(
+      createKeyInUseError(`${heard}, and the last that this home signed is ${describeSigningSlot(last)}`),
+    )
   }
 }
 
-/** Creates the error that stops a validator with a twin. `nodeError` adds the command that comes next. */
+/** Creates the error that stops a validator with a twin. `toNodeErrorWithAdvice` adds the command that comes next. */
 export function createKeyInUseError(finding: string): NodeError {
   const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
   return new NodeError('key-in-use', `${finding}. ${advice}`)
 }
 
-function describeSlot(slot: SigningSlot | undefined): string {
+function describeSigningSlot(slot: SigningSlot | undefined): string {
   return slot === undefined ? 'nothing' : `height ${slot.height}, round ${slot.round}, step ${slot.step}`
 }

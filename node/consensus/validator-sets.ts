@@ -31,16 +31,16 @@ export class ValidatorSets {
     this.#chain = chain
   }
 
-  /** Returns the validator set of a height. It may still change unless {@link isCertain} is true. */
+  /** Returns the validator set of a height. It may still change unless {@link isSettledAt} is true. */
   at(height: number): ValidatorSet {
     return setOf(validatorsAt(this.#chain.state(), height))
   }
 
-  isCertain(height: number): boolean {
+  isSettledAt(height: number): boolean {
     return height <= this.#chain.state().head.height + SETTLED_AHEAD
   }
 
-  selfAt(height: number): OwnSeat | undefined {
+  ownSeatAt(height: number): OwnSeat | undefined {
     const { signer } = this
     if (signer === undefined) return undefined
     const index = this.at(height).keys.findIndex((key) => equalBytes(key, signer.publicKey))
@@ -48,7 +48,7 @@ export class ValidatorSets {
   }
 
   /** Returns the genesis file with the amendments that apply to the next block. */
-  genesis(): Genesis {
+  currentAmendedGenesis(): Genesis {
     const state = this.#chain.state()
     return genesisAt(state, state.head.height + 1)
   }

@@ -19,8 +19,8 @@ import type { LastSigned } from '../../storage/index.ts'
 import type { Publish } from '../gossip/publish.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
-import { attachedBlockId, encodeWithBlock, slotOf } from './consensus-message.ts'
-import { isShortRoundChange, shortenMessage } from './short-round-change.ts'
+import { attachedBlockId, encodeMessageWithBlock, signingSlotOf } from './consensus-message.ts'
+import { isShortRoundChange, stripRoundChangePrepares } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 
 export interface VoteSignerOptions {
@@ -66,7 +66,7 @@ export class VoteSigner {
     const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
 
-    const slot = slotOf(statement)
+    const slot = signingSlotOf(statement)
     const signature = await this.#dependencies.lastSigned.sign(
       slot,
       statementBytes(networkId, statement),
@@ -83,23 +83,23 @@ export class VoteSigner {
     const message = authenticate({ ...attachments, signed } as Message, validators, networkId)
     assert(message.ok, 'our own messages are authentic')
 
-    this.remember(message.value)
+    this.rememberForResending(message.value)
     this.#publish(message.value)
     return message.value
   }
 
-  remember(message: Message): void {
+  rememberForResending(message: Message): void {
     if (message.signed.validator !== this.#options.self.index) return
     const { kind, round } = message.signed.statement
     this.#ownMessages.set(`${kind}/${round}`, message)
   }
 
-  repeat(message: Message): void {
+  resend(message: Message): void {
     this.#publish(message, this.#dependencies.clock.now())
   }
 
   /** Starts to repeat our latest messages, twice a round. */
-  startRepeating(): void {
+  startResending(): void {
     this.#timer?.cancel()
     this.#timer = this.#dependencies.clock.setTimer(this.#options.timing.roundTimeoutMs / 2, () => {
       const rounds = [...this.#ownMessages.values()].map((message) => message.signed.statement.round)
@@ -108,13 +108,13 @@ export class VoteSigner {
         // Keep repeating the previous round's messages, because a commit may still complete that round's
         // quorum.
         if (message.signed.statement.round < latestRound - 1) this.#ownMessages.delete(key)
-        else this.repeat(message)
+        else this.resend(message)
       }
-      this.startRepeating()
+      this.startResending()
     })
   }
 
-  stopRepeating(): void {
+  stopResending(): void {
     this.#timer?.cancel()
     this.#timer = undefined
   }
@@ -128,10 +128,10 @@ export class VoteSigner {
       return
     }
 
-    const sent = this.#options.hasShortForms ? shortenMessage(message) : message
+    const sent = this.#options.hasShortForms ? stripRoundChangePrepares(message) : message
     this.#dependencies.publish(
       'consensus',
-      encodeWithBlock(sent, isShortRoundChange(sent) ? undefined : block, repeat),
+      encodeMessageWithBlock(sent, isShortRoundChange(sent) ? undefined : block, repeat),
     )
   }
 }

@@ -33,14 +33,14 @@ export interface WalRecord {
  */
 export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 
-export function isSilent(records: readonly Uint8Array[]): boolean {
+export function hasNoVoteMarker(records: readonly Uint8Array[]): boolean {
   const [first] = records
   return first !== undefined && equalBytes(first, SILENCE)
 }
 
 /** Whether a WAL keeps its validator from voting on the block after this height. */
 export function isVotingBarred(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
-  return wal.height() + (isSilent(wal.records()) ? 1 : 0) > height + 1
+  return wal.height() + (hasNoVoteMarker(wal.records()) ? 1 : 0) > height + 1
 }
 
 /**
@@ -58,7 +58,7 @@ const RECORD = new ContainerType({
 })
 const RECORDS = codec<typeof RECORD>(RECORD, MAX_WAL_RECORD_BYTES)
 
-export function encodeRecord({ input, block }: WalRecord): Uint8Array {
+export function encodeWalRecord({ input, block }: WalRecord): Uint8Array {
   const blockId = 'blockId' in input ? fromHex(input.blockId, 32) : undefined
   return RECORDS.encode({
     input: INPUTS.indexOf(input.type === 'message' && input.isLate ? 'lateMessage' : input.type),
@@ -74,18 +74,18 @@ export function encodeRecord({ input, block }: WalRecord): Uint8Array {
  * Decodes a record. Does not verify a message's signatures again: the message was authenticated before it was
  * written, and the WAL has checksums.
  */
-export function decodeRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'malformed'>> {
+export function decodeWalRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'malformed'>> {
   const decoded = RECORDS.decode(bytes)
   if (!decoded.ok) return decoded
 
   const { block } = decoded.value
-  const input = toInput(decoded.value)
+  const input = walRecordToInput(decoded.value)
   const record = input && present({ input, block: block ?? undefined })
-  const isCanonical = record !== undefined && equalBytes(encodeRecord(record), bytes)
+  const isCanonical = record !== undefined && equalBytes(encodeWalRecord(record), bytes)
   return isCanonical ? ok(record) : refuse('malformed', 'not the encoding of a journal record')
 }
 
-function toInput(record: ValueOf<typeof RECORD>): Input | undefined {
+function walRecordToInput(record: ValueOf<typeof RECORD>): Input | undefined {
   const { round, isValid } = record
   const blockId = record.blockId.length === 32 ? toHex(record.blockId) : undefined
   const type = INPUTS[record.input]

@@ -15,17 +15,17 @@ import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
-import { isNeverValid } from '../mempool/entry.ts'
+import { isAlwaysInvalidCode } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { MAX_ACCELERATOR_RATIO } from '../rpc/limits.ts'
 import type { Publish } from './publish.ts'
-import { isPeerOf } from './validator-peers.ts'
+import { isPeerOfValidator } from './validator-peers.ts'
 
 export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
   readonly mempool: Mempool
   readonly consensus: ConsensusReactor
   readonly sync: BlockSync
-  readonly rest: Pick<RestScheduler, 'receive'>
+  readonly rest: Pick<RestScheduler, 'receivePulse'>
 }
 
 export function subscribeToGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
@@ -33,25 +33,25 @@ export function subscribeToGossip(options: ConsensusOptions, dependencies: Gossi
   const subscribe = (topic: Topic, judge: GossipHandler): void =>
     transport.subscribe(topic, async (from, payload) => {
       const result = await judge(from, payload)
-      return result === 'reject' && isValidator(from, options) ? 'ignore' : result
+      return result === 'reject' && isValidatorPeer(from, options) ? 'ignore' : result
     })
 
-  subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
+  subscribe('transactions', (from, payload) => receiveGossipedTransactions(dependencies, from, payload))
   subscribe('consensus', (from, payload) => consensus.receive(from, payload))
-  subscribe('pulses', async (from, payload) => dependencies.rest.receive(from, payload))
-  subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
+  subscribe('pulses', async (from, payload) => dependencies.rest.receivePulse(from, payload))
+  subscribe('blocks', (from, payload) => receiveGossipedBlock(options, dependencies, from, payload))
 }
 
 /**
  * Whether this peer is a validator's node. A validator is never penalised for gossip, because it may merely
  * have forwarded another node's bad message. Also, disconnecting it could cost the network its quorum.
  */
-function isValidator(peer: PeerName, { validatorSets }: ConsensusOptions): boolean {
-  const { validators } = validatorSets.genesis()
-  return validators.some((validator) => isPeerOf(validator, peer))
+function isValidatorPeer(peer: PeerName, { validatorSets }: ConsensusOptions): boolean {
+  const { validators } = validatorSets.currentAmendedGenesis()
+  return validators.some((validator) => isPeerOfValidator(validator, peer))
 }
 
-async function receiveTransactions(
+async function receiveGossipedTransactions(
   { mempool, transport }: GossipDependencies,
   from: PeerName,
   payload: Uint8Array,
@@ -61,13 +61,13 @@ async function receiveTransactions(
 
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
   // for each peer. So a node reads transactions no faster than it can verify them.
-  await mempool.waitForRoom()
+  await mempool.waitForVerifierRoom()
   await transport.takeTurn?.(from, 'transactions')
   const isOurs = false
   const outcomes = await mempool.addMany(batch.value, from, isOurs)
 
   const invalid = outcomes.filter(
-    ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
+    ({ code, hasWrongAccelerator }) => isAlwaysInvalidCode(code) || hasWrongAccelerator === true,
   )
   // Blame the sender only if every transaction in the batch is invalid. An already known transaction counts
   // as valid. An honest node may forward a batch because one transaction is valid, without having verified
@@ -82,7 +82,7 @@ async function receiveTransactions(
   return !isPadded && outcomes.some(({ code }) => code === 'accepted') ? 'accept' : 'ignore'
 }
 
-async function receiveBlock(
+async function receiveGossipedBlock(
   options: ConsensusOptions,
   { chain, sync, consensus, logger, onFailure }: GossipDependencies,
   from: PeerName,
@@ -95,10 +95,10 @@ async function receiveBlock(
   const { height } = header.value
 
   // Tell `sync` about the height, so that it downloads the block if the import below fails.
-  if (height > chain.height()) sync.noteHeight(from, height)
+  if (height > chain.height()) sync.notePeerHeight(from, height)
   try {
-    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['completeBlock']> =>
-      consensus.completeBlock(block, from)
+    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['fillInBlockTransactions']> =>
+      consensus.fillInBlockTransactions(block, from)
     const imported = await importAnnouncedBlock(header.value, certified.value, complete, options, {
       chain,
       logger,
@@ -115,12 +115,12 @@ async function receiveBlock(
  * Announces a final block, for the nodes that take no part in consensus. Only one validator announces each
  * block: the proposer of the round in which the block became final.
  */
-export function announceBlock(
+export function announceBlockIfProposer(
   { height, round, block, certificate }: CommittedBlock,
   { validatorSets }: ConsensusOptions,
   publish: Publish,
 ): void {
   const { keys } = validatorSets.at(height)
-  if (validatorSets.selfAt(height)?.index !== proposerOf(height, round, keys.length)) return
+  if (validatorSets.ownSeatAt(height)?.index !== proposerOf(height, round, keys.length)) return
   publish('blocks', encodeCertifiedBlock({ block: encodeReferring(block), certificate }))
 }

@@ -26,7 +26,7 @@ export interface OwnTransactionsDependencies {
   /**
    * The mempool of waiting transactions. A transaction that is no longer in the mempool is not sent again.
    */
-  readonly mempool: Pick<Mempool, 'findWaiting' | 'onAdded' | 'onAdopted'>
+  readonly mempool: Pick<Mempool, 'findWaiting' | 'onAdded' | 'onAdoptedForGossip'>
   readonly publish: Publish
 }
 
@@ -40,7 +40,7 @@ interface SendingTimes {
 }
 
 /**
- * A batch that is resent cycles through this many different encodings (see `padWithCopies`). By the time an
+ * A batch that is resent cycles through this many different encodings (see `padBatchWithDuplicates`). By the time an
  * encoding is used again, the gossip layer has forgotten it.
  */
 const REPEAT_CYCLE = 4
@@ -67,7 +67,7 @@ export class OwnTransactions {
     })
     // The mempool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
     // already sent, because another node has usually just gossiped it.
-    dependencies.mempool.onAdopted(({ id }) => {
+    dependencies.mempool.onAdoptedForGossip(({ id }) => {
       if (this.#sent.has(id)) return
       const now = dependencies.clock.monotonic()
       this.#sent.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
@@ -87,7 +87,7 @@ export class OwnTransactions {
     this.#resendTimer?.cancel()
   }
 
-  queue(): QueueFill {
+  batchQueueFill(): QueueFill {
     return { queue: 'gossip batch', length: this.#batch.length, limit: MAX_GOSSIP_BATCH_TRANSACTIONS }
   }
 
@@ -100,19 +100,19 @@ export class OwnTransactions {
     this.#sent.set(id, { firstAt: before?.firstAt ?? now, at: now, pauseMs })
 
     const size = bytes.length + (accelerator?.length ?? 0)
-    if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.flush()
+    if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.gossipPendingBatch()
     this.#hasResent ||= isRepeated
     this.#batch.push({ bytes, accelerator })
     this.#batchBytes += size
 
     if (this.#batch.length >= MAX_GOSSIP_BATCH_TRANSACTIONS) {
-      this.flush()
+      this.gossipPendingBatch()
       return
     }
-    this.#batchTimer ??= clock.setTimer(Math.max(0, this.#nextBatchAt - now), () => this.flush())
+    this.#batchTimer ??= clock.setTimer(Math.max(0, this.#nextBatchAt - now), () => this.gossipPendingBatch())
   }
 
-  flush(): void {
+  gossipPendingBatch(): void {
     this.#batchTimer?.cancel()
     this.#batchTimer = undefined
     if (this.#batch.length === 0) return
@@ -125,7 +125,7 @@ export class OwnTransactions {
 
     const pauseMs = Math.min(GOSSIP_BATCH_INTERVAL_MS, batch.length * GOSSIP_BATCH_TRANSACTION_MS)
     this.#nextBatchAt = this.#dependencies.clock.monotonic() + pauseMs
-    this.#dependencies.publish('transactions', encodeTransactionBatch(padWithCopies(batch, copies)))
+    this.#dependencies.publish('transactions', encodeTransactionBatch(padBatchWithDuplicates(batch, copies)))
   }
 
   /**
@@ -169,7 +169,10 @@ export class OwnTransactions {
  * Pads a resent batch with copies of its smallest transaction, so that the batch's bytes differ from those
  * sent last time. Otherwise gossip would drop the batch as a message that it has already seen.
  */
-function padWithCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
+function padBatchWithDuplicates(
+  batch: readonly OfferedTransaction[],
+  copies: number,
+): readonly OfferedTransaction[] {
   const smallest = batch.reduce((least, next) => (next.bytes.length < least.bytes.length ? next : least))
   const { bytes } = smallest
   const room = Math.floor(MAX_GOSSIP_BATCH_BYTES / bytes.length)

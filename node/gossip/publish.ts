@@ -8,7 +8,7 @@ import type { Logger } from '../system/log/logger.ts'
  */
 export type Publish = (topic: Topic, payload: Uint8Array) => void
 
-export function createPublisher(transport: Transport, logger: Logger): Publish {
+export function createGossipPublisher(transport: Transport, logger: Logger): Publish {
   return (topic, payload) => {
     transport.publish(topic, payload).catch((error: unknown) => {
       const reason = error instanceof Error ? error.message : 'failed'

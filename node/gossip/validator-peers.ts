@@ -3,15 +3,20 @@ import { decodeSigned, quorum, SIGNED_BYTES } from '../../consensus/index.ts'
 import { memoize } from '../../core/base/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type GossipValidators, type PeerName } from '../../network/index.ts'
-import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddresses } from '../../network/multiaddrs.ts'
 
-const peersAt = memoize((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))
+const peersAt = memoize((addresses: readonly string[]) =>
+  selectDialableAddresses(addresses).map(requirePeerIdInAddress),
+)
 
 /**
  * Whether this peer is the validator's node. If the validator's addresses name several peer ids, only the
  * first id counts.
  */
-export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, peer: PeerName): boolean {
+export function isPeerOfValidator(
+  { addresses }: Pick<GenesisValidator, 'addresses'>,
+  peer: PeerName,
+): boolean {
   return peersAt(addresses).includes(peer)
 }
 

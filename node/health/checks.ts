@@ -90,7 +90,7 @@ const RULES: readonly Rule[] = [
     limits: ({ quorum, validators }) => ({ warn: validators.length, fail: quorum }),
     isMinimum: true,
     advice: ({ validators }) =>
-      `nothing is heard from ${namesText(validators.filter(({ isSilent }) => isSilent))}; call their operators`,
+      `nothing is heard from ${formatValidatorNames(validators.filter(({ isSilent }) => isSilent))}; call their operators`,
   },
   {
     name: 'peers',
@@ -130,9 +130,9 @@ const RULES: readonly Rule[] = [
     advice: ({ faults }) =>
       faults?.clockDoubt === undefined
         ? 'set the clock of this machine by NTP'
-        : clockDoubtText(faults.clockDoubt),
+        : describeClockDoubt(faults.clockDoubt),
     problem: (ms) =>
-      `the clock of this machine differs by ${shortDurationText(ms)} from those of the other nodes`,
+      `the clock of this machine differs by ${formatShortDuration(ms)} from those of the other nodes`,
   },
   {
     name: 'chain-time',
@@ -152,7 +152,7 @@ const RULES: readonly Rule[] = [
     value: ({ eventLoopLagMs }) => eventLoopLagMs,
     limits: () => ({ warn: HIGH_LAG_MS, fail: MAX_LAG_MS }),
     advice: 'give the node more of a processor, or lower verifierThreads in node.yaml',
-    problem: (ms) => `the node stood still for ${shortDurationText(ms)}`,
+    problem: (ms) => `the node stood still for ${formatShortDuration(ms)}`,
   },
   {
     name: 'certificate',
@@ -166,10 +166,10 @@ const RULES: readonly Rule[] = [
 ]
 
 export function runHealthChecks(vitals: Vitals): readonly HealthCheck[] {
-  return RULES.map((rule) => applyRule(rule, vitals))
+  return RULES.map((rule) => evaluateHealthRule(rule, vitals))
 }
 
-function applyRule(rule: Rule, vitals: Vitals): HealthCheck {
+function evaluateHealthRule(rule: Rule, vitals: Vitals): HealthCheck {
   const value = rule.value(vitals)
   const { warn, fail } = rule.limits(vitals)
   const isBeyond = (limit: number | undefined): boolean =>
@@ -183,7 +183,7 @@ function applyRule(rule: Rule, vitals: Vitals): HealthCheck {
   return { ...check, advice: typeof rule.advice === 'string' ? rule.advice : rule.advice(vitals) }
 }
 
-export function isReady(checks: readonly HealthCheck[]): boolean {
+export function isEveryCheckPassing(checks: readonly HealthCheck[]): boolean {
   return checks.every(({ ok }) => ok)
 }
 
@@ -191,28 +191,28 @@ export function listMachineWarnings(
   vitals: Vitals,
 ): readonly { readonly name: HealthCheckName; readonly text: string }[] {
   return RULES.flatMap((rule) => {
-    const { name, value = 0, advice } = applyRule(rule, vitals)
+    const { name, value = 0, advice } = evaluateHealthRule(rule, vitals)
     if (advice === undefined || rule.problem === undefined) return []
     return [{ name, text: `${rule.problem(value)}: ${advice}` }]
   })
 }
 
 /** Says why a node does not believe its clock. A reason of a later release counts as `peers`. */
-export function clockDoubtText({ reason, aheadMs }: ClockDoubt): string {
+export function describeClockDoubt({ reason, aheadMs }: ClockDoubt): string {
   const offset = `${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'}`
   const reference = reason === 'last-block' ? 'the last block' : 'the clock of another node'
   const cause = reason === 'ntp' ? 'has not been set by NTP yet' : `is ${offset} ${reference}`
   return `the node signs nothing, because the clock of this machine ${cause}`
 }
 
-export function shortDurationText(ms: number): string {
+export function formatShortDuration(ms: number): string {
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
 }
 
 /** Maximum number of validators that a piece of advice names. */
 const MAX_NAMES = 3
 
-function namesText(validators: readonly ValidatorPresence[]): string {
+function formatValidatorNames(validators: readonly ValidatorPresence[]): string {
   const names = validators
     .slice(0, MAX_NAMES)
     .map(({ name }) => name)
@@ -231,7 +231,7 @@ function describeMissingQuorum({ isValidator, validators, quorum }: Vitals): str
   )
   if (!isValidator || validators.length - unheard.length >= quorum) return undefined
   return (
-    `blocks need ${quorum} of the ${validators.length} validators, and nothing is heard from ${namesText(unheard)} ` +
+    `blocks need ${quorum} of the ${validators.length} validators, and nothing is heard from ${formatValidatorNames(unheard)} ` +
     'yet. If they run, check the network of this machine, and the addresses in node.yaml'
   )
 }
@@ -240,7 +240,7 @@ function describeMissingQuorum({ isValidator, validators, quorum }: Vitals): str
  * Logs whether the node is ready: once after startup, and then whenever that changes. A validator that starts
  * before the others first logs that it waits for them. Returns a function that stops the logging.
  */
-export function watchReadiness(
+export function startLoggingReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
   readVitals: () => Vitals,
 ): () => void {
@@ -277,7 +277,7 @@ export function watchReadiness(
     if (missingQuorum !== undefined && isMachineSound) {
       if (waitedAt === undefined) logger.warn('waiting for other validators', { advice: missingQuorum })
       waitedAt = clock.monotonic()
-    } else if (isReady(checks) !== wasReady && !isExcused) {
+    } else if (isEveryCheckPassing(checks) !== wasReady && !isExcused) {
       logReadiness(failing)
     }
     timer = clock.setTimer(vitals.isResting ? RESTING_HEALTH_INTERVAL_MS : HEALTH_INTERVAL_MS, poll)

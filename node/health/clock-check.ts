@@ -4,12 +4,12 @@
  */
 import { present } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import { validatorsForGossip } from '../gossip/validator-peers.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { type ClockDoubt, findDoubt, isJumpCertified } from '../system/time/clock-rule.ts'
+import { type ClockDoubt, findClockDoubt, isClockJumpBackedByBlock } from '../system/time/clock-rule.ts'
 import type { GuardedClock } from '../system/time/guarded-clock.ts'
 import type { MachineTime, NtpState } from '../system/time/machine-time.ts'
 import type { Incidents } from './incidents.ts'
@@ -29,7 +29,7 @@ interface Dependencies {
   readonly clock: GuardedClock
   readonly machineTime: MachineTime
   readonly chain: Pick<Chain, 'state'>
-  readonly validatorSets: Pick<ValidatorSets, 'genesis'>
+  readonly validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis'>
   /** Returns the addresses of the peers in the settings. */
   readonly peers: () => readonly string[]
   readonly logger: Logger
@@ -77,7 +77,7 @@ export class ClockCheck {
   /** Records whether the node's other guards let it sign. */
   setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.#applyRules()
+    this.#updateBeliefAndMayAct()
   }
 
   /** Ignores a peer that is no witness. */
@@ -89,7 +89,7 @@ export class ClockCheck {
   /** Applies the rules again. After a commit, call it before consensus begins the next height. */
   recheck(): void {
     const { clock } = this.#dependencies
-    this.#applyRules()
+    this.#updateBeliefAndMayAct()
 
     // Keep asking until the first synchronisation, so that a later jump is not mistaken for it.
     const slowMs = this.#ntp === 'synchronised' ? Number.POSITIVE_INFINITY : SLOW_CLOCK_QUERY_INTERVAL_MS
@@ -104,7 +104,7 @@ export class ClockCheck {
   }
 
   /** Returns the doubt or a recent jump, and logs a new jump. The health checks call it every few seconds. */
-  pollFaults(): ClockFaults {
+  pollDoubtAndJump(): ClockFaults {
     const { clock, logger } = this.#dependencies
     const byMs = clock.jumpMs()
     const now = clock.monotonic()
@@ -144,15 +144,15 @@ export class ClockCheck {
     }
 
     this.#queriedAt = clock.monotonic()
-    this.#applyRules()
+    this.#updateBeliefAndMayAct()
   }
 
-  #applyRules(): void {
+  #updateBeliefAndMayAct(): void {
     const { clock, chain, logger, onMayAct } = this.#dependencies
     if (this.#isStopped) return
 
     if (this.#isBelieved) {
-      if (isJumpCertified(clock.wall(), clock.now(), chain.state().head.time)) clock.believe()
+      if (isClockJumpBackedByBlock(clock.wall(), clock.now(), chain.state().head.time)) clock.believe()
     } else if (this.#isAllowed) {
       // Judge no earlier, because the other guards wait for the answers that bring the witnesses' times.
       const doubt = this.#findDoubt()
@@ -182,7 +182,7 @@ export class ClockCheck {
     const { clock, chain } = this.#dependencies
     const { height, time } = chain.state().head
     const now = clock.monotonic()
-    return findDoubt({
+    return findClockDoubt({
       wall: clock.wall(),
       // The founders choose the time in the genesis file, so it proves nothing.
       lastBlockTime: height === 0 ? 0 : time,
@@ -195,7 +195,7 @@ export class ClockCheck {
 
   #isWitness(peer: PeerName): boolean {
     const { validatorSets, peers } = this.#dependencies
-    const validators = validatorsForGossip(validatorSets.genesis().validators).peers
-    return validators.has(peer) || peers().some((address) => peerAt(address) === peer)
+    const validators = validatorsForGossip(validatorSets.currentAmendedGenesis().validators).peers
+    return validators.has(peer) || peers().some((address) => requirePeerIdInAddress(address) === peer)
   }
 }

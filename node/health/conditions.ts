@@ -8,10 +8,15 @@ import type { HeightReport } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
 import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
-import { clockDoubtText, type HealthCheckName, listMachineWarnings, shortDurationText } from './checks.ts'
-import { type PastHeight, slowHeightText } from './heights.ts'
+import {
+  describeClockDoubt,
+  formatShortDuration,
+  type HealthCheckName,
+  listMachineWarnings,
+} from './checks.ts'
+import { describeSlowHeight, type PastHeight } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
-import { silenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
+import { computeValidatorSilenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
 
 export interface ConditionInputs {
   readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
@@ -65,7 +70,7 @@ const RULES: readonly Rule[] = [
   {
     code: 'doubtful-clock',
     isWaiting: true,
-    describe: ({ vitals: { faults } }) => faults?.clockDoubt && clockDoubtText(faults.clockDoubt),
+    describe: ({ vitals: { faults } }) => faults?.clockDoubt && describeClockDoubt(faults.clockDoubt),
   },
   { code: 'no-quorum', isWaiting: true, describe: describeMissingQuorum },
   { code: 'clocks-behind', isWaiting: true, describe: describeClocksBehind },
@@ -80,7 +85,7 @@ export const CONDITION_CODES: readonly NodeConditionCode[] = [...RULES.map(({ co
  * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
  * one is listed), then silent or late validators, then problems with the machine.
  */
-export function listConditions(inputs: ConditionInputs): readonly NodeCondition[] {
+export function listNodeProblems(inputs: ConditionInputs): readonly NodeCondition[] {
   const conditions: NodeCondition[] = []
   for (const { code, isWaiting, describe } of RULES) {
     if (isWaiting && conditions.length > 0) continue
@@ -118,7 +123,7 @@ function describeCutOff({
   const symptom = peers > 0 ? 'no other validator answers' : 'no other node is connected'
   return (
     `this node is cut off: ${symptom}, and nothing has been heard of ${whom} for ` +
-    `${shortestSilenceText(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+    `${formatShortestSilence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
   )
 }
 
@@ -140,8 +145,8 @@ function describeMissingQuorum({
 
   const whom = silent.length === 1 ? 'it' : 'them'
   return (
-    `nothing was finalised for ${durationText(progressAgeMs)}: ${silentValidatorsText(silent, timing)}; ` +
-    `${presenceText(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
+    `nothing was finalised for ${durationText(progressAgeMs)}: ${describeWhoIsSilent(silent, timing)}; ` +
+    `${describePresenceAndQuorum(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
     'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
   )
 }
@@ -152,7 +157,7 @@ function describeMissingQuorum({
  */
 function describeClocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, chainLeadMs } = vitals
-  if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isOverdue(vitals, timing)) return undefined
+  if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isNextBlockOverdue(vitals, timing)) return undefined
   return (
     `nothing was finalised for ${durationText(progressAgeMs)}: the time of the chain is ` +
     `${durationText(chainLeadMs)} ahead of the clock of this machine. Clocks were set back, and ` +
@@ -161,13 +166,16 @@ function describeClocksBehind({ timing, vitals }: ConditionInputs): string | und
   )
 }
 
-function isOverdue({ progressAgeMs, restedMs }: Vitals, { heartbeatMs }: ConditionInputs['timing']): boolean {
+function isNextBlockOverdue(
+  { progressAgeMs, restedMs }: Vitals,
+  { heartbeatMs }: ConditionInputs['timing'],
+): boolean {
   return progressAgeMs - restedMs >= WAITING_AFTER_HEARTBEATS * heartbeatMs
 }
 
 function describeStall({ timing, report, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, validators, quorum } = vitals
-  if (report === undefined || !isOverdue(vitals, timing)) return undefined
+  if (report === undefined || !isNextBlockOverdue(vitals, timing)) return undefined
 
   const { height, round, proposer, phase } = report
   const proposerName = validators[proposer]?.name ?? `validator ${proposer}`
@@ -204,12 +212,12 @@ function describeSilentValidators({
   if (silent.length === 0 || spare < 0) return undefined
 
   const loss =
-    `a round of ${shortDurationText(timing.roundTimeoutMs)} whenever it would be ` +
+    `a round of ${formatShortDuration(timing.roundTimeoutMs)} whenever it would be ` +
     `${silent.length === 1 ? 'its' : 'their'} turn to propose`
   const margin = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
   return (
-    `${silentValidatorsText(silent, timing)}. The network goes on, and loses ${loss}; ` +
-    `${presenceText(validators, silent, quorum)}: ${margin}`
+    `${describeWhoIsSilent(silent, timing)}. The network goes on, and loses ${loss}; ` +
+    `${describePresenceAndQuorum(validators, silent, quorum)}: ${margin}`
   )
 }
 
@@ -218,27 +226,27 @@ function describeLateValidators({ slow, vitals: { validators } }: ConditionInput
   const isSilent = (name: string): boolean =>
     validators.some((validator) => validator.name === name && validator.isSilent)
   if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
-  return `${slowHeightText(slow)}, ${durationText(slow.agoMs)} ago`
+  return `${describeSlowHeight(slow)}, ${durationText(slow.agoMs)} ago`
 }
 
-function silentValidatorsText(
+function describeWhoIsSilent(
   silent: readonly ValidatorPresence[],
   timing: ConditionInputs['timing'],
 ): string {
   const have = silent.length === 1 ? 'has' : 'have'
-  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${shortestSilenceText(silent)}`
+  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${formatShortestSilence(silent)}`
   const answering = silent.filter(({ answersForMs }) => answersForMs !== undefined)
   if (answering.length === 0) return text
 
   const notes = answering.map(({ name, standsAt, answersForMs = 0 }) =>
-    answersForMs > silenceLimitMs(timing)
+    answersForMs > computeValidatorSilenceLimitMs(timing)
       ? `${name} answers at height ${standsAt}, but does not vote: psephos status of that node says why`
       : `${name} answers again, since ${durationText(answersForMs)}`,
   )
   return `${text} (${notes.join('; ')})`
 }
 
-function presenceText(
+function describePresenceAndQuorum(
   validators: readonly ValidatorPresence[],
   silent: readonly ValidatorPresence[],
   quorum: number,
@@ -247,6 +255,6 @@ function presenceText(
   return `${presentCount} of ${validators.length} validators ${presentCount === 1 ? 'is' : 'are'} there, ${quorum} are needed`
 }
 
-function shortestSilenceText(silent: readonly ValidatorPresence[]): string {
+function formatShortestSilence(silent: readonly ValidatorPresence[]): string {
   return durationText(Math.min(...silent.map(({ silentMs }) => silentMs)))
 }

@@ -10,7 +10,10 @@ export interface CopyReport {
   readonly state: 'following' | 'silent' | 'behind' | 'other-chain'
 }
 
-export function assessCopy(copy: LiveCopy, original: Pick<Vitals, 'height' | 'progressAgeMs'>): CopyReport {
+export function assessLiveCopySync(
+  copy: LiveCopy,
+  original: Pick<Vitals, 'height' | 'progressAgeMs'>,
+): CopyReport {
   const { peer: peerId, height = original.height } = copy
   if (copy.hasOtherChain) return { peerId, state: 'other-chain' }
   if (copy.silentMs > COPY_DELAY_MS) return { peerId, state: 'silent' }

@@ -17,7 +17,7 @@ import {
   listElectionBriefs,
   liveElections,
   type Measure,
-  measureLifetimeUsage,
+  measureLifetimeLimitUsage,
   type Phase,
   type State,
   type StatementSlot,
@@ -30,12 +30,12 @@ import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ProtocolStatus, UpgradeWatch } from '../chain/protocol-upgrade.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { DoubleSignGate } from '../repair/double-sign-gate.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
-import { listConditions, type NodeCondition } from './conditions.ts'
-import { assessCopy, type CopyReport } from './copies.ts'
+import { listNodeProblems, type NodeCondition } from './conditions.ts'
+import { assessLiveCopySync, type CopyReport } from './copies.ts'
 import type { PastHeight, PastHeights } from './heights.ts'
 import type { Incidents } from './incidents.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
@@ -220,22 +220,22 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
   const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, doubleSignGate } =
     sources
   const state = chain.state()
-  const heightReport = consensus.reportHeight()?.report
-  const waitingElections = listWaitingElections(state)
+  const heightReport = consensus.buildHeightReport()?.report
+  const waitingElections = listElectionsAwaitingTrustees(state)
   const vitals = measureVitals(sources)
 
   const slow = heights.slow()
-  const situations = listConditions({
+  const situations = listNodeProblems({
     timing: genesis.parameters,
     vitals,
-    restored: doubleSignGate.waiting,
+    restored: doubleSignGate.waitReason,
     report: heightReport,
     isBehindWal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
   })
 
   const peers = transport.peers()
-  const nodes = peers.filter(({ id }) => sync.isNode(id))
+  const nodes = peers.filter(({ id }) => sync.isPeerANode(id))
   return present({
     name: sources.name,
     release: sources.releaseName,
@@ -250,9 +250,9 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     stateRoot: toHex(stateRoot(state)),
     blockTime: state.head.time,
     now: clock.now(),
-    peers: nodes.map((peer) => reportPeer(peer, sources)),
+    peers: nodes.map((peer) => buildPeerDiagnostics(peer, sources)),
     clients: peers.length - nodes.length,
-    validators: vitals.validators.map((presence) => reportValidator(presence, nodes, sources)),
+    validators: vitals.validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
     quorum: vitals.quorum,
     protocol: sources.upgrades.status(),
     motions: sync.isCaughtUp ? listWaitingMotions(state, sources) : [],
@@ -264,26 +264,29 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: doubleSignGate.copies().map((copy) => assessCopy(copy, vitals)),
+    liveCopies: doubleSignGate.listLiveCopies().map((copy) => assessLiveCopySync(copy, vitals)),
     awaitsConsent: doubleSignGate.awaitsConsent,
-    nearLimits: measureLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
-    pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifying },
-    ...summariseElections(state),
+    nearLimits: measureLifetimeLimitUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
+    pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
+    ...countElectionsByState(state),
     waitingElections,
     waiting:
       situations.find(({ isWaiting }) => isWaiting)?.text ?? describeWaitingElections(waitingElections),
   })
 }
 
-function reportPeer(
+function buildPeerDiagnostics(
   { id, addresses }: Peer,
   { genesis, sync, releases }: Sources,
 ): Diagnostics['peers'][number] {
-  const validator = genesis.validators.find((candidate) => isPeerOf(candidate, id))?.name
-  return { ...present({ id, addresses, height: sync.heightOf(id), validator }), ...releases?.releaseOf(id) }
+  const validator = genesis.validators.find((candidate) => isPeerOfValidator(candidate, id))?.name
+  return {
+    ...present({ id, addresses, height: sync.peerHeightOf(id), validator }),
+    ...releases?.releaseOf(id),
+  }
 }
 
-function reportValidator(
+function buildValidatorDiagnostics(
   presence: ValidatorPresence,
   nodes: readonly Peer[],
   { genesis, chain, releases, releaseName, upgrades }: Sources,
@@ -297,7 +300,7 @@ function reportValidator(
     evidence: toHex(conviction.evidence),
   }
 
-  const peer = nodes.find(({ id }) => isPeerOf(validator, id))
+  const peer = nodes.find(({ id }) => isPeerOfValidator(validator, id))
   const release = presence.isSelf
     ? { release: releaseName, knownTo: upgrades.status().knownTo }
     : peer && releases?.releaseOf(peer.id)
@@ -318,7 +321,7 @@ function listWaitingMotions(state: State, { genesis, self }: Sources): readonly 
     .slice(0, MAX_TASKS_OF_A_KIND)
 }
 
-function summariseElections(
+function countElectionsByState(
   state: State,
 ): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
   const phases = { ...NO_ELECTIONS }
@@ -342,7 +345,7 @@ function summariseElections(
  * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
  * read the free space over HTTP.
  */
-export function redactForPeers(report: Diagnostics): Diagnostics {
+export function redactDiskSpaceForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
     return check.name === 'disk' ? rest : check
@@ -354,7 +357,7 @@ export function redactForPeers(report: Diagnostics): Diagnostics {
  * Lists the elections that wait for their trustees. Closed elections come before drafts, because voters are
  * waiting for their results.
  */
-export function listWaitingElections(state: State): readonly WaitingElection[] {
+export function listElectionsAwaitingTrustees(state: State): readonly WaitingElection[] {
   const found: WaitingElection[] = []
   for (const status of ['decrypting', 'sorting', 'draft'] as const)
     for (const record of liveElections(state)) {

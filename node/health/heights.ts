@@ -11,7 +11,7 @@ import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
-import { progressLimitMs } from './vitals.ts'
+import { computeStallLimitMs } from './vitals.ts'
 
 export interface PastHeights {
   afterCommit(committed: CommittedBlock): void
@@ -24,8 +24,8 @@ export interface PastHeights {
  * Records each height at which this node followed the consensus. Skips a height if the node only downloaded
  * the finished block.
  */
-export function watchHeights(
-  validatorSets: Pick<ValidatorSets, 'genesis'>,
+export function createHeightTimingTracker(
+  validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis'>,
   {
     clock,
     consensus,
@@ -37,13 +37,13 @@ export function watchHeights(
   let slow: (PastHeight & { readonly at: number }) | undefined
   // Remember the validators and parameters of the current height. When `afterCommit` runs, `validatorSets`
   // already returns the values of the following height.
-  let current = validatorSets.genesis()
+  let current = validatorSets.currentAmendedGenesis()
 
   const afterCommit = ({ height, round }: CommittedBlock): void => {
     const { parameters, validators } = current
     const n = validators.length
-    current = validatorSets.genesis()
-    const { report, begunAt } = consensus.reportHeight() ?? {}
+    current = validatorSets.currentAmendedGenesis()
+    const { report, begunAt } = consensus.buildHeightReport() ?? {}
     if (begunAt === undefined || report?.height !== height) return
 
     const at = clock.monotonic()
@@ -51,7 +51,7 @@ export function watchHeights(
     last = { height, tookMs: at - begunAt, rounds: round + 1, late }
 
     const isSlow = last.tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
-    const isTooSlow = last.tookMs > progressLimitMs(parameters, n)
+    const isTooSlow = last.tookMs > computeStallLimitMs(parameters, n)
     if (isSlow) slow = { ...last, at }
     slowLog.record(last, isTooSlow ? 'warn' : isSlow ? 'info' : 'none', at)
   }
@@ -95,7 +95,7 @@ export interface PastHeight {
 
 /**
  * How slow a height was, expressed as a log level. `info`: the height took at least as long as one round
- * timeout. `warn`: it took longer than `progressLimitMs`, the time after which a node counts as stuck.
+ * timeout. `warn`: it took longer than `computeStallLimitMs`, the time after which a node counts as stuck.
  */
 export type SlowHeightLevel = 'none' | 'info' | 'warn'
 
@@ -135,7 +135,7 @@ export class SlowHeightLog {
     this.#series = undefined
     // Omit the summary if only one height was slow, because that height has its own log line.
     if (series.slow > 1)
-      this.#logger.info('heights are no longer slow', summariseSeries(series, series.lastSlowAt))
+      this.#logger.info('heights are no longer slow', summariseSlowHeights(series, series.lastSlowAt))
   }
 
   #extendSeries(past: PastHeight, slowness: Series['level'], now: number): void {
@@ -164,19 +164,23 @@ export class SlowHeightLog {
       loggedAt: isReminder ? now : before.loggedAt,
     }
 
-    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: slowHeightText(past) })
-    if (isReminder) this.#logger[this.#series.level]('heights are slow', summariseSeries(this.#series, now))
+    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: describeSlowHeight(past) })
+    if (isReminder)
+      this.#logger[this.#series.level]('heights are slow', summariseSlowHeights(this.#series, now))
   }
 }
 
-function summariseSeries({ first, last, begunAt, late, slow }: Series, now: number): Record<string, unknown> {
+function summariseSlowHeights(
+  { first, last, begunAt, late, slow }: Series,
+  now: number,
+): Record<string, unknown> {
   const heights = last - first + 1
   const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
   const why = `${slow} of ${heights} heights within ${durationText(now - begunAt)} lost a round or more${who}`
   return { slow, heights, late, why }
 }
 
-export function slowHeightText({ height, tookMs, rounds, late }: PastHeight): string {
+export function describeSlowHeight({ height, tookMs, rounds, late }: PastHeight): string {
   const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
   return `height ${height} took ${(tookMs / 1000).toFixed(1)} s and ${rounds} round${rounds === 1 ? '' : 's'}${who}`
 }

@@ -4,9 +4,9 @@ import { present } from '../../core/base/index.ts'
 import { isBackupGone } from '../backup/presence.ts'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
-import { loadBackupFolder, loadNote } from '../home/notes.ts'
-import { serviceCommands } from '../home/service.ts'
-import { openDecryptions, type WaitingDecryption } from '../home/trustee-decryptions.ts'
+import { loadBackupFolderSetting, loadHomeNote } from '../home/notes.ts'
+import { detectStartStopCommands } from '../home/service.ts'
+import { openDecryptionRecords, type WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
 import type { HomeFacts } from './operator-tasks.ts'
 
@@ -20,15 +20,15 @@ export async function loadHomeFacts({
   // The note stays in the home after the pages have given up their certificate.
   const hasCertificate = (settings.pages?.certificate ?? settings.pages?.acme) !== undefined
   const [waiting, damage, backup, backupFolder, changedAt, certificate] = await Promise.all([
-    loadUnansweredDecryptions(directory).catch(() => []),
-    loadNote(directory, 'damage'),
-    loadNote(directory, 'backup'),
-    loadBackupFolder(directory),
-    genesis.practice === true ? undefined : readLastKeyChange(directory),
-    hasCertificate ? loadNote(directory, 'certificate') : undefined,
+    loadDecryptionsAwaitingOperator(directory).catch(() => []),
+    loadHomeNote(directory, 'damage'),
+    loadHomeNote(directory, 'backup'),
+    loadBackupFolderSetting(directory),
+    genesis.practice === true ? undefined : readLastKeyChangeTime(directory),
+    hasCertificate ? loadHomeNote(directory, 'certificate') : undefined,
   ])
 
-  const { stop } = serviceCommands(directory)
+  const { stop } = detectStartStopCommands(directory)
   return {
     directory,
     name: settings.name,
@@ -45,10 +45,10 @@ export async function loadHomeFacts({
 }
 
 /** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */
-async function loadUnansweredDecryptions(directory: string): Promise<readonly WaitingDecryption[]> {
-  const decryptions = openDecryptions(directory)
+async function loadDecryptionsAwaitingOperator(directory: string): Promise<readonly WaitingDecryption[]> {
+  const decryptions = openDecryptionRecords(directory)
   const unanswered: WaitingDecryption[] = []
-  for (const decryption of await decryptions.loadWaiting())
+  for (const decryption of await decryptions.loadAwaitingPermission())
     if (
       unanswered.length < MAX_TASKS_OF_A_KIND &&
       !(await decryptions.isAllowed(decryption, decryption.hash))
@@ -58,7 +58,7 @@ async function loadUnansweredDecryptions(directory: string): Promise<readonly Wa
 }
 
 /** Returns when a key or the checkpoint last changed, or undefined without a validator or a trustee. */
-async function readLastKeyChange(directory: string): Promise<number | undefined> {
+async function readLastKeyChangeTime(directory: string): Promise<number | undefined> {
   const { validator, trusteeSeed } = homeKeyFiles(directory)
   const [validatorAt, trusteeAt, checkpointAt] = await Promise.all(
     [validator.path, trusteeSeed.path, checkpointPath(directory)].map((path) =>

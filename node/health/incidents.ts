@@ -44,9 +44,9 @@ export interface IncidentSources {
  * Returns a function that reads the faults, except those of `clock-check.ts`. The health checks call it every
  * few seconds.
  */
-export function watchIncidents(sources: IncidentSources): () => Incidents {
-  const readLogLoss = watchLoss(sources.droppedLogLines, sources.clock)
-  const readVisitorLoss = watchLoss(sources.refusedVisitors, sources.clock)
+export function createIncidentReader(sources: IncidentSources): () => Incidents {
+  const readLogLoss = createRecentLossReader(sources.droppedLogLines, sources.clock)
+  const readVisitorLoss = createRecentLossReader(sources.refusedVisitors, sources.clock)
   return () =>
     present({
       closedPorts: sources.closedPorts(),
@@ -56,7 +56,10 @@ export function watchIncidents(sources: IncidentSources): () => Incidents {
     })
 }
 
-function watchLoss(readCount: () => number, clock: Pick<Clock, 'monotonic'>): () => Loss | undefined {
+function createRecentLossReader(
+  readCount: () => number,
+  clock: Pick<Clock, 'monotonic'>,
+): () => Loss | undefined {
   let count = 0
   let grownAt = Number.NEGATIVE_INFINITY
   return () => {

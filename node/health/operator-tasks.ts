@@ -10,13 +10,13 @@ import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { HomeNotes, NotedBackup } from '../home/notes.ts'
-import { installCommand } from '../home/service.ts'
-import { causeText, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
+import { buildInstallCommand } from '../home/service.ts'
+import { describeRestoreMarkCause, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
-import { blockName } from '../repair/consent.ts'
+import { formatShortBlockName } from '../repair/consent.ts'
 import { describeClosedPort } from '../web/closed-port.ts'
-import { clockDoubtText } from './checks.ts'
+import { describeClockDoubt } from './checks.ts'
 import type { CopyReport } from './copies.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import {
@@ -114,20 +114,20 @@ interface Facts {
 type Tasks = readonly Omit<OperatorTask, 'code'>[]
 
 const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
-  decryption: listDecryptionTasks,
+  decryption: listDecryptionApprovalTasks,
   damage: listDamageTasks,
   clock: listClockTasks,
-  port: listPortTasks,
-  certificate: listCertificateTasks,
+  port: listClosedPortTasks,
+  certificate: listTlsCertificateTasks,
   backup: listBackupTasks,
-  copy: listCopyTasks,
+  copy: listLiveCopyTasks,
   recovery: listRecoveryTasks,
-  release: listReleaseTasks,
+  release: listInstallReleaseTasks,
   motion: listMotionTasks,
-  protocol: listProtocolTasks,
-  limit: listLimitTasks,
-  log: listLogTasks,
-  visitors: listVisitorTasks,
+  protocol: listProtocolUpgradeTasks,
+  limit: listLifetimeLimitTasks,
+  log: listDroppedLogTasks,
+  visitors: listRefusedVisitorTasks,
 }
 
 /** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
@@ -136,16 +136,17 @@ export function listOperatorTasks(
   home: HomeFacts | undefined,
   now: number,
 ): readonly OperatorTask[] {
-  const node = report !== undefined && (home === undefined || isNodeOf(home, report)) ? report : undefined
+  const node =
+    report !== undefined && (home === undefined || isReportFromHomeNode(home, report)) ? report : undefined
   const facts = { home, node, network: report, now, atHome: optionArgs('--home', home?.directory ?? 'DIR') }
   return TASK_CODES.flatMap((code) => RULES[code](facts).map((task) => ({ code, ...task })))
 }
 
-function isNodeOf({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
+function isReportFromHomeNode({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
-function listDecryptionTasks({ home, atHome }: Facts): Tasks {
+function listDecryptionApprovalTasks({ home, atHome }: Facts): Tasks {
   return (home?.waiting ?? []).map((waiting) => ({
     urgency: waiting.isEarly ? 'soon' : 'now',
     text: describeWaitingDecryption(waiting),
@@ -171,17 +172,17 @@ function describeWaitingDecryption({
       `permission only if the copy is lost. ${SECOND_COUNT_WARNING}`
     )
   if (kind === 'tickets') {
-    const why = reason === 'restored' ? causeText(cause) : 'a registrar has a successor'
+    const why = reason === 'restored' ? describeRestoreMarkCause(cause) : 'a registrar has a successor'
     return `Striking off the paper voters of "${name}" waits for your permission, because ${why}.`
   }
 
   const waits = `The result of "${name}" ${isEarly ? 'will wait' : 'waits'} for your permission, because`
   return reason === 'restored'
-    ? `${waits} ${causeText(cause)}. ${SECOND_COUNT_WARNING}`
+    ? `${waits} ${describeRestoreMarkCause(cause)}. ${SECOND_COUNT_WARNING}`
     : `${waits} few voters have voted.`
 }
 
-function stopFirstText(home: HomeFacts | undefined): string {
+function formatStopNodeAdvice(home: HomeFacts | undefined): string {
   return home?.stop === undefined ? 'Stop the node first.' : `Stop the node first: ${home.stop}`
 }
 
@@ -194,7 +195,7 @@ function listDamageTasks({ home, now, atHome }: Facts): Tasks {
   const damage = home?.damage
   const askForRepair = (found: string, backup?: string): Tasks => {
     const command = shell`psephos repair ${atHome} ${optionArgs('--backup', backup)}`
-    return [{ urgency: 'now', text: `${found} ${stopFirstText(home)}`, command }]
+    return [{ urgency: 'now', text: `${found} ${formatStopNodeAdvice(home)}`, command }]
   }
 
   const found = damage && `The node found damage ${durationText(now - damage.at)} ago in`
@@ -223,7 +224,7 @@ function listClockTasks({ node, atHome }: Facts): Tasks {
     const advice = isNtp
       ? `It waits for NTP for at most ${durationText(NTP_WAIT_MS)}.`
       : 'Correct the wrong clock (timedatectl set-ntp true), and the node goes on by itself.'
-    const text = `For now, ${clockDoubtText(doubt)}. ${advice} Only if this machine's clock is right, confirm it:`
+    const text = `For now, ${describeClockDoubt(doubt)}. ${advice} Only if this machine's clock is right, confirm it:`
     return [{ urgency: isNtp ? 'soon' : 'now', text, command: confirm }]
   }
 
@@ -240,7 +241,7 @@ function listClockTasks({ node, atHome }: Facts): Tasks {
   return [{ urgency: 'now', text, command: confirm }]
 }
 
-function listPortTasks({ node, atHome }: Facts): Tasks {
+function listClosedPortTasks({ node, atHome }: Facts): Tasks {
   return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
     urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
     text: `The node keeps trying, but ${describeClosedPort(closed)}.`,
@@ -251,7 +252,7 @@ function listPortTasks({ node, atHome }: Facts): Tasks {
   }))
 }
 
-function listLogTasks({ node }: Facts): Tasks {
+function listDroppedLogTasks({ node }: Facts): Tasks {
   const dropped = node?.faults?.droppedLogLines
   if (dropped === undefined) return []
   const text =
@@ -260,7 +261,7 @@ function listLogTasks({ node }: Facts): Tasks {
   return [{ urgency: 'soon', text, command: 'df -h' }]
 }
 
-function listVisitorTasks({ node, atHome }: Facts): Tasks {
+function listRefusedVisitorTasks({ node, atHome }: Facts): Tasks {
   const { refusedVisitors: refused, isShortOfFiles } = node?.faults ?? {}
   if (refused === undefined) return []
   const advice = isShortOfFiles
@@ -283,7 +284,7 @@ export function rateRenewalUrgency(
   })
 }
 
-function listCertificateTasks({ home, now, atHome }: Facts): Tasks {
+function listTlsCertificateTasks({ home, now, atHome }: Facts): Tasks {
   const { served, problem } = home?.certificate ?? {}
   const command = shell`psephos doctor ${atHome}`
   const cause =
@@ -347,7 +348,7 @@ function describeBackupProblem(
   return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
 }
 
-function listCopyTasks({ node, atHome }: Facts): Tasks {
+function listLiveCopyTasks({ node, atHome }: Facts): Tasks {
   const failing = (node?.liveCopies ?? []).filter(({ state }) => state !== 'following')
   return failing.slice(0, MAX_TASKS_OF_A_KIND).map(({ peerId, state }) => {
     const [fault, advice] = describeCopyFault(state)
@@ -368,7 +369,7 @@ function describeCopyFault(state: CopyReport['state']): readonly [fault: string,
 
 function listRecoveryTasks({ node, atHome }: Facts): Tasks {
   if (node?.awaitsConsent === true) {
-    const block = blockName(node.height, node.blockId)
+    const block = formatShortBlockName(node.height, node.blockId)
     const text =
       `The validator signs nothing, because it cannot prove that block ${block} is the last one. Start every ` +
       'other node that still has a disk, and compare the last blocks by telephone. Only if none has a later one:'
@@ -380,7 +381,7 @@ function listRecoveryTasks({ node, atHome }: Facts): Tasks {
   return [{ urgency: 'now', text, command: shell`psephos status ${atHome}` }]
 }
 
-function listReleaseTasks({ node }: Facts): Tasks {
+function listInstallReleaseTasks({ node }: Facts): Tasks {
   const upgrade = node?.protocol.upgrade
   if (upgrade === undefined || upgrade.isKnown) return []
   const { version, from, aboutMs } = upgrade
@@ -388,7 +389,7 @@ function listReleaseTasks({ node }: Facts): Tasks {
     `The node will stop before height ${from}, in about ${durationText(aboutMs)}. ` +
     `Install a release that knows protocol version ${version}, and restart the node.`
   const urgency = aboutMs < URGENT_UPGRADE_MS ? 'now' : 'soon'
-  return [{ urgency, text, command: installCommand() }]
+  return [{ urgency, text, command: buildInstallCommand() }]
 }
 
 function listMotionTasks({ node, atHome }: Facts): Tasks {
@@ -400,7 +401,7 @@ function listMotionTasks({ node, atHome }: Facts): Tasks {
   }))
 }
 
-function listLimitTasks({ node, network, atHome }: Facts): Tasks {
+function listLifetimeLimitTasks({ node, network, atHome }: Facts): Tasks {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade } = network.protocol
   const isUpgrading = upgrade !== undefined || network.motions?.some(({ kind }) => kind === 'upgrade')
@@ -423,7 +424,7 @@ function listLimitTasks({ node, network, atHome }: Facts): Tasks {
   })
 }
 
-function listProtocolTasks({ node, network, atHome }: Facts): Tasks {
+function listProtocolUpgradeTasks({ node, network, atHome }: Facts): Tasks {
   // A node that catches up reports a version of the past.
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade, knownTo } = network.protocol

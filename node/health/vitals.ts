@@ -14,7 +14,7 @@ import type { PeerName } from '../../network/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import { EXCUSED_SILENCE_MS } from '../idle/limits.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import type { Mempool } from '../mempool/mempool.ts'
@@ -91,67 +91,73 @@ export interface VitalsSources {
   readonly startedAt: number
   readonly clock: Clock
   readonly consensus: Pick<ConsensusReactor, 'lastHeardByValidator'>
-  readonly rest: Pick<RestScheduler, 'isResting' | 'restedSince' | 'heardAt'>
-  readonly sync: Pick<BlockSync, 'nodes' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
+  readonly rest: Pick<RestScheduler, 'isResting' | 'restedMsSince' | 'lastPulseTimeOf'>
+  readonly sync: Pick<
+    BlockSync,
+    'listNodePeers' | 'peerHeightOf' | 'peerClockLeadMs' | 'peerResponsiveSince'
+  > & {
     readonly isCaughtUp: boolean
   }
-  readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
-  readonly mempool: Pick<Mempool, 'verifying'>
+  readonly chain: Pick<Chain, 'height' | 'lastCommittedAt' | 'state'>
+  readonly mempool: Pick<Mempool, 'verifyingCount'>
   readonly machine?: MachineMonitor | undefined
-  readonly clockCheck?: Pick<ClockCheck, 'pollFaults'> | undefined
+  readonly clockCheck?: Pick<ClockCheck, 'pollDoubtAndJump'> | undefined
 }
 
 export function measureVitals(sources: VitalsSources): Vitals {
   const { genesis, self, clock, sync, chain, mempool, rest } = sources
   const n = genesis.validators.length
-  const nodes = sync.nodes()
-  const claims = collectPeerClaims(sources, nodes)
+  const nodes = sync.listNodePeers()
+  const claims = collectPeerHeightsAndClocks(sources, nodes)
   const lead = medianTowardsZero(claims.map(({ clockLeadMs }) => clockLeadMs))
 
-  const validators = measurePresences(sources, nodes)
+  const validators = measureValidatorPresences(sources, nodes)
   // Without a quorum the network could not wake, so the rest no longer excuses the lack of blocks.
   const canWake = validators.filter(({ isSilent }) => !isSilent).length >= quorum(n)
-  const restedMs = canWake ? rest.restedSince(chain.committedAt()) : 0
+  const restedMs = canWake ? rest.restedMsSince(chain.lastCommittedAt()) : 0
 
   return present({
     isValidator: self !== undefined,
     isCatchingUp: !sync.isCaughtUp,
     height: chain.height(),
     othersHeight: findHonestHeight(claims, maxFaulty(n)),
-    progressAgeMs: clock.monotonic() - chain.committedAt(),
-    progressLimitMs: restedMs + progressLimitMs(genesis.parameters, n),
+    progressAgeMs: clock.monotonic() - chain.lastCommittedAt(),
+    progressLimitMs: restedMs + computeStallLimitMs(genesis.parameters, n),
     isResting: rest.isResting && canWake && sync.isCaughtUp,
     restedMs,
     peers: nodes.length,
     validators,
     quorum: quorum(n),
-    verifying: mempool.verifying,
+    verifying: mempool.verifyingCount,
     // `0 - lead` avoids the value -0, which would look odd in reports.
     clockOffsetMs: lead === undefined ? undefined : 0 - lead,
     chainLeadMs: Math.max(0, chain.state().head.time - clock.now()),
-    ...readMachine(sources),
+    ...collectMachineReadings(sources),
   })
 }
 
-function readMachine({ machine, clockCheck }: VitalsSources): MachineReadings {
+function collectMachineReadings({ machine, clockCheck }: VitalsSources): MachineReadings {
   const readings = machine?.readings() ?? {}
   if (clockCheck === undefined) return readings
   const { faults = { closedPorts: [], isShortOfFiles: false } } = readings
-  return { ...readings, faults: { ...faults, ...clockCheck.pollFaults() } }
+  return { ...readings, faults: { ...faults, ...clockCheck.pollDoubtAndJump() } }
 }
 
-function measurePresences(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {
+function measureValidatorPresences(
+  sources: VitalsSources,
+  nodes: readonly PeerName[],
+): readonly ValidatorPresence[] {
   const { genesis, self, startedAt, clock, consensus, sync, rest } = sources
   const now = clock.monotonic()
-  const limitMs = silenceLimitMs(genesis.parameters)
+  const limitMs = computeValidatorSilenceLimitMs(genesis.parameters)
   return genesis.validators.map(({ name, publicKey, addresses }, index) => {
     const heard = consensus.lastHeardByValidator().get(toHex(publicKey))
     const isSelf = index === self
     const votedAt = heard?.at ?? startedAt
-    const heardAt = Math.max(votedAt, rest.heardAt(toHex(publicKey)) ?? votedAt)
+    const heardAt = Math.max(votedAt, rest.lastPulseTimeOf(toHex(publicKey)) ?? votedAt)
     const silentMs = isSelf ? 0 : now - heardAt
-    const peer = nodes.find((id) => isPeerOf({ addresses }, id))
-    const answersSince = peer === undefined ? undefined : sync.answersSince(peer)
+    const peer = nodes.find((id) => isPeerOfValidator({ addresses }, id))
+    const answersSince = peer === undefined ? undefined : sync.peerResponsiveSince(peer)
 
     return present({
       index,
@@ -165,15 +171,15 @@ function measurePresences(sources: VitalsSources, nodes: readonly PeerName[]): r
       },
       pulseAgoMs: heardAt > votedAt ? now - heardAt : undefined,
       silentMs,
-      isSilent: silentMs > limitMs + Math.min(EXCUSED_SILENCE_MS, rest.restedSince(heardAt)),
-      standsAt: peer === undefined ? undefined : sync.heightOf(peer),
+      isSilent: silentMs > limitMs + Math.min(EXCUSED_SILENCE_MS, rest.restedMsSince(heardAt)),
+      standsAt: peer === undefined ? undefined : sync.peerHeightOf(peer),
       answersForMs: answersSince === undefined ? undefined : now - answersSince,
     })
   })
 }
 
 /** Returns the longest time in milliseconds that may pass between two votes of a working validator. */
-export function silenceLimitMs({
+export function computeValidatorSilenceLimitMs({
   heartbeatMs,
   roundTimeoutMs,
 }: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>): number {
@@ -190,11 +196,16 @@ interface Claim {
  * only if no validator is connected. Those reports are easy to fake, because anyone can run any number of
  * nodes.
  */
-function collectPeerClaims({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
-  const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
+function collectPeerHeightsAndClocks(
+  { genesis, sync }: VitalsSources,
+  nodes: readonly PeerName[],
+): readonly Claim[] {
+  const validators = nodes.filter((id) =>
+    genesis.validators.some((validator) => isPeerOfValidator(validator, id)),
+  )
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
-    const clockLeadMs = sync.clockLeadMs(id)
-    return clockLeadMs === undefined ? [] : [{ height: sync.heightOf(id) ?? 0, clockLeadMs }]
+    const clockLeadMs = sync.peerClockLeadMs(id)
+    return clockLeadMs === undefined ? [] : [{ height: sync.peerHeightOf(id) ?? 0, clockLeadMs }]
   })
 }
 
@@ -229,7 +240,7 @@ export function medianTowardsZero(values: readonly number[]): number | undefined
  * `heartbeatMs`, the timeouts of the rounds that faulty proposers may waste, and the timeout of one more
  * round.
  */
-export function progressLimitMs(parameters: Parameters, validators: number): number {
+export function computeStallLimitMs(parameters: Parameters, validators: number): number {
   const lost = Math.min(maxFaulty(validators), MAX_LOST_ROUNDS)
   let limit = parameters.heartbeatMs
   for (let round = 0; round <= lost; round++) limit += timeoutMs(parameters, round)

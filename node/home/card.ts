@@ -35,11 +35,11 @@ import {
   sign,
   verifySignature,
 } from '../../core/crypto/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { hexSchema } from '../keys/keystore.ts'
 import { requireNonPracticeKey } from '../keys/practice.ts'
-import { trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**
@@ -83,9 +83,9 @@ export interface TrusteeCard {
 
 const NAME_RULE = `a name has 1 to ${MAX_NAME_LENGTH} characters, none of them a control character`
 const FIELDS = {
-  name: z.string().refine(isPartyName, NAME_RULE),
+  name: z.string().refine(isValidPartyName, NAME_RULE),
   publicKey: hexSchema(PUBLIC_KEY_BYTES),
-  made: z.string().refine(isTime, 'not a time in UTC'),
+  made: z.string().refine(isIsoTimestamp, 'not a time in UTC'),
 }
 const CARD = z.discriminatedUnion('office', [
   z.strictObject({
@@ -96,7 +96,7 @@ const CARD = z.discriminatedUnion('office', [
       .array(z.string().max(MAX_ADDRESS_LENGTH))
       .min(1)
       .max(MAX_LISTEN_ADDRESSES)
-      .refine(areOfOnePeer, {
+      .refine(haveSamePeerId, {
         error: 'not addresses of one peer, each ending in /p2p/PEER',
       }),
     signatures: z.array(hexSchema(SIGNATURE_BYTES)).length(2),
@@ -109,26 +109,26 @@ const CARD = z.discriminatedUnion('office', [
 ])
 const TRUSTEE_CARD = z.strictObject({ name: FIELDS.name, publicKey: FIELDS.publicKey })
 
-export function isPartyName(name: string): boolean {
+export function isValidPartyName(name: string): boolean {
   return name.length > 0 && name.length <= MAX_NAME_LENGTH && !/\p{C}/u.test(name)
 }
 
-export function requirePartyName(name: string): void {
-  if (!isPartyName(name)) throw new NodeError('settings-invalid', NAME_RULE)
+export function requireValidPartyName(name: string): void {
+  if (!isValidPartyName(name)) throw new NodeError('settings-invalid', NAME_RULE)
 }
 
 export function signCard<F extends ValidatorFields | OfficeFields>(
   fields: F,
   privateKeys: readonly Uint8Array[],
 ): F & Signed {
-  requirePartyName(fields.name)
+  requireValidPartyName(fields.name)
   for (const key of privateKeys) requireNonPracticeKey(key)
   assert(
-    keysOf(fields).join() === privateKeys.map((key) => toHex(publicKeyOf(key))).join(),
+    listCardPublicKeys(fields).join() === privateKeys.map((key) => toHex(publicKeyOf(key))).join(),
     'a card is signed by the keys in it',
   )
 
-  const message = signedBytes(fields)
+  const message = encodeCardSigningBytes(fields)
   return { ...fields, signatures: privateKeys.map((key) => toHex(sign(message, key))) }
 }
 
@@ -142,8 +142,8 @@ export function verifyCard(value: unknown): Result<Card, CodedError<'card-invali
   }
 
   const card = parsed.data
-  const message = signedBytes(card)
-  const isSigned = keysOf(card).every((key, i) =>
+  const message = encodeCardSigningBytes(card)
+  const isSigned = listCardPublicKeys(card).every((key, i) =>
     verifySignature(message, fromHexOrEmpty(card.signatures[i]), fromHexOrEmpty(key)),
   )
   return isSigned
@@ -170,19 +170,19 @@ export function decodeCard(file: Uint8Array): ReturnType<typeof verifyCard> {
 }
 
 /** Returns the public keys of a card, in the order of its signatures. */
-export function keysOf(card: ValidatorFields | OfficeFields): readonly string[] {
+export function listCardPublicKeys(card: ValidatorFields | OfficeFields): readonly string[] {
   return card.office === 'validator' ? [card.publicKey, card.trustee] : [card.publicKey]
 }
 
 export function createTrusteeCard(name: string, seed: Uint8Array): TrusteeCard {
-  return { name, publicKey: toHex(trusteePublicKey(seed)) }
+  return { name, publicKey: toHex(deriveTrusteePublicKey(seed)) }
 }
 
 /**
  * Extracts the trustee's name and key from a validator's card, given as a JSON value. Returns undefined if
  * the value is not a validator's card or its signatures are invalid.
  */
-export function extractTrustee(value: unknown): TrusteeCard | undefined {
+export function extractTrusteeCard(value: unknown): TrusteeCard | undefined {
   const card = verifyCard(value)
   return card.ok && card.value.office === 'validator'
     ? { name: card.value.name, publicKey: card.value.trustee }
@@ -192,27 +192,27 @@ export function extractTrustee(value: unknown): TrusteeCard | undefined {
 export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   const value = unicodeJson(file)
   const shortCard = TRUSTEE_CARD.safeParse(value)
-  return shortCard.success ? shortCard.data : extractTrustee(value)
+  return shortCard.success ? shortCard.data : extractTrusteeCard(value)
 }
 
 /**
  * Returns the bytes that a card's keys sign: a domain tag and a JSON array of the fields in a fixed order. So
  * the signatures do not depend on the formatting of the card's file.
  */
-export function signedBytes(card: ValidatorFields | OfficeFields): Uint8Array {
+export function encodeCardSigningBytes(card: ValidatorFields | OfficeFields): Uint8Array {
   const { office, name, made } = card
   const addresses = card.office === 'validator' ? card.addresses : []
-  return utf8(`psephos/card/1|${JSON.stringify([office, name, made, keysOf(card), addresses])}`)
+  return utf8(`psephos/card/1|${JSON.stringify([office, name, made, listCardPublicKeys(card), addresses])}`)
 }
 
-function isTime(text: string): boolean {
+function isIsoTimestamp(text: string): boolean {
   const time = /^\d{4}-/.test(text) ? Date.parse(text) : Number.NaN
   return !Number.isNaN(time) && new Date(time).toISOString() === text
 }
 
-function areOfOnePeer(addresses: readonly string[]): boolean {
+function haveSamePeerId(addresses: readonly string[]): boolean {
   try {
-    return new Set(addresses.map(peerAt)).size === 1
+    return new Set(addresses.map(requirePeerIdInAddress)).size === 1
   } catch {
     return false
   }

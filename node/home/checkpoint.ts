@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import {
   CHECKPOINT_BYTES_MAX,
   type Checkpoint,
-  checkpointFile,
+  encodeCheckpointFile,
   parseCheckpoint,
   type TrustRoot,
 } from '../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../client/site.ts'
 import { NodeError } from '../error.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
-import { exists } from './home.ts'
+import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { pathExists } from './home.ts'
 
 export const checkpointPath = (directory: string): string => join(directory, CHECKPOINT_FILE)
 
@@ -36,12 +36,12 @@ export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Ch
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
 export async function loadTrustRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
-  const [path, trust] = [checkpointPath(directory), foundingTrust(root)]
-  return (await exists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
+  const [path, trust] = [checkpointPath(directory), toGenesisTrustRoot(root)]
+  return (await pathExists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
 }
 
 /** Returns only what the genesis file says, without a checkpoint or other fields of a home. */
-export function foundingTrust({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
+export function toGenesisTrustRoot({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
   return hasOtherLineEnds ? { genesis, networkId, hasOtherLineEnds } : { genesis, networkId }
 }
 
@@ -51,5 +51,5 @@ export function saveCheckpoint(
   networkId: Uint8Array,
   checkpoint: Checkpoint,
 ): Promise<void> {
-  return replaceFile(checkpointPath(directory), checkpointFile(networkId, checkpoint), 0o644)
+  return replaceFileAtomically(checkpointPath(directory), encodeCheckpointFile(networkId, checkpoint), 0o644)
 }

@@ -25,14 +25,14 @@ import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/ind
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { derivePeerName } from '../../network/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from '../keys/keys.ts'
 import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
-import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
-import { createDirectory, createFile } from '../system/files/durable-writes.ts'
+import { decodeSeedAndMonthKey, encodeSeedAndMonthKey } from '../keys/trustee-months.ts'
+import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
 import { createTrusteeCard, encodeCard } from './card.ts'
-import { formatSettings, type NodeSettings, parseSettings } from './settings.ts'
+import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
   readonly directory: string
@@ -138,13 +138,13 @@ export async function createHome(
   protection?: KeyProtection,
 ): Promise<Home> {
   const { genesisFile, keys } = content
-  const network = requireGenesis(genesisFile)
-  const { settings, peerId } = await createHomeOfNoNetwork(directory, content, protection)
-  await createFile(genesisPath(directory), genesisFile, 0o644)
+  const network = parseGenesisOrThrow(genesisFile)
+  const { settings, peerId } = await createHomeWithoutGenesis(directory, content, protection)
+  await createFileAtomically(genesisPath(directory), genesisFile, 0o644)
   return { directory, ...network, settings, peerId, keys }
 }
 
-export function requireGenesis(file: Uint8Array, name = 'the genesis file'): TrustRoot {
+export function parseGenesisOrThrow(file: Uint8Array, name = 'the genesis file'): TrustRoot {
   const genesis = parseGenesis(file)
   if (!genesis.ok) {
     const wasSavedAgain = fromUtf8(file)?.startsWith('\ufeff') !== false && unicodeText(file) !== undefined
@@ -165,17 +165,17 @@ export function requireGenesis(file: Uint8Array, name = 'the genesis file'): Tru
  * Creates a home like {@link createHome}, but without a genesis file. `readHome` then fails with
  * `genesis-missing`.
  */
-export async function createHomeOfNoNetwork(
+export async function createHomeWithoutGenesis(
   directory: string,
   { settings: wanted, keys, card }: HomeContent,
   protection?: KeyProtection,
 ): Promise<{ readonly settings: NodeSettings; readonly peerId: string }> {
-  const text = formatSettings(wanted)
+  const text = formatSettingsYaml(wanted)
   const settings = parseSettings(text, SETTINGS_NAME)
 
   await mkdir(join(directory, 'keys'), { recursive: true, mode: 0o700 })
   const { trusteeSeed: seed, trusteeMonths: months } = keys
-  const secrets = { ...keys, trusteeSeed: seed && joinTrusteeKeys({ seed, months }) }
+  const secrets = { ...keys, trusteeSeed: seed && encodeSeedAndMonthKey({ seed, months }) }
   for (const [name, { path, purpose }] of Object.entries(homeKeyFiles(directory))) {
     const secret = secrets[name as keyof NodeKeys]
     if (secret !== undefined) await saveKey(path, secret, purpose, protection)
@@ -184,8 +184,8 @@ export async function createHomeOfNoNetwork(
   const peerId = await savePeerId(directory, keys.network)
   const cardFile =
     card ?? (keys.trusteeSeed && encodeCard(createTrusteeCard(settings.name, keys.trusteeSeed)))
-  if (cardFile !== undefined) await createFile(cardPath(directory), cardFile, 0o644)
-  await createFile(settingsPath(directory), utf8(text), 0o644)
+  if (cardFile !== undefined) await createFileAtomically(cardPath(directory), cardFile, 0o644)
+  await createFileAtomically(settingsPath(directory), utf8(text), 0o644)
   return { settings, peerId }
 }
 
@@ -198,9 +198,9 @@ export async function createObserverHome(
   content: { readonly genesisFile: Uint8Array; readonly settings: NodeSettings },
   random: Random,
 ): Promise<void> {
-  for (const address of content.settings.peers) peerAt(address)
+  for (const address of content.settings.peers) requirePeerIdInAddress(address)
   const keys = { network: random(PRIVATE_KEY_BYTES) }
-  await createDirectory(path, 'home-exists', (draft) => createHome(draft, { ...content, keys }))
+  await createDirectoryAtomically(path, 'home-exists', (draft) => createHome(draft, { ...content, keys }))
 }
 
 const SETTINGS_NAME = 'node.yaml'
@@ -212,7 +212,7 @@ export const cardPath = (directory: string): string => join(directory, 'card.jso
 
 export async function savePeerId(directory: string, networkKey: Uint8Array): Promise<string> {
   const peerId = derivePeerName(networkKey)
-  await createFile(peerIdPath(directory), utf8(`${peerId}\n`), 0o644)
+  await createFileAtomically(peerIdPath(directory), utf8(`${peerId}\n`), 0o644)
   return peerId
 }
 
@@ -222,7 +222,7 @@ export async function readSettings(directory: string): Promise<NodeSettings> {
 }
 
 export async function readHome(directory: string): Promise<PublicHome> {
-  const home = await readAnyHome(directory)
+  const home = await readHomeWithOptionalGenesis(directory)
   if ('genesis' in home) return home
   throw new NodeError(
     'genesis-missing',
@@ -231,15 +231,18 @@ export async function readHome(directory: string): Promise<PublicHome> {
   )
 }
 
-export async function readAnyHome(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
+export async function readHomeWithOptionalGenesis(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
   await stat(directory).catch((error: unknown) => {
-    throw createUnreadableError(directory, `there is no home directory at ${directory}`, error)
+    throw createUnreadableHomeError(directory, `there is no home directory at ${directory}`, error)
   })
 
   await requireNotBackup(directory)
-  if (await isOfNoNetwork(directory)) return readSettingsAndPeerId(directory)
+  if (await isHomeWithoutGenesis(directory)) return readSettingsAndPeerId(directory)
   const path = genesisPath(directory)
-  return { ...requireGenesis(await readHomeFile(path), path), ...(await readSettingsAndPeerId(directory)) }
+  return {
+    ...parseGenesisOrThrow(await readHomeFile(path), path),
+    ...(await readSettingsAndPeerId(directory)),
+  }
 }
 
 /**
@@ -247,14 +250,14 @@ export async function readAnyHome(directory: string): Promise<PublicHome | HomeO
  * restore` would then refuse the backup.
  */
 export async function requireNotBackup(directory: string): Promise<void> {
-  if (await exists(join(directory, BACKUP_MANIFEST)))
+  if (await pathExists(join(directory, BACKUP_MANIFEST)))
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)
 }
 
 async function readSettingsAndPeerId(directory: string): Promise<HomeOfNoNetwork> {
   const settings = await readSettings(directory)
   const idPath = peerIdPath(directory)
-  const peerId = (await exists(idPath)) ? parsePeerId(await readHomeFile(idPath), idPath) : undefined
+  const peerId = (await pathExists(idPath)) ? parsePeerId(await readHomeFile(idPath), idPath) : undefined
   return present({ directory, settings, peerId })
 }
 
@@ -262,22 +265,22 @@ async function readSettingsAndPeerId(directory: string): Promise<HomeOfNoNetwork
  * Reads a home, including all its keys or only the network key, depending on `which`. Calls `ask` for the
  * passphrase at most once, and only if a key is encrypted.
  */
-export async function openHome(
+export async function loadHomeWithKeys(
   directory: string,
   ask?: PassphraseProvider,
   which: 'all keys' | 'network key' = 'all keys',
 ): Promise<Home> {
   const home = await readHome(directory)
-  const askOnce = ask && askOnlyOnce(ask)
+  const askOnce = ask && memoizePassphraseProvider(ask)
   const files = homeKeyFiles(directory)
   const load = ({ path, purpose }: KeyFile): Promise<Uint8Array> => loadKey(path, purpose, askOnce)
   const loadOptional = async (file: KeyFile): Promise<Uint8Array | undefined> =>
-    which === 'all keys' && (await exists(file.path)) ? load(file) : undefined
+    which === 'all keys' && (await pathExists(file.path)) ? load(file) : undefined
 
   const network = await load(files.network)
   const validator = await loadOptional(files.validator)
   const secret = await loadOptional(files.trusteeSeed)
-  const { seed: trusteeSeed, months: trusteeMonths } = secret ? splitTrusteeKeys(secret) : {}
+  const { seed: trusteeSeed, months: trusteeMonths } = secret ? decodeSeedAndMonthKey(secret) : {}
 
   const peerId = derivePeerName(network)
   if (home.peerId !== undefined && home.peerId !== peerId)
@@ -298,7 +301,7 @@ function parsePeerId(file: Uint8Array, path: string): string {
   return text
 }
 
-export function askOnlyOnce(ask: PassphraseProvider): PassphraseProvider {
+export function memoizePassphraseProvider(ask: PassphraseProvider): PassphraseProvider {
   let answer: Promise<string> | undefined
   return () => {
     answer ??= ask()
@@ -306,22 +309,22 @@ export function askOnlyOnce(ask: PassphraseProvider): PassphraseProvider {
   }
 }
 
-export async function isOfNoNetwork(directory: string): Promise<boolean> {
-  return (await exists(settingsPath(directory))) && !(await exists(genesisPath(directory)))
+export async function isHomeWithoutGenesis(directory: string): Promise<boolean> {
+  return (await pathExists(settingsPath(directory))) && !(await pathExists(genesisPath(directory)))
 }
 
-export async function exists(path: string): Promise<boolean> {
+export async function pathExists(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined)) !== undefined
 }
 
 async function readHomeFile(path: string): Promise<Uint8Array> {
   const file = await readFile(path).catch((error: unknown) => {
-    throw createUnreadableError(path, `${path} cannot be read; is this a psephos home?`, error)
+    throw createUnreadableHomeError(path, `${path} cannot be read; is this a psephos home?`, error)
   })
   return new Uint8Array(file)
 }
 
-function createUnreadableError(path: string, messageIfMissing: string, cause: unknown): NodeError {
+function createUnreadableHomeError(path: string, messageIfMissing: string, cause: unknown): NodeError {
   if (!(cause instanceof Error && 'code' in cause && cause.code === 'EACCES'))
     return new NodeError('home-missing', messageIfMissing, cause)
   return new NodeError(

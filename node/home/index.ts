@@ -1,10 +1,10 @@
 /** Exports an institution's directory: its settings, card, keys and records, its owner and its service. */
 
 export {
-  createKeys,
+  decodeOrDecryptKeyFile,
   encodeKeyFile,
+  generateNodeKeys,
   loadKey,
-  openKey,
   type PassphraseProvider,
   readHttpToken,
   readKeyFile,
@@ -20,58 +20,58 @@ export {
 export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
 export { createPracticeKey, requireNonPracticeKey } from '../keys/practice.ts'
 export {
+  decodeSeedAndMonthKey,
   deriveMonthKey,
-  joinTrusteeKeys,
+  encodeSeedAndMonthKey,
+  formatMonth,
   type MonthKey,
-  monthFromText,
-  monthOf,
-  monthText,
-  splitTrusteeKeys,
+  parseMonth,
   type TrusteeKeys,
+  timeToMonthNumber,
 } from '../keys/trustee-months.ts'
-export { deriveTrusteeSigningKey, trusteePublicKey } from '../keys/trustee-secrets.ts'
+export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 export {
   type Card,
   createTrusteeCard,
   decodeCard,
   decodeTrusteeCard,
   encodeCard,
-  extractTrustee,
-  isPartyName,
-  keysOf,
+  encodeCardSigningBytes,
+  extractTrusteeCard,
+  isValidPartyName,
+  listCardPublicKeys,
   type OfficeCard,
-  requirePartyName,
+  requireValidPartyName,
   signCard,
-  signedBytes,
   type TrusteeCard,
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
-export { checkpointPath, foundingTrust, loadCheckpoint, loadTrustRoot } from './checkpoint.ts'
+export { checkpointPath, loadCheckpoint, loadTrustRoot, toGenesisTrustRoot } from './checkpoint.ts'
 export {
-  askOnlyOnce,
   cardPath,
   createHome,
-  createHomeOfNoNetwork,
+  createHomeWithoutGenesis,
   createObserverHome,
   dataPaths,
-  exists,
   genesisPath,
   type Home,
   homeKeyFiles,
-  isOfNoNetwork,
+  isHomeWithoutGenesis,
+  loadHomeWithKeys,
+  memoizePassphraseProvider,
   OTHER_LINE_ENDS,
-  openHome,
   type PublicHome,
+  parseGenesisOrThrow,
+  pathExists,
   peerIdPath,
-  readAnyHome,
   readHome,
+  readHomeWithOptionalGenesis,
   readSettings,
-  requireGenesis,
   requireNotBackup,
   settingsPath,
 } from './home.ts'
-export { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
+export { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
 export {
   CARD_LIFETIME_MS,
   MAX_ADDRESS_LENGTH,
@@ -81,40 +81,51 @@ export {
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
-export { loadNote, saveNote } from './notes.ts'
-export { asCaller, asOwner, type HomeOwner, isWithin, stayOwner } from './owner.ts'
-export { type ProtectedKeys, protectHome, protectKey } from './protect-keys.ts'
-export { createReload } from './reload.ts'
+export { loadHomeNote, saveHomeNote } from './notes.ts'
 export {
-  choicesPath,
-  hasUnit,
-  isServiceHome,
+  dropRootPermanently,
+  type HomeOwner,
+  isPathInFolder,
+  runAsHomeOwner,
+  runAsRootIfPathNamed,
+} from './owner.ts'
+export { type ProtectedKeys, setHomeKeysPassphrase, setKeyFilePassphrase } from './protect-keys.ts'
+export { createSettingsReloader } from './reload.ts'
+export {
+  detectStartStopCommands,
+  isInSystemdHomesFolder,
+  isSystemdUnitEnabled,
   LOCAL_UNITS,
   logPath,
   pidPath,
   SERVICE_HOMES,
-  serviceCommands,
-  unitOf,
+  setupChoicesPath,
+  systemdUnitNameOf,
 } from './service.ts'
 export {
+  applyDefaultSettings,
   type CheckedSettings,
   checkSettings,
   describeSetting,
-  formatSettings,
+  formatSettingError,
+  formatSettingsYaml,
   type NodeSettings,
   SETTING_NAMES,
   type SettingError,
-  settingErrorText,
-  withDefaults,
 } from './settings.ts'
-export { causeText, SECOND_COUNT_WARNING } from './trustee-advice.ts'
-export { decodeBackup, encodeBackup, openBackup, type TrusteeBackup } from './trustee-backup.ts'
-export { openDecryptions, type WaitingDecryption } from './trustee-decryptions.ts'
+export { describeRestoreMarkCause, SECOND_COUNT_WARNING } from './trustee-advice.ts'
 export {
-  beginForgettingRecord,
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  encodeTrusteeBackup,
+  type TrusteeBackup,
+} from './trustee-backup.ts'
+export { openDecryptionRecords, type WaitingDecryption } from './trustee-decryptions.ts'
+export {
   type ForgettingRecord,
-  forgettingPath,
-  loadForgettingRecord,
-  settleForgettingRecords,
+  keyForgettingRecordPath,
+  loadKeyForgettingRecord,
+  savePendingKeyForgetting,
+  settlePendingKeyForgettings,
 } from './trustee-forgotten.ts'
 export { parseYaml } from './yaml-file.ts'

@@ -16,7 +16,7 @@ const held = new Set<string>()
  * The lock is that of an empty database, which the system releases when a process is killed. It is not the
  * chain's database, because the passphrase can be changed while the node runs.
  */
-export async function withKeyLock<T>(directory: string, change: () => Promise<T>): Promise<T> {
+export async function withKeyFilesLock<T>(directory: string, change: () => Promise<T>): Promise<T> {
   const { data, keyLock } = dataPaths(directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
   const inUseError = (cause?: unknown): NodeError =>
@@ -46,7 +46,7 @@ export async function withKeyLock<T>(directory: string, change: () => Promise<T>
 }
 
 /** Deletes the temporary files that a killed process has left. They may hold an unencrypted or older key. */
-export async function sweepKeyDrafts(directory: string): Promise<void> {
+export async function deleteTemporaryKeyFiles(directory: string): Promise<void> {
   const folder = join(directory, 'keys')
   for (const name of await readdir(folder)) if (TEMPORARY_NAME.test(name)) await unlink(join(folder, name))
   await syncDirectory(folder)

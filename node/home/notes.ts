@@ -10,8 +10,8 @@ import * as z from 'zod'
 import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { KIB } from '../limits.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
-import { choicesPath } from './service.ts'
+import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { setupChoicesPath } from './service.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of indexes or heights. */
 const MAX_NOTE_BYTES = 16 * KIB
@@ -107,7 +107,7 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
 }
 
 /** Loads a note. Returns undefined if it is missing or unreadable, and never rejects. */
-export async function loadNote<K extends keyof HomeNotes>(
+export async function loadHomeNote<K extends keyof HomeNotes>(
   home: string,
   kind: K,
 ): Promise<HomeNotes[K] | undefined> {
@@ -117,26 +117,26 @@ export async function loadNote<K extends keyof HomeNotes>(
 }
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
-export async function loadBackupFolder(home: string): Promise<string | undefined> {
-  const bytes = await systemFiles.read(choicesPath(home), MAX_NOTE_BYTES).catch(() => undefined)
+export async function loadBackupFolderSetting(home: string): Promise<string | undefined> {
+  const bytes = await systemFiles.read(setupChoicesPath(home), MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && z.object({ backup: z.string().refine(isAbsolute) }).safeParse(fromJson(bytes)).data?.backup
 }
 
 /** Replaces a note atomically. If root writes it, the home's owner gets the file. */
-export async function saveNote<K extends keyof HomeNotes>(
+export async function saveHomeNote<K extends keyof HomeNotes>(
   home: string,
   kind: K,
   note: HomeNotes[K],
 ): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
-  await replaceFile(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
+  await replaceFileAtomically(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
 
   if (process.geteuid?.() !== 0) return
   const { uid, gid } = await stat(home)
   await lchown(path, uid, gid)
 }
 
-export function removeNote(home: string, kind: keyof HomeNotes): Promise<void> {
+export function removeHomeNote(home: string, kind: keyof HomeNotes): Promise<void> {
   return rm(join(home, NOTE_FILES[kind]), { force: true })
 }
 
@@ -150,15 +150,15 @@ export interface DamageNote {
 }
 
 /** Takes over the note `damage`. If it cannot be saved, only the log reports the damage. */
-export async function createDamageNote(home: string, clock: { now(): number }): Promise<DamageNote> {
+export async function openDamageRecorder(home: string, clock: { now(): number }): Promise<DamageNote> {
   const writes = new Mutex()
-  let note = await loadNote(home, 'damage')
+  let note = await loadHomeNote(home, 'damage')
   let saved = note
 
   const save = async (): Promise<void> => {
     if (saved === note) return
     saved = note
-    await (note === undefined ? removeNote(home, 'damage') : saveNote(home, 'damage', note))
+    await (note === undefined ? removeHomeNote(home, 'damage') : saveHomeNote(home, 'damage', note))
   }
   const updateNote = (fields: Omit<HomeNotes['damage'], 'at'>): void => {
     const next = { ...note, ...fields, at: note?.at ?? clock.now() }

@@ -2,7 +2,7 @@
  * Lets root work as the owner of a home. The node can then read the new files, and links that the owner has
  * put into the home do not lead to root's files.
  *
- * The user is a state of the whole process. So a command must do nothing else during {@link asCaller}.
+ * The user is a state of the whole process. So a command must do nothing else during {@link runAsRootIfPathNamed}.
  */
 import { join, resolve, sep } from 'node:path'
 import { assert } from '../../core/base/index.ts'
@@ -27,23 +27,23 @@ type IdCalls =
   | 'setgroups'
 type PosixProcess = Required<Pick<NodeJS.Process, IdCalls>> & { initgroups(uid: number, gid: number): void }
 
-function posixProcess(): PosixProcess {
+function requirePosixProcess(): PosixProcess {
   assert(process.seteuid !== undefined, 'only a system with user ids has a root')
   return process as unknown as PosixProcess
 }
 
 /** Whether a path is this folder, or lies in it. Does not follow links. */
-export function isWithin(path: string, folder: string): boolean {
+export function isPathInFolder(path: string, folder: string): boolean {
   return join(resolve(path), sep).startsWith(join(resolve(folder), sep))
 }
 
 /** Runs `act` with the owner's user and groups. Only root may call it. */
-export async function asOwner<T>(
+export async function runAsHomeOwner<T>(
   owner: HomeOwner,
   named: readonly string[],
   act: () => Promise<T>,
 ): Promise<T> {
-  const posix = posixProcess()
+  const posix = requirePosixProcess()
   const [groups, gid] = [posix.getgroups(), posix.getegid()]
   try {
     posix.initgroups(owner.uid, owner.gid)
@@ -68,10 +68,10 @@ export async function asOwner<T>(
 }
 
 /** Runs `act`, which uses `path`. If root has named that path, `act` has root's rights. */
-export async function asCaller<T>(path: string, act: () => Promise<T>): Promise<T> {
+export async function runAsRootIfPathNamed<T>(path: string, act: () => Promise<T>): Promise<T> {
   const owner = acting
-  if (!owner?.named.some((named) => isWithin(path, named))) return act()
-  const posix = posixProcess()
+  if (!owner?.named.some((named) => isPathInFolder(path, named))) return act()
+  const posix = requirePosixProcess()
   if (posix.geteuid() === 0) return act()
 
   posix.seteuid(0)
@@ -83,9 +83,9 @@ export async function asCaller<T>(path: string, act: () => Promise<T>): Promise<
 }
 
 /** Gives up root's rights for good, if root works as an owner. */
-export function stayOwner(): void {
+export function dropRootPermanently(): void {
   if (acting === undefined) return
-  const posix = posixProcess()
+  const posix = requirePosixProcess()
   posix.seteuid(0)
   posix.setgid(acting.gid)
   posix.setuid(acting.uid)

@@ -4,11 +4,18 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { encodeKeyFile, openKey, type PassphraseProvider, readKeyFile } from '../keys/keys.ts'
+import { decodeOrDecryptKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from '../keys/keys.ts'
 import { isKeystore, type KeyProtection, type KeyPurpose } from '../keys/keystore.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
-import { askOnlyOnce, exists, homeKeyFiles, type KeyFile, readAnyHome, savePeerId } from './home.ts'
-import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
+import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import {
+  homeKeyFiles,
+  type KeyFile,
+  memoizePassphraseProvider,
+  pathExists,
+  readHomeWithOptionalGenesis,
+  savePeerId,
+} from './home.ts'
+import { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]
@@ -19,36 +26,36 @@ export interface ProtectedKeys {
  * Encrypts all keys of a home, or stores them unencrypted if `protection` is undefined. `ask` returns the
  * current passphrase.
  */
-export async function protectHome(
+export async function setHomeKeysPassphrase(
   directory: string,
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  const { peerId } = await readAnyHome(directory)
-  return withKeyLock(directory, async () => {
+  const { peerId } = await readHomeWithOptionalGenesis(directory)
+  return withKeyFilesLock(directory, async () => {
     const files: KeyFile[] = []
     for (const file of Object.values(homeKeyFiles(directory)))
-      if (file.purpose === 'network' || (await exists(file.path))) files.push(file)
+      if (file.purpose === 'network' || (await pathExists(file.path))) files.push(file)
 
-    const opened = await openKeyFiles(files, protection, ask)
+    const opened = await loadAndDecryptKeyFiles(files, protection, ask)
     const network = opened.find(({ purpose }) => purpose === 'network')
     // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this
     // machine would need the passphrase just to learn the node's address.
     if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
 
-    await sweepKeyDrafts(directory)
+    await deleteTemporaryKeyFiles(directory)
     return rewriteKeyFiles(opened, protection)
   })
 }
 
-/** Encrypts or decrypts a single key file outside a home, as {@link protectHome} does for a home's keys. */
-export async function protectKey(
+/** Encrypts or decrypts a single key file outside a home, as {@link setHomeKeysPassphrase} does for a home's keys. */
+export async function setKeyFilePassphrase(
   path: string,
   purpose: KeyPurpose,
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  return rewriteKeyFiles(await openKeyFiles([{ path, purpose }], protection, ask), protection)
+  return rewriteKeyFiles(await loadAndDecryptKeyFiles([{ path, purpose }], protection, ask), protection)
 }
 
 interface OpenedFile extends KeyFile {
@@ -56,12 +63,12 @@ interface OpenedFile extends KeyFile {
   readonly isDone: boolean
 }
 
-async function openKeyFiles(
+async function loadAndDecryptKeyFiles(
   files: readonly KeyFile[],
   protection: KeyProtection | undefined,
   ask: PassphraseProvider | undefined,
 ): Promise<readonly OpenedFile[]> {
-  const askOnce = ask && askOnlyOnce(ask)
+  const askOnce = ask && memoizePassphraseProvider(ask)
   const opened: OpenedFile[] = []
   for (const { path, purpose } of files) {
     const file = await readKeyFile(path)
@@ -69,8 +76,10 @@ async function openKeyFiles(
     const keyByNewPassphrase =
       protection === undefined || isPlain
         ? undefined
-        : await openKey(path, file, purpose, async () => protection.passphrase).catch(() => undefined)
-    const key = keyByNewPassphrase ?? (await openKey(path, file, purpose, askOnce))
+        : await decodeOrDecryptKeyFile(path, file, purpose, async () => protection.passphrase).catch(
+            () => undefined,
+          )
+    const key = keyByNewPassphrase ?? (await decodeOrDecryptKeyFile(path, file, purpose, askOnce))
     opened.push({
       path,
       purpose,
@@ -89,7 +98,7 @@ async function rewriteKeyFiles(
   for (const { path, purpose, key, isDone } of files) {
     if (isDone) unchanged.push(path)
     else {
-      await replaceFile(path, await encodeKeyFile(key, purpose, protection), 0o600)
+      await replaceFileAtomically(path, await encodeKeyFile(key, purpose, protection), 0o600)
       changed.push(path)
     }
   }

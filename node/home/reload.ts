@@ -22,7 +22,7 @@ export interface ReloadableParts {
  * Returns a function that reloads a home's settings and logs the outcome. Calls of the function run one at a
  * time, and never reject.
  */
-export function createReload(
+export function createSettingsReloader(
   { directory, settings }: Pick<Home, 'directory' | 'settings'>,
   { logger, keepPeers }: ReloadableParts,
 ): () => Promise<void> {

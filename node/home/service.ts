@@ -9,9 +9,9 @@ export const SERVICE_HOMES = '/var/lib/psephos'
 /** The directory of this machine's own units, drop-ins and links. */
 export const LOCAL_UNITS = '/etc/systemd/system'
 
-export const isServiceHome = (home: string): boolean => dirname(resolve(home)) === SERVICE_HOMES
-export const unitOf = (home: string): string => `psephos@${basename(resolve(home))}`
-export const choicesPath = (home: string): string => join(home, 'setup.json')
+export const isInSystemdHomesFolder = (home: string): boolean => dirname(resolve(home)) === SERVICE_HOMES
+export const systemdUnitNameOf = (home: string): string => `psephos@${basename(resolve(home))}`
+export const setupChoicesPath = (home: string): string => join(home, 'setup.json')
 export const logPath = (home: string): string => join(home, 'node.log')
 export const pidPath = (home: string): string => join(home, 'node.pid')
 
@@ -19,7 +19,7 @@ export const pidPath = (home: string): string => join(home, 'node.pid')
 const PACKAGE_DIRECTORY = '/usr/lib/psephos'
 
 /** Returns the command that installs a release in the same way as the program with this file URL. */
-export function installCommand(program: string = import.meta.url): string {
+export function buildInstallCommand(program: string = import.meta.url): string {
   const isPackaged = program.startsWith(`file://${PACKAGE_DIRECTORY}/`)
   return isPackaged ? 'apt install ./psephos_*_amd64.deb' : 'npm install --global ./psephos-*.tgz'
 }
@@ -31,17 +31,20 @@ export interface ServiceCommands {
 }
 
 /** Whether systemd starts the node of this home with the machine. */
-export function hasUnit(home: string): boolean {
-  const link = join(LOCAL_UNITS, 'multi-user.target.wants', `${unitOf(home)}.service`)
-  return isServiceHome(home) && existsSync(link)
+export function isSystemdUnitEnabled(home: string): boolean {
+  const link = join(LOCAL_UNITS, 'multi-user.target.wants', `${systemdUnitNameOf(home)}.service`)
+  return isInSystemdHomesFolder(home) && existsSync(link)
 }
 
 /** Returns the commands for a home. `files` is the directory with its files, if they are not there yet. */
-export function serviceCommands(home: string, files: string = home): ServiceCommands {
-  if (hasUnit(home))
-    return { start: shell`systemctl start ${unitOf(home)}`, stop: shell`systemctl stop ${unitOf(home)}` }
+export function detectStartStopCommands(home: string, files: string = home): ServiceCommands {
+  if (isSystemdUnitEnabled(home))
+    return {
+      start: shell`systemctl start ${systemdUnitNameOf(home)}`,
+      stop: shell`systemctl stop ${systemdUnitNameOf(home)}`,
+    }
 
-  if (existsSync(choicesPath(files))) {
+  if (existsSync(setupChoicesPath(files))) {
     const start = shell`psephos setup --home ${home}`
     return existsSync(pidPath(files)) ? { start, stop: shell`kill $(cat ${pidPath(home)})` } : { start }
   }

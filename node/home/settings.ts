@@ -11,14 +11,18 @@ import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
-import { listenSocket, peerAt, type SocketAddress } from '../../network/multiaddrs.ts'
+import {
+  parseListenHostAndPort,
+  requirePeerIdInAddress,
+  type SocketAddress,
+} from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import { listHttpSockets, parseHttpListen } from '../web/listen-address.ts'
+import { listBoundSocketAddresses, parseListenAddress } from '../web/listen-address.ts'
 import {
-  challengeAddressOf,
+  acmeListenAddressOf,
   findPagesSettingErrors,
   PAGES_SETTINGS,
   type PagesSettings,
@@ -48,7 +52,7 @@ export interface NodeSettings {
 const LISTEN_ADDRESS = z
   .string()
   .refine(
-    (text) => listenSocket(text) !== undefined,
+    (text) => parseListenHostAndPort(text) !== undefined,
     'expected an address to listen on, like /ip4/0.0.0.0/tcp/7000 or /ip4/0.0.0.0/tcp/7001/ws',
   )
 const PEER_ADDRESS = z
@@ -87,7 +91,7 @@ export const NODE_SETTINGS = z.strictObject({
     .describe("Threads that verify ballots. Without it, all of the machine's cores but one."),
   httpListen: z
     .string()
-    .refine((text) => parseHttpListen(text) !== undefined, 'expected HOST:PORT, like 127.0.0.1:9700')
+    .refine((text) => parseListenAddress(text) !== undefined, 'expected HOST:PORT, like 127.0.0.1:9700')
     .optional()
     .describe('Where health, status and metrics are served, as HOST:PORT. Without it, nowhere.'),
   httpTokenFile: z
@@ -116,7 +120,7 @@ export const NODE_SETTINGS = z.strictObject({
  * Fills in the defaults for `logFormat` and `verifierThreads`. Other optional settings stay absent, because
  * an absent setting means that its feature is off.
  */
-export function withDefaults(
+export function applyDefaultSettings(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {
   return { logFormat: 'auto', verifierThreads: Math.max(1, availableParallelism() - 1), ...settings }
@@ -152,7 +156,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
 
-  const { value, fault, lineOf } = readYaml(withoutReplacedPages(text))
+  const { value, fault, lineOf } = parseYamlWithLineNumbers(dropOverriddenPagesSetting(text))
   if (fault !== undefined) return refuseFile(fault)
 
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
@@ -169,7 +173,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   }
 
   const settings: NodeSettings = present(parsed.data)
-  const faults = [...findContradictions(settings)].map(([path, reason]) => errorAt(path, reason))
+  const faults = [...findSettingConflicts(settings)].map(([path, reason]) => errorAt(path, reason))
   return faults.length === 0 ? { settings, faults, lineOf } : { faults, lineOf }
 }
 
@@ -181,7 +185,7 @@ const TESTNET_PAGES =
  * Lets a later `pages` replace the one that `psephos testnet` wrote, because scripts append their own. Lines
  * keep their numbers, and any other repeated key stays an error.
  */
-function withoutReplacedPages(text: string): string {
+function dropOverriddenPagesSetting(text: string): string {
   return text.replace(TESTNET_PAGES, (written, offset: number) => {
     const later = text
       .slice(offset + written.length)
@@ -206,21 +210,21 @@ export function parseSettings(file: string | Uint8Array, fileName: string): Node
     others.length === 0
       ? ''
       : shell`. To see this and ${others.length} more: psephos config check ${fileName}`
-  throw new NodeError('settings-invalid', `${settingErrorText(first, fileName)}${more}`)
+  throw new NodeError('settings-invalid', `${formatSettingError(first, fileName)}${more}`)
 }
 
-export function settingErrorText({ line, setting, reason }: SettingError, fileName: string): string {
+export function formatSettingError({ line, setting, reason }: SettingError, fileName: string): string {
   const where = line === undefined ? fileName : `${fileName}:${line}`
   return setting === undefined ? `${where}: ${reason}` : `${where}: ${setting}: ${reason}`
 }
 
-function* findContradictions({
+function* findSettingConflicts({
   listen,
   httpListen,
   httpTokenFile,
   pages,
 }: NodeSettings): Generator<[path: readonly PropertyKey[], reason: string]> {
-  const http = httpListen === undefined ? undefined : parseHttpListen(httpListen)
+  const http = httpListen === undefined ? undefined : parseListenAddress(httpListen)
   if (http?.isLoopback === false && httpTokenFile === undefined)
     yield [
       ['httpListen'],
@@ -230,10 +234,13 @@ function* findContradictions({
     yield [['pages', ...path], reason]
 
   const listeners = [
-    ...listen.map((address, i) => ({ path: ['listen', i], sockets: [listenSocket(address)] })),
-    { path: ['httpListen'], sockets: listHttpSockets(httpListen) },
-    { path: ['pages', 'listen'], sockets: listHttpSockets(pages?.listen) },
-    { path: ['pages', 'acme', 'listen'], sockets: listHttpSockets(pages && challengeAddressOf(pages)) },
+    ...listen.map((address, i) => ({ path: ['listen', i], sockets: [parseListenHostAndPort(address)] })),
+    { path: ['httpListen'], sockets: listBoundSocketAddresses(httpListen) },
+    { path: ['pages', 'listen'], sockets: listBoundSocketAddresses(pages?.listen) },
+    {
+      path: ['pages', 'acme', 'listen'],
+      sockets: listBoundSocketAddresses(pages && acmeListenAddressOf(pages)),
+    },
   ]
   for (const [i, { path, sockets }] of listeners.entries()) {
     const isTaken = (earlier: (typeof listeners)[number]): boolean =>
@@ -251,7 +258,7 @@ function doSocketsClash(a: SocketAddress | undefined, b: SocketAddress | undefin
 
 function isPeerAddress(text: string): boolean {
   try {
-    return peerAt(text) !== ''
+    return requirePeerIdInAddress(text) !== ''
   } catch {
     return false
   }
@@ -261,7 +268,7 @@ function isPeerAddress(text: string): boolean {
  * Generates the text of `node.yaml`. Each setting appears below its description. A setting without a value is
  * commented out.
  */
-export function formatSettings(settings: NodeSettings): string {
+export function formatSettingsYaml(settings: NodeSettings): string {
   const parts = SETTING_NAMES.map((name) => {
     const value = settings[name]
     const line = value === undefined ? `#${name}:\n` : stringify({ [name]: value }, { lineWidth: 0 })
@@ -284,7 +291,7 @@ interface YamlFile {
  * Reads YAML 1.2 and remembers the line of each value. Anchors and tags are not allowed. JSON is also valid
  * YAML.
  */
-function readYaml(text: string): YamlFile {
+function parseYamlWithLineNumbers(text: string): YamlFile {
   const { document, fault, lineAt } = parseYaml(text)
   const lineOf = (path: readonly PropertyKey[]): number | undefined => {
     const start = findYamlNode(document.contents, path)?.range?.[0]

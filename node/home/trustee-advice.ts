@@ -13,6 +13,6 @@ const CAUSES: Readonly<Record<MarkCause, string>> = {
 }
 
 /** Says why a home may have forgotten decryptions. Older releases recorded no cause. */
-export function causeText(cause: MarkCause | undefined): string {
+export function describeRestoreMarkCause(cause: MarkCause | undefined): string {
   return (cause && CAUSES[cause]) ?? 'this home was restored, or could not rule out an old disk'
 }

@@ -15,22 +15,22 @@ import * as z from 'zod'
 import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import {
-  decodeFile,
-  encodeFile,
+  decodeStrictJsonFile,
+  encodeStrictJsonFile,
   type KeyProtection,
   SEALED_FIELDS,
   type SealedSecret,
-  seal,
-  unseal,
+  sealWithPassphrase,
+  unsealWithPassphrase,
 } from '../keys/keystore.ts'
 import {
-  joinTrusteeKeys,
-  monthFromText,
-  monthText,
-  splitTrusteeKeys,
+  decodeSeedAndMonthKey,
+  encodeSeedAndMonthKey,
+  formatMonth,
+  parseMonth,
   type TrusteeKeys,
 } from '../keys/trustee-months.ts'
-import { createTrusteeCard, isPartyName } from './card.ts'
+import { createTrusteeCard, isValidPartyName } from './card.ts'
 
 const NETWORK_ID_BYTES = 32
 
@@ -49,38 +49,43 @@ const BACKUP: z.ZodType<TrusteeBackup> = z
   .strictObject({
     version: z.literal([1, 2]),
     backup: z.literal('trustee'),
-    name: z.string().refine(isPartyName),
+    name: z.string().refine(isValidPartyName),
     network: z.string().refine((text) => fromHex(text, NETWORK_ID_BYTES) !== undefined),
     publicKey: z.string().refine((text) => fromHex(text, PUBLIC_KEY_BYTES) !== undefined),
     firstMonth: z
       .string()
-      .refine((text) => monthFromText(text) !== undefined)
+      .refine((text) => parseMonth(text) !== undefined)
       .optional(),
     ...SEALED_FIELDS,
   })
-  .refine(({ version, firstMonth }) => version === versionOf(firstMonth))
+  .refine(({ version, firstMonth }) => version === trusteeBackupVersionOf(firstMonth))
 
 /**
  * Returns the bytes of a trustee's backup file. The passphrase in `protection` must already have gone through
  * `normalisePassphrase`.
  */
-export async function encodeBackup(
+export async function encodeTrusteeBackup(
   trustee: TrusteeKeys & { readonly name: string; readonly networkId: Uint8Array },
   protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
   const { seed, months } = trustee
   const { name, publicKey } = createTrusteeCard(trustee.name, seed)
-  const firstMonth = months && monthText(months.month)
+  const firstMonth = months && formatMonth(months.month)
   const fields = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
 
-  const secret = joinTrusteeKeys({ seed, months: months && { ...months, isBackedUp: true } })
-  const sealed = await seal(secret, purposeTagOf(fields), protection, random)
-  return encodeFile({ version: versionOf(firstMonth), backup: 'trustee', ...fields, ...sealed })
+  const secret = encodeSeedAndMonthKey({ seed, months: months && { ...months, isBackedUp: true } })
+  const sealed = await sealWithPassphrase(secret, buildBackupPurposeTag(fields), protection, random)
+  return encodeStrictJsonFile({
+    version: trusteeBackupVersionOf(firstMonth),
+    backup: 'trustee',
+    ...fields,
+    ...sealed,
+  })
 }
 
-export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError<'backup-invalid'>> {
-  const backup = decodeFile(file, BACKUP)
+export function decodeTrusteeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError<'backup-invalid'>> {
+  const backup = decodeStrictJsonFile(file, BACKUP)
   return backup === undefined
     ? refuse(
         'backup-invalid',
@@ -90,33 +95,35 @@ export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError
 }
 
 /**
- * Decrypts the secret, which `splitTrusteeKeys` takes apart. A wrong passphrase and a damaged file give the
+ * Decrypts the secret, which `decodeSeedAndMonthKey` takes apart. A wrong passphrase and a damaged file give the
  * same error.
  */
-export async function openBackup(
+export async function decryptTrusteeBackup(
   backup: TrusteeBackup,
   passphrase: string,
 ): Promise<Result<Uint8Array, CodedError<'passphrase-wrong' | 'backup-invalid'>>> {
-  const secret = await unseal(backup, purposeTagOf(backup), passphrase)
+  const secret = await unsealWithPassphrase(backup, buildBackupPurposeTag(backup), passphrase)
   if (secret === undefined)
     return refuse(
       'passphrase-wrong',
       'the passphrase does not open it: give the right passphrase. If it is right, the file is damaged: use another copy',
     )
 
-  const { seed, months } = splitTrusteeKeys(secret)
+  const { seed, months } = decodeSeedAndMonthKey(secret)
   if (createTrusteeCard(backup.name, seed).publicKey !== backup.publicKey)
     return refuse('backup-invalid', 'the seed in it is not the one of the public key that it names')
-  if ((months && monthText(months.month)) !== backup.firstMonth)
+  if ((months && formatMonth(months.month)) !== backup.firstMonth)
     return refuse('backup-invalid', 'the month key in it is not the one of the month that it names')
   return ok(secret)
 }
 
-function versionOf(firstMonth: string | undefined): TrusteeBackup['version'] {
+function trusteeBackupVersionOf(firstMonth: string | undefined): TrusteeBackup['version'] {
   return firstMonth === undefined ? 1 : 2
 }
 
-function purposeTagOf(fields: Pick<TrusteeBackup, 'name' | 'network' | 'publicKey' | 'firstMonth'>): string {
+function buildBackupPurposeTag(
+  fields: Pick<TrusteeBackup, 'name' | 'network' | 'publicKey' | 'firstMonth'>,
+): string {
   const version = fields.firstMonth === undefined ? '1' : `2|${fields.firstMonth}`
   return `psephos/trustee-backup/${version}|${fields.network}|${fields.publicKey}|${JSON.stringify(fields.name)}`
 }

@@ -26,7 +26,7 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { assert, equalBytes, fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { type DurableFiles, memoryFiles, systemFiles } from '../../storage/index.ts'
+import { createMemoryFiles, type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_DECRYPTIONS_BYTES, MAX_SHARED_RECORD_BYTES } from '../trustee/limits.ts'
 
@@ -135,7 +135,7 @@ const CEREMONY_PATHS: readonly string[] = Array.from(
   (_, file) => `trustee/ceremonies/${file}.json`,
 )
 
-function ceremonyPath(file: number): string {
+function ceremonyRecordPath(file: number): string {
   const path = CEREMONY_PATHS[file]
   assert(path !== undefined, 'a file of ceremonies has a number from 0 to 255')
   return path
@@ -144,16 +144,19 @@ function ceremonyPath(file: number): string {
 /**
  * Whether a file of a home records what the trustee has decrypted or answered. Such a file is never deleted.
  */
-export function isLastingRecord(name: string): boolean {
+export function isPermanentTrusteeFile(name: string): boolean {
   return /^trustee\/(?:decrypted|decrypted\/\w+|ceremonies\/\d+)\.json$/.test(name)
 }
 
-export function openDecryptions(directory: string, files: DurableFiles = systemFiles): DecryptionRecords {
+export function openDecryptionRecords(
+  directory: string,
+  files: DurableFiles = systemFiles,
+): DecryptionRecords {
   return new DecryptionRecords(directory, files)
 }
 
-export function memoryDecryptions(): DecryptionRecords {
-  return openDecryptions('memory', memoryFiles())
+export function createMemoryDecryptionRecords(): DecryptionRecords {
+  return openDecryptionRecords('memory', createMemoryFiles())
 }
 
 // Later releases may add fields and kinds of decryption. The schemas are loose, so that this release
@@ -197,11 +200,11 @@ export class DecryptionRecords {
   }
 
   async loadDecryption(subject: DecryptionOf): Promise<RecordedDecryption | undefined> {
-    return (await this.#loadAllDecryptions(subject))[0]
+    return (await this.#loadMatchingDecryptions(subject))[0]
   }
 
   /** Records a decryption durably. Rejects if another tally of the election is already recorded. */
-  record(decryption: RecordedDecryption): Promise<void> {
+  recordDecryption(decryption: RecordedDecryption): Promise<void> {
     return this.#changes.runExclusive(async () => {
       const known = await this.loadDecryption(decryption)
       if (known?.hash === decryption.hash) return
@@ -211,14 +214,14 @@ export class DecryptionRecords {
           `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
         )
 
-      await this.#add(decryption)
+      await this.#appendDecryption(decryption)
     })
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
-  recordTickets(batch: TicketDecryption): Promise<void> {
+  recordTicketDecryption(batch: TicketDecryption): Promise<void> {
     return this.#changes.runExclusive(async () => {
-      const earlierBatches = (await this.#loadAllDecryptions(batch)) as readonly TicketDecryption[]
+      const earlierBatches = (await this.#loadMatchingDecryptions(batch)) as readonly TicketDecryption[]
       if (earlierBatches.some(({ hash }) => hash === batch.hash)) return
 
       const opened = new Set(earlierBatches.flatMap(({ tickets }) => tickets))
@@ -229,31 +232,31 @@ export class DecryptionRecords {
           `election ${batch.election}: ticket ${repeated} was decrypted in another batch, so this one is refused`,
         )
 
-      await this.#add(batch)
+      await this.#appendDecryption(batch)
     })
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
   async loadCeremonyRecord(file: number, subject: ElectionOf): Promise<CeremonyRecord | undefined> {
-    const content = await this.#read(ceremonyPath(file), CEREMONIES)
-    return content?.elections.find((entry) => isSameElection(entry, subject))
+    const content = await this.#readJsonFile(ceremonyRecordPath(file), CEREMONIES)
+    return content?.elections.find((entry) => isSameElectionAndTrustee(entry, subject))
   }
 
   /** Returns the uuids of all elections whose key ceremony this trustee has recorded. */
-  async listCeremonies(subject: Omit<ElectionOf, 'election'>): Promise<readonly string[]> {
+  async loadCeremonyElectionUuids(subject: Omit<ElectionOf, 'election'>): Promise<readonly string[]> {
     const uuids: string[] = []
     for (const path of CEREMONY_PATHS)
-      for (const entry of (await this.#read(path, CEREMONIES))?.elections ?? [])
+      for (const entry of (await this.#readJsonFile(path, CEREMONIES))?.elections ?? [])
         if (entry.network === subject.network && entry.trustee === subject.trustee) uuids.push(entry.election)
     return uuids
   }
 
   /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
   async saveCeremonyRecord(file: number, answers: CeremonyRecord): Promise<void> {
-    const path = ceremonyPath(file)
-    const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }
-    const others = content.elections.filter((entry) => !isSameElection(entry, answers))
-    await this.#write(path, { ...content, elections: [...others, answers] })
+    const path = ceremonyRecordPath(file)
+    const content = (await this.#readJsonFile(path, CEREMONIES)) ?? { version: 1, elections: [] }
+    const others = content.elections.filter((entry) => !isSameElectionAndTrustee(entry, answers))
+    await this.#writeJsonFile(path, { ...content, elections: [...others, answers] })
   }
 
   /**
@@ -261,11 +264,11 @@ export class DecryptionRecords {
    * was never restored.
    */
   async loadRestoredAt(): Promise<number | undefined> {
-    return (await this.loadMark())?.at
+    return (await this.loadRestoreMark())?.at
   }
 
-  async loadMark(): Promise<TrusteeMark | undefined> {
-    const { restoredAt, cause } = await this.#loadDecrypted()
+  async loadRestoreMark(): Promise<TrusteeMark | undefined> {
+    const { restoredAt, cause } = await this.#loadDecryptionsFile()
     if (restoredAt === undefined) return undefined
     return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined }
   }
@@ -274,14 +277,14 @@ export class DecryptionRecords {
    * Returns the mark for a node that believes its clock. A mark is written before the clock is checked, and
    * a time that is too early would allow a second count. So the first call after it raises its time to `now`.
    */
-  loadDatedMark(now: number): Promise<TrusteeMark | undefined> {
+  dateAndLoadRestoreMark(now: number): Promise<TrusteeMark | undefined> {
     return this.#changes.runExclusive(async () => {
-      const { isUndated, ...file } = await this.#loadDecrypted()
+      const { isUndated, ...file } = await this.#loadDecryptionsFile()
       if (isUndated && file.restoredAt !== undefined) {
         const restoredAt = new Date(Math.max(now, Date.parse(file.restoredAt))).toISOString()
-        await this.#write(DECRYPTED_PATH, { ...file, restoredAt })
+        await this.#writeJsonFile(DECRYPTED_PATH, { ...file, restoredAt })
       }
-      return this.loadMark()
+      return this.loadRestoreMark()
     })
   }
 
@@ -289,8 +292,8 @@ export class DecryptionRecords {
   markRestored(now: number, cause: MarkCause = 'restored'): Promise<void> {
     return this.#changes.runExclusive(async () => {
       const restoredAt = new Date(Math.max(now, ((await this.loadRestoredAt()) ?? -1) + 1)).toISOString()
-      await this.#write(DECRYPTED_PATH, {
-        ...(await this.#loadDecrypted()),
+      await this.#writeJsonFile(DECRYPTED_PATH, {
+        ...(await this.#loadDecryptionsFile()),
         restoredAt,
         cause,
         isUndated: true,
@@ -300,7 +303,7 @@ export class DecryptionRecords {
 
   /** Replaces a damaged `decrypted.json` with the record of a restored home that knows no decryption. */
   async resetAsRestored(now: number): Promise<void> {
-    await this.#write(DECRYPTED_PATH, {
+    await this.#writeJsonFile(DECRYPTED_PATH, {
       version: 1,
       decryptions: [],
       restoredAt: new Date(now).toISOString(),
@@ -310,91 +313,96 @@ export class DecryptionRecords {
   }
 
   /** Rejects with `storage-damaged` if this file of the home is a damaged record. Ignores other files. */
-  async check(name: string): Promise<void> {
-    if (name === WAITING_PATH) await this.loadWaiting()
-    else if (name === ALLOWED_PATH) await this.#loadAllowed()
-    else if (CEREMONY_PATHS.includes(name)) await this.#read(name, CEREMONIES)
-    else if (isLastingRecord(name)) await this.#loadDecrypted(name)
+  async requireUndamagedFile(name: string): Promise<void> {
+    if (name === WAITING_PATH) await this.loadAwaitingPermission()
+    else if (name === ALLOWED_PATH) await this.#loadPermissions()
+    else if (CEREMONY_PATHS.includes(name)) await this.#readJsonFile(name, CEREMONIES)
+    else if (isPermanentTrusteeFile(name)) await this.#loadDecryptionsFile(name)
   }
 
-  async loadWaiting(): Promise<readonly WaitingDecryption[]> {
-    const content = await this.#read(WAITING_PATH, WAITING)
+  async loadAwaitingPermission(): Promise<readonly WaitingDecryption[]> {
+    const content = await this.#readJsonFile(WAITING_PATH, WAITING)
     return (content?.waiting ?? []) as unknown as readonly WaitingDecryption[]
   }
 
-  async saveWaiting(waiting: readonly WaitingDecryption[]): Promise<void> {
-    if (JSON.stringify(await this.loadWaiting()) === JSON.stringify(waiting)) return
-    await this.#write(WAITING_PATH, { version: 1, waiting })
+  async saveAwaitingPermission(waiting: readonly WaitingDecryption[]): Promise<void> {
+    if (JSON.stringify(await this.loadAwaitingPermission()) === JSON.stringify(waiting)) return
+    await this.#writeJsonFile(WAITING_PATH, { version: 1, waiting })
   }
 
   async isAllowed(subject: DecryptionOf, hash: string): Promise<boolean> {
-    return (await this.#loadAllowed()).some((entry) => isSameSubject(entry, subject) && entry.hash === hash)
+    return (await this.#loadPermissions()).some(
+      (entry) => isSameElectionAndKind(entry, subject) && entry.hash === hash,
+    )
   }
 
   async allow({ network, election, trustee, kind }: DecryptionOf, hash: string): Promise<void> {
     const permission = { network, election, trustee, kind, hash }
     if (await this.isAllowed(permission, hash)) return
-    await this.#write(ALLOWED_PATH, { version: 1, allowed: [...(await this.#loadAllowed()), permission] })
+    await this.#writeJsonFile(ALLOWED_PATH, {
+      version: 1,
+      allowed: [...(await this.#loadPermissions()), permission],
+    })
   }
 
-  async #loadAllDecryptions(subject: DecryptionOf): Promise<readonly RecordedDecryption[]> {
+  async #loadMatchingDecryptions(subject: DecryptionOf): Promise<readonly RecordedDecryption[]> {
     const [shared, separate] = [
-      await this.#loadDecrypted(),
-      await this.#loadDecrypted(electionFilePath(subject)),
+      await this.#loadDecryptionsFile(),
+      await this.#loadDecryptionsFile(electionDecryptionsPath(subject)),
     ]
     const entries = [...shared.decryptions, ...separate.decryptions]
-    return entries.filter((entry) => isSameSubject(entry, subject)) as RecordedDecryption[]
+    return entries.filter((entry) => isSameElectionAndKind(entry, subject)) as RecordedDecryption[]
   }
 
   /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */
-  async #add(decryption: RecordedDecryption): Promise<void> {
-    const shared = await this.#loadDecrypted()
+  async #appendDecryption(decryption: RecordedDecryption): Promise<void> {
+    const shared = await this.#loadDecryptionsFile()
     if (shared.version === 1) {
       const longer = { ...shared, decryptions: [...shared.decryptions, { ...decryption }] }
-      const bytes = encodeRecord(longer)
+      const bytes = encodeTrusteeJsonFile(longer)
       this.#shared = { bytes, content: longer }
-      if (bytes.length <= MAX_SHARED_RECORD_BYTES) return await this.#replace(DECRYPTED_PATH, bytes)
-      await this.#write(DECRYPTED_PATH, { ...shared, version: 2 })
+      if (bytes.length <= MAX_SHARED_RECORD_BYTES) return await this.#replaceFile(DECRYPTED_PATH, bytes)
+      await this.#writeJsonFile(DECRYPTED_PATH, { ...shared, version: 2 })
     }
 
-    const path = electionFilePath(decryption)
-    const separate = await this.#loadDecrypted(path)
-    await this.#write(path, { ...separate, decryptions: [...separate.decryptions, decryption] })
+    const path = electionDecryptionsPath(decryption)
+    const separate = await this.#loadDecryptionsFile(path)
+    await this.#writeJsonFile(path, { ...separate, decryptions: [...separate.decryptions, decryption] })
   }
 
-  async #loadDecrypted(name = DECRYPTED_PATH): Promise<DecryptedFile> {
+  async #loadDecryptionsFile(name = DECRYPTED_PATH): Promise<DecryptedFile> {
     const path = join(this.home, name)
     const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
     if (bytes === undefined) return { version: 1, decryptions: [] }
 
     if (this.#shared !== undefined && equalBytes(bytes, this.#shared.bytes)) return this.#shared.content
-    const content = decodeRecord(path, bytes, DECRYPTED)
+    const content = decodeTrusteeJsonFile(path, bytes, DECRYPTED)
     if (name === DECRYPTED_PATH) this.#shared = { bytes, content }
     return content
   }
 
-  async #loadAllowed(): Promise<z.infer<typeof ALLOWED>['allowed']> {
-    return (await this.#read(ALLOWED_PATH, ALLOWED))?.allowed ?? []
+  async #loadPermissions(): Promise<z.infer<typeof ALLOWED>['allowed']> {
+    return (await this.#readJsonFile(ALLOWED_PATH, ALLOWED))?.allowed ?? []
   }
 
-  async #read<T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> {
+  async #readJsonFile<T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> {
     const path = join(this.home, name)
     const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
-    return bytes && decodeRecord(path, bytes, schema)
+    return bytes && decodeTrusteeJsonFile(path, bytes, schema)
   }
 
-  #write(name: string, content: object): Promise<void> {
-    return this.#replace(name, encodeRecord(content))
+  #writeJsonFile(name: string, content: object): Promise<void> {
+    return this.#replaceFile(name, encodeTrusteeJsonFile(content))
   }
 
-  async #replace(name: string, bytes: Uint8Array): Promise<void> {
+  async #replaceFile(name: string, bytes: Uint8Array): Promise<void> {
     const path = join(this.home, name)
     await this.#files.prepare(path)
     await this.#files.replace(path, bytes)
   }
 }
 
-function decodeRecord<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
+function decodeTrusteeJsonFile<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
   const parsed = schema.safeParse(fromJson(bytes))
   if (parsed.success) return parsed.data
   throw new NodeError(
@@ -403,7 +411,7 @@ function decodeRecord<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>):
   )
 }
 
-function encodeRecord(content: object): Uint8Array {
+function encodeTrusteeJsonFile(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content, null, 2)}\n`)
 }
 
@@ -411,16 +419,16 @@ function encodeRecord(content: object): Uint8Array {
  * Returns the path of the file that holds one election's decryptions. The file name is a hash of the uuid,
  * because uuids are case-sensitive and some file systems are not.
  */
-function electionFilePath({ election }: ElectionOf): string {
+function electionDecryptionsPath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
 }
 
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>
 
-function isSameSubject(a: StoredOf, b: StoredOf): boolean {
-  return isSameElection(a, b) && a.kind === b.kind
+function isSameElectionAndKind(a: StoredOf, b: StoredOf): boolean {
+  return isSameElectionAndTrustee(a, b) && a.kind === b.kind
 }
 
-function isSameElection(a: ElectionOf, b: ElectionOf): boolean {
+function isSameElectionAndTrustee(a: ElectionOf, b: ElectionOf): boolean {
   return a.network === b.network && a.election === b.election && a.trustee === b.trustee
 }

@@ -12,10 +12,10 @@ import * as z from 'zod'
 import { fromJson, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { monthText } from '../keys/trustee-months.ts'
+import { formatMonth } from '../keys/trustee-months.ts'
 import { moveDurably } from '../system/files/durable-writes.ts'
 import { MAX_DECRYPTIONS_BYTES } from '../trustee/limits.ts'
-import { exists } from './home.ts'
+import { pathExists } from './home.ts'
 
 export const FORGOTTEN_FOLDER = 'trustee/forgotten'
 const BEGUN = '.begun.json'
@@ -66,32 +66,33 @@ const RECORD: z.ZodType<ForgettingRecord> = z.object({
   givenUp: z.array(z.string()),
 })
 
-export function forgettingPath(home: string, before: string): string {
+export function keyForgettingRecordPath(home: string, before: string): string {
   return join(home, FORGOTTEN_FOLDER, `${before}.json`)
 }
 
 /** Saves a record durably, as begun. */
-export async function beginForgettingRecord(home: string, record: ForgettingRecord): Promise<void> {
+export async function savePendingKeyForgetting(home: string, record: ForgettingRecord): Promise<void> {
   const path = join(home, FORGOTTEN_FOLDER, `${record.before}${BEGUN}`)
   await systemFiles.prepare(path)
   await systemFiles.replace(path, utf8(`${JSON.stringify(record, null, 2)}\n`))
 }
 
 /** Completes a begun record if the stored key has its month, and deletes any other begun record. */
-export async function settleForgettingRecords(home: string, storedMonth: number): Promise<void> {
-  const [folder, before] = [join(home, FORGOTTEN_FOLDER), monthText(storedMonth)]
-  for (const name of (await exists(folder)) ? await readdir(folder) : []) {
-    if (name === `${before}${BEGUN}`) await moveDurably(join(folder, name), forgettingPath(home, before))
+export async function settlePendingKeyForgettings(home: string, storedMonth: number): Promise<void> {
+  const [folder, before] = [join(home, FORGOTTEN_FOLDER), formatMonth(storedMonth)]
+  for (const name of (await pathExists(folder)) ? await readdir(folder) : []) {
+    if (name === `${before}${BEGUN}`)
+      await moveDurably(join(folder, name), keyForgettingRecordPath(home, before))
     else if (name.includes(BEGUN)) await unlink(join(folder, name))
   }
 }
 
 /** Loads the completed record that names this month; undefined if there is none. */
-export async function loadForgettingRecord(
+export async function loadKeyForgettingRecord(
   home: string,
   before: string,
 ): Promise<ForgettingRecord | undefined> {
-  const path = forgettingPath(home, before)
+  const path = keyForgettingRecordPath(home, before)
   const bytes = await systemFiles.read(path, MAX_DECRYPTIONS_BYTES)
   if (bytes === undefined) return undefined
 

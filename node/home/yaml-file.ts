@@ -20,7 +20,7 @@ export interface YamlDocument {
  * as plain spaces. A file that is indented with tabs alone is also accepted.
  */
 export function parseYaml(typed: string): YamlDocument {
-  const text = withPlainBlanks(typed)
+  const text = normaliseYamlWhitespace(typed)
   const lines = new LineCounter()
   const document = parseDocument(text, { version: '1.2', prettyErrors: false, lineCounter: lines })
   const lineAt = (offset: number): number => lines.linePos(offset).line
@@ -32,11 +32,11 @@ export function parseYaml(typed: string): YamlDocument {
   return { document, lineAt, fault: { line, reason } }
 }
 
-const explainNoField = (line: string): string =>
+const explainInvalidYamlField = (line: string): string =>
   `"${line.slice(0, 60)}" is not a field; write it as "name: value", and a comment after #`
 const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
-  MULTILINE_IMPLICIT_KEY: explainNoField,
-  BLOCK_AS_IMPLICIT_KEY: explainNoField,
+  MULTILINE_IMPLICIT_KEY: explainInvalidYamlField,
+  BLOCK_AS_IMPLICIT_KEY: explainInvalidYamlField,
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 
@@ -44,7 +44,7 @@ const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
  * Replaces unusual whitespace around field names and before list dashes with spaces. Leaves the values
  * unchanged.
  */
-function withPlainBlanks(text: string): string {
+function normaliseYamlWhitespace(text: string): string {
   // Remove a Markdown code fence, which often surrounds a file that was copied from a chat or a web page.
   const fenced = /^\s*```[^\n]*(\n[\s\S]*\n)```\s*$/.exec(text)?.[1] ?? text
   const hasOnlyTabs = !/^ /m.test(fenced)

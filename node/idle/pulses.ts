@@ -23,7 +23,7 @@ import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
 export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly publish: Publish
-  readonly sync: Pick<BlockSync, 'noteHeight'>
+  readonly sync: Pick<BlockSync, 'notePeerHeight'>
 }
 
 const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
@@ -34,7 +34,7 @@ const RATE_LIMIT = {
 }
 
 /** Returns the bytes to sign: domain tag, network id, and the pulse with a signature of zeros. */
-export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
+export function encodePulseForSigning(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
   return concatAll([DOMAIN, networkId, encodePulse({ ...pulse, signature: new Uint8Array(SIGNATURE_BYTES) })])
 }
 
@@ -56,12 +56,12 @@ export class Pulses {
     // The wall clock makes the number grow across restarts.
     this.#sequence = Math.max(this.#sequence + 1, Math.floor(clock.now()))
     const pulse = { validator: index, height: chain.height(), awakeUntil, sequence: this.#sequence }
-    const signature = signer.sign(pulseBytes(this.#options.networkId, pulse))
+    const signature = signer.sign(encodePulseForSigning(this.#options.networkId, pulse))
     publish('pulses', encodePulse({ ...pulse, signature }))
   }
 
   /** Returns a new, authentic pulse with its author's key. An urgent pulse may follow another at once. */
-  check(
+  decodeAndVerify(
     from: PeerName,
     payload: Uint8Array,
     isUrgent: (pulse: Pulse) => boolean,
@@ -73,7 +73,7 @@ export class Pulses {
 
     const pulse = decoded.value
     const { height, sequence } = pulse
-    this.#dependencies.sync.noteHeight(from, height)
+    this.#dependencies.sync.notePeerHeight(from, height)
     if (height !== chain.height()) return 'ignore'
 
     const key = validatorSets.at(height + 1).keys[pulse.validator]
@@ -85,7 +85,7 @@ export class Pulses {
     const isNews = last?.height !== height || (sequence > last.sequence && at - last.at >= MIN_PULSE_GAP_MS)
     if (!(isNews || isUrgent(pulse)) || !this.#rateLimiter.consume(from, 1, at)) return 'ignore'
 
-    if (!verifySignature(pulseBytes(networkId, pulse), pulse.signature, key)) return 'reject'
+    if (!verifySignature(encodePulseForSigning(networkId, pulse), pulse.signature, key)) return 'reject'
     this.#lastPulses.set(author, { height, sequence, at })
     return { ...pulse, author }
   }

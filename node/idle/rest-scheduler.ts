@@ -26,7 +26,7 @@ import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from
 import { Pulses, type PulsesDependencies } from './pulses.ts'
 
 export interface RestSchedulerDependencies extends PulsesDependencies {
-  readonly mempool: Pick<Mempool, 'blockDueAt' | 'onAdded'>
+  readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly wal: Pick<WriteAheadLog, 'height' | 'records'>
 }
 
@@ -57,7 +57,7 @@ export class RestScheduler {
     this.#dependencies = dependencies
     this.#pulses = new Pulses(options, dependencies)
     dependencies.mempool.onAdded(() => {
-      if (this.isResting) this.#callForTransaction()
+      if (this.isResting) this.#wakeNetworkForTransaction()
     })
   }
 
@@ -67,18 +67,18 @@ export class RestScheduler {
 
   /** The milliseconds from the last block to the next empty one, unless the node rests. */
   get heartbeatMs(): number {
-    return this.#usualHeartbeatMs() + (this.#isSlow() ? this.#slowdownMs : 0)
+    return this.#usualHeartbeatMs() + (this.#isHeartbeatSlowed() ? this.#slowdownMs : 0)
   }
 
   /** Returns the milliseconds of the last rest or slowdown that lie after a time on the monotonic clock. */
-  restedSince(time: number): number {
+  restedMsSince(time: number): number {
     const now = this.#dependencies.clock.monotonic()
     const { from, to = now } = this.#idleSpan
     return Math.max(0, Math.min(to, now) - Math.max(from, time))
   }
 
   /** Returns when a validator's last pulse arrived during a rest. At other times, only votes show life. */
-  heardAt(publicKey: string): number | undefined {
+  lastPulseTimeOf(publicKey: string): number | undefined {
     return this.#heard.get(publicKey)
   }
 
@@ -98,38 +98,41 @@ export class RestScheduler {
   /** Turns this node's pulses on or off, together with its voting. */
   setMayAct(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.callForBlocks()
+    this.wakeNetworkUntilHeight()
   }
 
   afterCommit({ block, state }: CommittedBlock): void {
     const keepsAwake = block.transactions.some(
       ({ transaction }) => transaction.kind !== 'ballot' || this.#slowdownMs === 0,
     )
-    if (keepsAwake || isGoverning(state)) this.#awakeUntil = this.#quietHeight()
+    if (keepsAwake || isGoverning(state)) this.#awakeUntil = this.#heightAfterQuietPeriod()
     this.#planRest()
   }
 
   /** Asks all nodes for blocks up to a height. Does nothing unless this node is a validator that may vote. */
-  callForBlocks(height: number = this.#quietHeight()): void {
-    if (this.#votingSeat() === undefined) return
+  wakeNetworkUntilHeight(height: number = this.#heightAfterQuietPeriod()): void {
+    if (this.#findOwnSeatIfMayVote() === undefined) return
     this.#stayAwakeUntil(height)
     this.#sendPulse()
   }
 
-  #callForTransaction(): void {
-    this.callForBlocks(
-      this.#slowdownMs > 0 ? this.#dependencies.chain.height() + MIN_AWAKE_BLOCKS : this.#quietHeight(),
+  #wakeNetworkForTransaction(): void {
+    this.wakeNetworkUntilHeight(
+      this.#slowdownMs > 0
+        ? this.#dependencies.chain.height() + MIN_AWAKE_BLOCKS
+        : this.#heightAfterQuietPeriod(),
     )
   }
 
-  receive(from: PeerName, payload: Uint8Array): ValidationResult {
+  receivePulse(from: PeerName, payload: Uint8Array): ValidationResult {
     const { chain, clock } = this.#dependencies
     if (restTimesOf(chain.state()) === undefined) return 'ignore'
 
-    const grantedHeight = ({ awakeUntil }: Pulse): number => Math.min(awakeUntil, this.#quietHeight())
+    const grantedHeight = ({ awakeUntil }: Pulse): number =>
+      Math.min(awakeUntil, this.#heightAfterQuietPeriod())
     const isCall = (pulse: Pulse): boolean =>
       grantedHeight(pulse) > Math.max(this.#awakeUntil, chain.height())
-    const pulse = this.#pulses.check(from, payload, isCall)
+    const pulse = this.#pulses.decodeAndVerify(from, payload, isCall)
     if (typeof pulse === 'string') return pulse
 
     if (this.isResting) this.#heard.set(pulse.author, clock.monotonic())
@@ -148,11 +151,12 @@ export class RestScheduler {
 
     this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
     if (this.#restEndsAt !== undefined && chain.height() >= this.#awakeUntil) this.#idleSpan = { from: now }
-    else if (this.#isSlow()) this.#idleSpan = { from: now, to: now + this.#slowdownMs }
+    else if (this.#isHeartbeatSlowed()) this.#idleSpan = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
 
-    if (this.isResting && Number.isFinite(mempool.blockDueAt())) this.callForBlocks()
-    if ((this.isResting || this.#isSlow()) && isVotingBarred(wal, chain.height())) this.callForBlocks()
+    if (this.isResting && Number.isFinite(mempool.nextBlockNeededAt())) this.wakeNetworkUntilHeight()
+    if ((this.isResting || this.#isHeartbeatSlowed()) && isVotingBarred(wal, chain.height()))
+      this.wakeNetworkUntilHeight()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepCheckingClocks()
   }
 
@@ -162,13 +166,13 @@ export class RestScheduler {
     const { chain, clock } = this.#dependencies
     const offset = clock.now() - clock.monotonic()
     this.#timer = clock.setTimer(REST_LOOK_MS, () => {
-      if (Math.abs(clock.now() - clock.monotonic() - offset) >= CLOCK_STEP_MS) this.callForBlocks()
+      if (Math.abs(clock.now() - clock.monotonic() - offset) >= CLOCK_STEP_MS) this.wakeNetworkUntilHeight()
       if (this.isResting && this.#isRestOver()) {
         this.#stayAwakeUntil(chain.height() + 1)
         this.#sendPulse()
       }
 
-      if (this.#isSlow()) this.#callIfWaiting()
+      if (this.#isHeartbeatSlowed()) this.#wakeNetworkIfTransactionWaits()
       if (clock.monotonic() >= this.#pulseDueAt) this.#sendPulse()
       this.#keepCheckingClocks()
     })
@@ -181,20 +185,24 @@ export class RestScheduler {
     return clock.now() >= until || clock.monotonic() - this.#idleSpan.from >= until - chain.state().head.time
   }
 
-  #isSlow(): boolean {
+  #isHeartbeatSlowed(): boolean {
     return this.#slowdownMs > 0 && !this.isResting && this.#dependencies.chain.height() >= this.#awakeUntil
   }
 
   /** Calls if a transaction has waited from one check to the next, because the others may not have it. */
-  #callIfWaiting(): void {
+  #wakeNetworkIfTransactionWaits(): void {
     const { mempool, chain, clock } = this.#dependencies
-    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.blockDueAt() > clock.now()) return
-    if (this.#waitingAt === chain.height()) this.#callForTransaction()
+    if (
+      clock.monotonic() - chain.lastCommittedAt() < REST_LOOK_MS ||
+      mempool.nextBlockNeededAt() > clock.now()
+    )
+      return
+    if (this.#waitingAt === chain.height()) this.#wakeNetworkForTransaction()
     this.#waitingAt = chain.height()
   }
 
   #stayAwakeUntil(height: number): void {
-    const wasIdle = this.isResting || this.#isSlow()
+    const wasIdle = this.isResting || this.#isHeartbeatSlowed()
     this.#awakeUntil = Math.max(this.#awakeUntil, height)
     if (!wasIdle) return
 
@@ -205,7 +213,7 @@ export class RestScheduler {
   }
 
   #sendPulse(): void {
-    const self = this.#votingSeat()
+    const self = this.#findOwnSeatIfMayVote()
     if (self === undefined || (this.#restEndsAt === undefined && this.#slowdownMs === 0)) return
 
     this.#pulses.send(self, this.#awakeUntil)
@@ -213,21 +221,21 @@ export class RestScheduler {
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
   }
 
-  #votingSeat(): OwnSeat | undefined {
+  #findOwnSeatIfMayVote(): OwnSeat | undefined {
     const { chain, wal } = this.#dependencies
     const isLocked = wal.height() >= MAX_HEIGHT
     if (!this.#isAllowed || this.#isStopped || isLocked) return undefined
-    return this.#options.validatorSets.selfAt(chain.height() + 1)
+    return this.#options.validatorSets.ownSeatAt(chain.height() + 1)
   }
 
   /** Returns the height that the chain reaches after a quiet minute. */
-  #quietHeight(): number {
+  #heightAfterQuietPeriod(): number {
     const { chain } = this.#dependencies
     const quietMs = restTimesOf(chain.state())?.quietMs ?? 0
     return chain.height() + Math.max(MIN_AWAKE_BLOCKS, Math.ceil(quietMs / this.#usualHeartbeatMs()))
   }
 
   #usualHeartbeatMs(): number {
-    return this.#options.validatorSets.genesis().parameters.heartbeatMs
+    return this.#options.validatorSets.currentAmendedGenesis().parameters.heartbeatMs
   }
 }

@@ -10,13 +10,13 @@ import { fromHex, shell, toHex, unicodeText, utf8 } from '../../core/base/index.
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_HTTP_TOKEN_LENGTH } from '../operator-api/limits.ts'
-import { createFile } from '../system/files/durable-writes.ts'
+import { createFileAtomically } from '../system/files/durable-writes.ts'
 import { systemRandom } from '../system/random.ts'
 import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  isKeyFor,
+  hasKeyLengthForPurpose,
   isKeystore,
   type KeyProtection,
   type KeyPurpose,
@@ -42,7 +42,7 @@ export interface HomeKeys extends NodeKeys {
 /** Returns the passphrase for the encrypted keys, already normalised with `normalisePassphrase`. */
 export type PassphraseProvider = () => Promise<string>
 
-export function createKeys(random: Random): Required<NodeKeys> {
+export function generateNodeKeys(random: Random): Required<NodeKeys> {
   return {
     network: random(PRIVATE_KEY_BYTES),
     validator: random(PRIVATE_KEY_BYTES),
@@ -67,7 +67,7 @@ export async function saveKey(
   purpose: KeyPurpose,
   protection?: KeyProtection,
 ): Promise<void> {
-  await createFile(path, await encodeKeyFile(key, purpose, protection), 0o600)
+  await createFileAtomically(path, await encodeKeyFile(key, purpose, protection), 0o600)
 }
 
 /**
@@ -78,10 +78,10 @@ export async function loadKey(
   purpose: KeyPurpose,
   ask?: PassphraseProvider,
 ): Promise<Uint8Array> {
-  return openKey(path, await readKeyFile(path), purpose, ask)
+  return decodeOrDecryptKeyFile(path, await readKeyFile(path), purpose, ask)
 }
 
-export async function openKey(
+export async function decodeOrDecryptKeyFile(
   path: string,
   file: Uint8Array,
   purpose: KeyPurpose,
@@ -89,7 +89,7 @@ export async function openKey(
 ): Promise<Uint8Array> {
   if (!isKeystore(file)) {
     const key = fromHex(unicodeText(file)?.text.trim() ?? '')
-    if (key === undefined || !isKeyFor(purpose, key))
+    if (key === undefined || !hasKeyLengthForPurpose(purpose, key))
       throw new NodeError('key-invalid', `${path} is neither a key (64 hexadecimal digits) nor a keystore`)
     return key
   }
@@ -119,7 +119,7 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
       )
     }
 
-    const bytes = await readUpTo(file, MAX_KEY_FILE_BYTES)
+    const bytes = await readFileWithinLimit(file, MAX_KEY_FILE_BYTES)
     if (bytes === undefined)
       throw new NodeError('key-invalid', `${path} has more than ${MAX_KEY_FILE_BYTES} bytes: it is no key`)
     return bytes
@@ -159,7 +159,7 @@ export async function readHttpToken({
   return token
 }
 
-async function readUpTo(file: FileHandle, maxBytes: number): Promise<Uint8Array | undefined> {
+async function readFileWithinLimit(file: FileHandle, maxBytes: number): Promise<Uint8Array | undefined> {
   const bytes = new Uint8Array(maxBytes + 1)
   let length = 0
   while (length < bytes.length) {

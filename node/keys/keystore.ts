@@ -83,7 +83,7 @@ export function hexSchema(bytes: number): z.ZodType<string> {
 export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<SealedSecret[K]> } = {
   kdf: z.strictObject({
     name: z.literal('scrypt'),
-    n: z.int().refine(isScryptN),
+    n: z.int().refine(isValidScryptCost),
     r: z.literal(SCRYPT_R),
     p: z.literal(SCRYPT_P),
     salt: hexSchema(SALT_BYTES),
@@ -100,14 +100,14 @@ export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<Seal
  * Encrypts a key, or a trustee's seed with its month key. `about` states the secret's purpose and includes a
  * domain separation tag. `about` is authenticated but not stored.
  */
-export async function seal(
+export async function sealWithPassphrase(
   secret: Uint8Array,
   about: string,
   { passphrase, scryptN = SCRYPT_N }: KeyProtection,
   random: Random,
 ): Promise<SealedSecret> {
-  assert(isKeyFor('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
-  assert(isScryptN(scryptN), "scrypt's n is a power of two that can be read again")
+  assert(hasKeyLengthForPurpose('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
+  assert(isValidScryptCost(scryptN), "scrypt's n is a power of two that can be read again")
 
   const salt = toHex(random(SALT_BYTES))
   const kdf = { name: 'scrypt', n: scryptN, r: SCRYPT_R, p: SCRYPT_P, salt } as const
@@ -125,7 +125,7 @@ export async function seal(
  * Decrypts the secret. Returns undefined if the passphrase or the purpose (`about`) is wrong, or if the
  * encrypted data was changed.
  */
-export async function unseal(
+export async function unsealWithPassphrase(
   sealed: SealedSecret,
   about: string,
   passphrase: string,
@@ -133,13 +133,13 @@ export async function unseal(
   const { kdf, cipher, secret } = sealed
   const key = await deriveAesKey(passphrase, kdf)
 
-  const decipher = createDecipheriv('aes-256-gcm', key, fromStoredHex(cipher.iv), {
+  const decipher = createDecipheriv('aes-256-gcm', key, decodeHexOrThrow(cipher.iv), {
     authTagLength: TAG_BYTES,
   })
   decipher.setAAD(encodeAuthenticatedData(kdf, cipher.iv, about))
-  decipher.setAuthTag(fromStoredHex(cipher.tag))
+  decipher.setAuthTag(decodeHexOrThrow(cipher.tag))
 
-  const decrypted = decipher.update(fromStoredHex(secret))
+  const decrypted = decipher.update(decodeHexOrThrow(secret))
   try {
     return concat(decrypted, decipher.final())
   } catch {
@@ -147,15 +147,18 @@ export async function unseal(
   }
 }
 
-export function encodeFile(content: object): Uint8Array {
+export function encodeStrictJsonFile(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content)}\n`)
 }
 
 /**
- * Decodes a file that {@link encodeFile} wrote, even if an editor has changed its encoding or removed its
+ * Decodes a file that {@link encodeStrictJsonFile} wrote, even if an editor has changed its encoding or removed its
  * last newline. Returns undefined after any other change.
  */
-export function decodeFile<T extends object>(file: Uint8Array, schema: z.ZodType<T>): T | undefined {
+export function decodeStrictJsonFile<T extends object>(
+  file: Uint8Array,
+  schema: z.ZodType<T>,
+): T | undefined {
   if (file.length > MAX_KEY_FILE_BYTES) return undefined
   const parsed = schema.safeParse(unicodeJson(file))
   const isAsWritten = JSON.stringify(parsed.data) === unicodeText(file)?.text.replace(/\n$/, '')
@@ -165,7 +168,7 @@ export function decodeFile<T extends object>(file: Uint8Array, schema: z.ZodType
 export type KeyPurpose = 'network' | 'validator' | 'trustee' | 'administrator' | 'registrar'
 
 /** Whether a secret has the right length. Only a trustee's can be longer than 32 bytes. */
-export function isKeyFor(purpose: KeyPurpose, { length }: Uint8Array): boolean {
+export function hasKeyLengthForPurpose(purpose: KeyPurpose, { length }: Uint8Array): boolean {
   return length === SECRET_BYTES || (purpose === 'trustee' && length === SEED_WITH_MONTHS_BYTES)
 }
 
@@ -181,7 +184,10 @@ export async function encryptKey(
   protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
-  return encodeFile({ version: 1, ...(await seal(key, purposeTagOf(purpose), protection, random)) })
+  return encodeStrictJsonFile({
+    version: 1,
+    ...(await sealWithPassphrase(key, purposeTagOf(purpose), protection, random)),
+  })
 }
 
 /** Whether a key file looks like a keystore. A plain key begins with a hexadecimal digit. */
@@ -190,7 +196,7 @@ export function isKeystore(file: Uint8Array): boolean {
 }
 
 export function decodeKeystore(file: Uint8Array): Result<Keystore, CodedError<'key-invalid'>> {
-  const keystore = decodeFile(file, KEYSTORE)
+  const keystore = decodeStrictJsonFile(file, KEYSTORE)
   return keystore === undefined
     ? refuse('key-invalid', 'it is not a keystore of this version as psephos writes it; it may be damaged')
     : ok(keystore)
@@ -202,8 +208,8 @@ export async function decryptKey(
   purpose: KeyPurpose,
   passphrase: string,
 ): Promise<Result<Uint8Array, CodedError<'passphrase-wrong'>>> {
-  const key = await unseal(keystore, purposeTagOf(purpose), passphrase)
-  return key === undefined || !isKeyFor(purpose, key)
+  const key = await unsealWithPassphrase(keystore, purposeTagOf(purpose), passphrase)
+  return key === undefined || !hasKeyLengthForPurpose(purpose, key)
     ? refuse(
         'passphrase-wrong',
         `the passphrase does not open it as a ${purpose} key: give the right passphrase. If it is ` +
@@ -226,14 +232,14 @@ export function findPassphraseError(passphrase: string): string | undefined {
   return undefined
 }
 
-function isScryptN(n: number): boolean {
+function isValidScryptCost(n: number): boolean {
   return n >= MIN_SCRYPT_N && n <= MAX_SCRYPT_N && Number.isInteger(Math.log2(n))
 }
 
 function deriveAesKey(passphrase: string, { n, r, p, salt }: SealedSecret['kdf']): Promise<Uint8Array> {
   // Set Node.js's memory limit just above the 128 · r · (n + p) bytes that scrypt needs.
   const maxmem = 128 * r * (n + p + 2)
-  return runScrypt(utf8(passphrase), fromStoredHex(salt), KEY_BYTES, { N: n, r, p, maxmem })
+  return runScrypt(utf8(passphrase), decodeHexOrThrow(salt), KEY_BYTES, { N: n, r, p, maxmem })
 }
 
 /**
@@ -248,7 +254,7 @@ function encodeAuthenticatedData(
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))
 }
 
-function fromStoredHex(text: string): Uint8Array {
+function decodeHexOrThrow(text: string): Uint8Array {
   const bytes = fromHex(text)
   assert(bytes !== undefined, 'the fields of a sealed secret are hexadecimal')
   return bytes

@@ -36,18 +36,18 @@ export interface TrusteeKeys {
 }
 
 /** Returns the month of a time in Unix milliseconds. */
-export function monthOf(time: number): number {
+export function timeToMonthNumber(time: number): number {
   const date = new Date(time)
   return 12 * date.getUTCFullYear() + date.getUTCMonth()
 }
 
 /** Writes a month as `2031-03`. */
-export function monthText(month: number): string {
+export function formatMonth(month: number): string {
   return `${String(Math.floor(month / 12)).padStart(4, '0')}-${String((month % 12) + 1).padStart(2, '0')}`
 }
 
-/** Returns the month that {@link monthText} wrote; undefined for any other text. */
-export function monthFromText(text: string): number | undefined {
+/** Returns the month that {@link formatMonth} wrote; undefined for any other text. */
+export function parseMonth(text: string): number | undefined {
   const match = /^(\d{4})-(0[1-9]|1[0-2])$/.exec(text)
   return match === null ? undefined : 12 * Number(match[1]) + Number(match[2]) - 1
 }
@@ -70,14 +70,14 @@ export function deriveMonthKey(first: MonthKey, month: number): Uint8Array | und
 }
 
 /** Joins a trustee's keys into the secret that its key file and its backup hold. */
-export function joinTrusteeKeys({ seed, months }: TrusteeKeys): Uint8Array {
+export function encodeSeedAndMonthKey({ seed, months }: TrusteeKeys): Uint8Array {
   if (months === undefined) return seed
   const { key, month, isBackedUp } = months
   return concat(seed, key, toBigEndian(BigInt(month), MONTH_BYTES), Uint8Array.of(isBackedUp ? 1 : 0))
 }
 
-/** Splits the secret that {@link joinTrusteeKeys} made. */
-export function splitTrusteeKeys(secret: Uint8Array): TrusteeKeys {
+/** Splits the secret that {@link encodeSeedAndMonthKey} made. */
+export function decodeSeedAndMonthKey(secret: Uint8Array): TrusteeKeys {
   if (secret.length === PRIVATE_KEY_BYTES) return { seed: secret }
   assert(secret.length === SEED_WITH_MONTHS_BYTES, "a trustee's secret has one of two lengths")
 

@@ -21,7 +21,7 @@ export function deriveTrusteeSigningKey(seed: Uint8Array): Uint8Array {
 }
 
 /** Derives the Ed25519 public key that identifies the trustee in drafts. */
-export function trusteePublicKey(seed: Uint8Array): Uint8Array {
+export function deriveTrusteePublicKey(seed: Uint8Array): Uint8Array {
   return publicKeyOf(deriveTrusteeSigningKey(seed))
 }
 
@@ -45,7 +45,9 @@ export interface DealingKeyContext extends CeremonyKeyContext {
   readonly memberKeys: readonly Uint8Array[]
 }
 
-function contextText(context: ElectionKeyContext | CeremonyKeyContext | DealingKeyContext): string {
+function formatKeyDerivationContext(
+  context: ElectionKeyContext | CeremonyKeyContext | DealingKeyContext,
+): string {
   if (!('draftHash' in context)) return `1|${toHex(context.networkId)}|${context.uuid}`
   const text = `2|${toHex(context.draftHash)}|${context.members.join(',')}`
   return 'memberKeys' in context ? `${text}|${toHex(sha256(concat(...context.memberKeys)))}` : text
@@ -57,7 +59,7 @@ export function deriveMandatoryKey(
   context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
 ): bigint {
-  return deriveScalar(seed, `psephos/trustee/single/${contextText(context)}|${attempt}`)
+  return deriveScalar(seed, `psephos/trustee/single/${formatKeyDerivationContext(context)}|${attempt}`)
 }
 
 /**
@@ -69,7 +71,9 @@ export function deriveCeremonySeed(
   context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
 ): string {
-  return trusteeSeedOf(deriveBytes(seed, `psephos/trustee/ceremony/${contextText(context)}|${attempt}`, 64))
+  return trusteeSeedOf(
+    deriveBytes(seed, `psephos/trustee/ceremony/${formatKeyDerivationContext(context)}|${attempt}`, 64),
+  )
 }
 
 /**
@@ -82,7 +86,7 @@ export function derivePolynomial(
   attempt: number,
   threshold: number,
 ): readonly bigint[] {
-  const domain = `psephos/trustee/polynomial/${contextText(context)}|${attempt}`
+  const domain = `psephos/trustee/polynomial/${formatKeyDerivationContext(context)}|${attempt}`
   return Array.from({ length: threshold }, (_, k) => deriveScalar(seed, `${domain}|${k}`))
 }
 
@@ -90,7 +94,7 @@ export function derivePolynomial(
  * Derives the number (0 to 255) of the file in which the trustee records an election's key ceremony. The
  * number is secret, so that an administrator cannot fill up one file by choosing uuids that all map to it.
  */
-export function deriveRecordNumber(seed: Uint8Array, uuid: string): number {
+export function deriveCeremonyFileNumber(seed: Uint8Array, uuid: string): number {
   const [number] = deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)
   assert(number !== undefined, 'one byte was derived')
   return number

@@ -1,9 +1,9 @@
 /** Runs the ledger's cheap checks, and turns their results into the mempool's outcomes. */
 import {
+  areElectionListsEvicted,
   checkTransaction,
   type Decoded,
   innerBallotId,
-  isEvicted,
   isOnBoard,
   type State,
 } from '../../core/ledger/index.ts'
@@ -49,7 +49,11 @@ export const TOO_MANY: MempoolOutcome = {
  * Runs the ledger's cheap checks on a transaction. Returns `ACCEPTED`, `EARLY`, or the reason to refuse the
  * transaction. A ballot that is already on the bulletin board gets the code `known`.
  */
-export function checkAdmission({ transaction, hash }: Decoded, state: State, now: number): MempoolOutcome {
+export function checkMempoolAdmission(
+  { transaction, hash }: Decoded,
+  state: State,
+  now: number,
+): MempoolOutcome {
   const time = nextBlockTime(state, now)
   const checked = checkTransaction(state, transaction, time)
   if (checked.ok) return ACCEPTED
@@ -60,7 +64,7 @@ export function checkAdmission({ transaction, hash }: Decoded, state: State, now
 
   const { uuid } = transaction.ballot
   const ballotId = innerBallotId({ transaction }) ?? hash
-  if (isEvicted(state, uuid)) return { ...checked.error, unlessFinal: ballotId }
+  if (areElectionListsEvicted(state, uuid)) return { ...checked.error, unlessFinal: ballotId }
   return isOnBoard(state, uuid, ballotId) ? ON_BOARD : checked.error
 }
 

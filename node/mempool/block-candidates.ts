@@ -13,13 +13,13 @@ const NO_BYTES: Uint8Array = new Uint8Array(0)
  * Returns the transactions for a block, up to `maxTransactions` and `maxBytes`. The list ends with spare
  * transactions, which the block can take if the ledger rejects some of the chosen ones.
  */
-export function selectCandidates(
+export function selectBlockTransactions(
   space: MempoolSpace,
   state: State,
   maxTransactions: number,
   maxBytes: number,
 ): readonly MempoolEntry[] {
-  const { selected: nonBallots, spares } = selectNonBallots(space, state)
+  const { selected: nonBallots, spares } = selectNonBallotsForBlock(space, state)
   // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
   // party has had its turn (`transaction-store.ts`).
   const [lead] = nonBallots
@@ -51,8 +51,8 @@ export function selectCandidates(
  * That limit bounds the time needed to verify the block, and ballots do not count towards it. The parties
  * (`shares.ts`) take turns, one transaction at a time.
  */
-function selectNonBallots(
-  { shares, waiting }: MempoolSpace,
+function selectNonBallotsForBlock(
+  { shares, waitingTotals }: MempoolSpace,
   state: State,
 ): {
   readonly selected: ReadonlySet<MempoolEntry>
@@ -60,7 +60,7 @@ function selectNonBallots(
 } {
   const selected = new Set<MempoolEntry>()
   const spares: MempoolEntry[] = []
-  if (waiting.count === waiting.ballots) return { selected, spares }
+  if (waitingTotals.count === waitingTotals.ballots) return { selected, spares }
 
   const [room, spareRoom] = [blockRoom(state), blockRoom(state)]
   for (const entry of shares.iterateFairly({

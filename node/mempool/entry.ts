@@ -43,7 +43,7 @@ export interface QuotaClaim {
   readonly share: string | undefined
 }
 
-/** A key for transactions that compete with each other, such as one voter's ballots. See {@link slotOf}. */
+/** A key for transactions that compete with each other, such as one voter's ballots. See {@link mempoolSlotOf}. */
 export type MempoolSlot = string | number
 
 export interface MempoolEntry extends Decoded {
@@ -75,7 +75,7 @@ export function keepAcceleratorIfSizeFits(
  * it. They must also be ballots of different voters in one election, because such ballots leave the mempool
  * at about the same time.
  */
-export function mayKeepMessageBuffer(entries: readonly MempoolEntry[]): boolean {
+export function canSkipCopyingMessageBytes(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
 
@@ -112,7 +112,7 @@ export function withAccelerator(entry: MempoolEntry, accelerator: Uint8Array | u
  * Returns an entry with its own copy of the bytes. A view into the network message would keep the whole
  * message in memory, and the mempool's limits do not count that memory.
  */
-export function copyEntry(
+export function copyMempoolEntry(
   entry: MempoolEntry,
   accelerator: Uint8Array | undefined,
   findElection: FindBelenios,
@@ -167,7 +167,7 @@ export const MAY_BECOME_VALID: ReadonlySet<MempoolOutcome['code']> = new Set<Rej
 ])
 
 /** Whether a transaction with this outcome is invalid in every state, so that no honest peer forwards it. */
-export function isNeverValid(code: MempoolOutcome['code']): boolean {
+export function isAlwaysInvalidCode(code: MempoolOutcome['code']): boolean {
   return NEVER_VALID.has(code)
 }
 
@@ -175,7 +175,7 @@ export function isNeverValid(code: MempoolOutcome['code']): boolean {
  * Whether a transaction is a validator's governance transaction, or evidence against a validator. The mempool
  * reserves space for these transactions.
  */
-export function isAboutValidators(transaction: Transaction): boolean {
+export function isGovernanceOrEvidence(transaction: Transaction): boolean {
   return 'validator' in transaction
 }
 
@@ -188,7 +188,7 @@ export function isAboutValidators(transaction: Transaction): boolean {
  * lists of struck-off voters have no slot, because each consists of many transactions. Drafts and requests
  * have none, because only an administrator or registrar can send them, within its own share.
  */
-export function slotOf(transaction: Transaction, state: State): MempoolSlot | undefined {
+export function mempoolSlotOf(transaction: Transaction, state: State): MempoolSlot | undefined {
   switch (transaction.kind) {
     case 'ballot':
       return voterNumber(state, transaction.ballot)

@@ -27,12 +27,15 @@ interface QueueHead<T> {
  * Merges the values of all queues in fair order. If costs are equal, the queue that comes first in `queues`
  * goes first. Reads one value ahead in each queue.
  */
-export function mergeFairly<T>(queues: readonly Generator<T>[], rules: FairQueueingRules<T>): Generator<T> {
+export function mergeQueuesFairly<T>(
+  queues: readonly Generator<T>[],
+  rules: FairQueueingRules<T>,
+): Generator<T> {
   const onlyQueue = queues.length === 1 ? queues[0] : undefined
-  return onlyQueue ?? mergeByCost(queues, rules)
+  return onlyQueue ?? mergeQueuesByCost(queues, rules)
 }
 
-function* mergeByCost<T>(
+function* mergeQueuesByCost<T>(
   queues: readonly Iterator<T>[],
   { costOf, lead }: FairQueueingRules<T>,
 ): Generator<T> {

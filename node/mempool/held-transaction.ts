@@ -64,16 +64,16 @@ export const UNREAD: MempoolOutcome = {
 export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 /** Waits until the offered transactions are verified, and returns their outcomes in order. */
-export async function awaitOutcomes(
+export async function awaitMempoolOutcomes(
   prechecks: readonly PrecheckResult[],
-  chain: Pick<Chain, 'isFinal'>,
+  chain: Pick<Chain, 'isTransactionFinal'>,
 ): Promise<readonly MempoolOutcome[]> {
   await Promise.all(new Set(prechecks.map((precheck) => heldTransactionOf(precheck)?.settled)))
-  const outcomes = prechecks.map(settledOutcomeOf)
+  const outcomes = prechecks.map(mempoolOutcomeOf)
 
   for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
     if (unlessFinal !== undefined)
-      outcomes[i] = (await chain.isFinal(unlessFinal)) ? ON_BOARD : { code, detail }
+      outcomes[i] = (await chain.isTransactionFinal(unlessFinal)) ? ON_BOARD : { code, detail }
   return outcomes
 }
 
@@ -82,7 +82,7 @@ function heldTransactionOf(precheck: PrecheckResult): HeldTransaction | undefine
   return 'entry' in precheck ? precheck : undefined
 }
 
-function settledOutcomeOf(precheck: PrecheckResult): MempoolOutcome {
+function mempoolOutcomeOf(precheck: PrecheckResult): MempoolOutcome {
   if ('code' in precheck) return precheck
 
   const outcome = heldTransactionOf(precheck)?.outcome

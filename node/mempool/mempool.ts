@@ -7,7 +7,7 @@
  *
  * A transaction goes through `addMany`, `#precheck`, `verification.ts` and `#admitOrRefuse`, and then waits in
  * `transaction-store.ts`. `onAdded` tells `../consensus/runner.ts` that a block is due. The proposer takes the
- * transaction with `selectCandidates`, and `afterCommit` removes it once `../chain/chain.ts` has stored the
+ * transaction with `selectBlockTransactions`, and `afterCommit` removes it once `../chain/chain.ts` has stored the
  * block.
  */
 import { assert, LruMap } from '../../core/base/index.ts'
@@ -18,20 +18,20 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
-import { selectCandidates } from './block-candidates.ts'
+import { selectBlockTransactions } from './block-candidates.ts'
 import {
-  copyEntry,
-  isNeverValid,
+  canSkipCopyingMessageBytes,
+  copyMempoolEntry,
+  isAlwaysInvalidCode,
   keepAcceleratorIfSizeFits,
   type MempoolEntry,
   type MempoolOutcome,
-  mayKeepMessageBuffer,
+  mempoolSlotOf,
   type QuotaClaim,
-  slotOf,
   withAccelerator,
 } from './entry.ts'
 import {
-  awaitOutcomes,
+  awaitMempoolOutcomes,
   BUSY,
   type HeldTransaction,
   KNOWN,
@@ -50,7 +50,11 @@ import { TransactionRateLimits } from './rate-limits.ts'
 import type { MempoolLimits, MempoolSpace } from './space.ts'
 import { MempoolStore } from './transaction-store.ts'
 import type { TransactionSender } from './unverified-quota.ts'
-import { type TransactionVerification, type VerificationDependencies, verifyEntries } from './verification.ts'
+import {
+  type TransactionVerification,
+  type VerificationDependencies,
+  verifyMempoolEntries,
+} from './verification.ts'
 
 /** Overrides of the mempool's limits, for tests. */
 export type MempoolOptions = Partial<MempoolLimits>
@@ -91,19 +95,19 @@ export class Mempool {
   }
 
   get size(): number {
-    return this.#space.waiting.count
+    return this.#space.waitingTotals.count
   }
 
   /** The number of waiting transactions that are ballots. */
-  get ballots(): number {
-    return this.#space.waiting.ballots
+  get waitingBallotCount(): number {
+    return this.#space.waitingTotals.ballots
   }
 
   get bytes(): number {
-    return this.#space.waiting.bytes
+    return this.#space.waitingTotals.bytes
   }
 
-  get verifying(): number {
+  get verifyingCount(): number {
     return this.#space.unverified.count
   }
 
@@ -111,7 +115,7 @@ export class Mempool {
    * Returns the group and share (`shares.ts`) that a transaction would count towards, or undefined if the
    * transaction is malformed.
    */
-  findQuotaClaim(bytes: Uint8Array): QuotaClaim | undefined {
+  findQuotaGroupAndShare(bytes: Uint8Array): QuotaClaim | undefined {
     const decoded = decodeLazily(bytes, this.#findElection)
     if (!decoded.ok) return undefined
 
@@ -120,7 +124,7 @@ export class Mempool {
     const group = shares.groupOf(transaction)
     if (transaction.kind !== 'ballot') return { group, share: undefined }
 
-    const isRepeat = slots.wouldRepeat(slotOf(transaction, this.#chain.state()))
+    const isRepeat = slots.hasWaitingOrRecentBallot(mempoolSlotOf(transaction, this.#chain.state()))
     return { group, share: shares.shareOf(transaction, isRepeat) }
   }
 
@@ -129,7 +133,7 @@ export class Mempool {
    * mempool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that
    * is not a ballot.
    */
-  countFreePlaces({ group, share }: QuotaClaim, max: number): number {
+  countFreePlacesInShare({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
     return this.#space.shares.countFreePlaces(share, group, max) + this.#store.countEarlyBallots(share)
   }
@@ -139,9 +143,9 @@ export class Mempool {
   }
 
   queues(): readonly [QueueFill, QueueFill] {
-    const { waiting, unverified, limits } = this.#space
-    const length = waiting.count + unverified.count
-    const bytes = waiting.bytes + unverified.bytes
+    const { waitingTotals, unverified, limits } = this.#space
+    const length = waitingTotals.count + unverified.count
+    const bytes = waitingTotals.bytes + unverified.bytes
     return [
       { queue: 'pool transactions', length, limit: limits.maxTransactions },
       { queue: 'pool bytes', length: bytes, limit: limits.maxBytes },
@@ -156,8 +160,8 @@ export class Mempool {
    * Calls `listener` once for each waiting transaction that first came by gossip, and was later also
    * submitted by a client or by this node.
    */
-  onAdopted(listener: (entry: MempoolEntry) => void): void {
-    this.#store.onAdopted(listener)
+  onAdoptedForGossip(listener: (entry: MempoolEntry) => void): void {
+    this.#store.onAdoptedForGossip(listener)
   }
 
   /** Finds a transaction that is verified and waits for a block. */
@@ -176,7 +180,7 @@ export class Mempool {
     // Return a copy, because a block that held the original would keep the sender's whole message in memory.
     // The accelerator is not checked yet, so copy it only if its length fits the ballot.
     const { entry } = held
-    held.copy ??= copyEntry(
+    held.copy ??= copyMempoolEntry(
       entry,
       keepAcceleratorIfSizeFits(entry.transaction, entry.accelerator),
       this.#findElection,
@@ -193,13 +197,13 @@ export class Mempool {
    * Returns the block time from which these waiting transactions (default: all) need a block; 0 means at
    * once. Returns infinity if the state must change first, as for the ballots of an election on hold.
    */
-  blockDueAt(entries?: Iterable<MempoolEntry>): number {
-    return this.#store.blockDueAt(entries)
+  nextBlockNeededAt(entries?: Iterable<MempoolEntry>): number {
+    return this.#store.nextBlockNeededAt(entries)
   }
 
   /** Chooses the transactions for the next block (`block-candidates.ts`). */
-  selectCandidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
-    return selectCandidates(this.#space, this.#chain.state(), maxTransactions, maxBytes)
+  selectBlockTransactions(maxTransactions: number, maxBytes: number): readonly Decoded[] {
+    return selectBlockTransactions(this.#space, this.#chain.state(), maxTransactions, maxBytes)
   }
 
   /**
@@ -271,21 +275,21 @@ export class Mempool {
 
     // Use one promise for each batch, because a promise for each ballot would cost more time than processing
     // the ballot's result.
-    for (const { entries, done } of verifyEntries(toVerify, from, this.#dependencies)) {
+    for (const { entries, done } of verifyMempoolEntries(toVerify, from, this.#dependencies)) {
       const settled = done
         .then((results) => this.#admitBatch(entries, results, from))
         .finally(() => this.#store.endVerification(entries, from))
       for (const held of entries) held.settled = settled
     }
 
-    return awaitOutcomes(prechecks, this.#chain)
+    return awaitMempoolOutcomes(prechecks, this.#chain)
   }
 
   /**
    * Resolves when the verifier has space for many more ballots. The gossip handler waits for this before each
    * batch.
    */
-  waitForRoom(): Promise<void> {
+  waitForVerifierRoom(): Promise<void> {
     return this.#dependencies.verifier.waitForRoom()
   }
 
@@ -308,7 +312,8 @@ export class Mempool {
     const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumGroup !== undefined) {
       const hasMinimum = this.#space.hasGuaranteedRoom(minimumGroup, from)
-      const isCharged = isWithinRate || (hasMinimum && this.#rateLimits.tryChargeMinimum(from, minimumGroup))
+      const isCharged =
+        isWithinRate || (hasMinimum && this.#rateLimits.tryChargeGroupAllowance(from, minimumGroup))
       if (!isCharged) return RATE_LIMITED
       if (!hasMinimum) {
         if (transaction.kind === 'ballot') this.#dependencies.meter.countRefusedBallots(1)
@@ -329,11 +334,11 @@ export class Mempool {
     const admission = this.#store.checkAdmission(decoded)
     if (admission.code !== 'accepted') return admission
 
-    const slot = slotOf(transaction, this.#chain.state())
+    const slot = mempoolSlotOf(transaction, this.#chain.state())
     // List each field instead of spreading `decoded`, because V8 is slow to add fields to a spread copy.
     const entry: MempoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
     const marked = this.#space.markRepeat(entry)
-    if (marked.isRepeat && !this.#space.hasRoomToWait(marked)) return BUSY
+    if (marked.isRepeat && !this.#space.hasRoomForVerified(marked)) return BUSY
     const refusal = this.#store.checkSlotLimits(entry, admission)
     if (refusal !== undefined) return refusal
 
@@ -360,8 +365,8 @@ export class Mempool {
   ): void {
     const keepsMessageBuffer =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
-      batch.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
-      mayKeepMessageBuffer(batch.map(({ entry }) => entry))
+      batch.every(({ entry }) => !this.#space.slots.hasWaitingOrRecentBallot(entry.slot)) &&
+      canSkipCopyingMessageBytes(batch.map(({ entry }) => entry))
 
     for (const [i, held] of batch.entries()) {
       const result = results[i]
@@ -379,7 +384,7 @@ export class Mempool {
   ): MempoolOutcome {
     const { fault } = verification
     const entry = keepsMessageBuffer ? held.entry : this.#space.markRepeat(held.entry)
-    if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
+    if (fault !== undefined && isAlwaysInvalidCode(fault.code)) this.#refused.set(entry.id, fault)
 
     const hasNewBlock = this.#chain.height() !== held.height
     const admission = fault ?? (hasNewBlock ? this.#store.checkAdmission(entry) : held.admission)
@@ -390,7 +395,7 @@ export class Mempool {
       const accelerator = verification.accelerator === 'right' ? entry.accelerator : verification.made
       const kept = keepsMessageBuffer
         ? withAccelerator(entry, accelerator)
-        : copyEntry(entry, accelerator, this.#findElection)
+        : copyMempoolEntry(entry, accelerator, this.#findElection)
       this.#store.addVerified(held, kept)
     }
 

@@ -35,7 +35,7 @@ export class TransactionRateLimits {
    * Charges one transaction to the sender's extra rate limit for a group. Returns false if that rate limit is
    * used up.
    */
-  tryChargeMinimum(from: TransactionSender, group: string): boolean {
+  tryChargeGroupAllowance(from: TransactionSender, group: string): boolean {
     return this.#groupLimiter.consume(`${from}${group}`, 1, this.#clock.monotonic())
   }
 }

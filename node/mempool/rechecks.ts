@@ -19,12 +19,12 @@ export class MempoolRechecks {
    * entries go first.
    */
   selectDue(entries: readonly MempoolEntry[]): readonly MempoolEntry[] {
-    const due = entries.filter((entry) => !MAX_RECHECKS.has(costKindOf(entry)))
+    const due = entries.filter((entry) => !MAX_RECHECKS.has(recheckCostKindOf(entry)))
 
     for (const [kind, max] of MAX_RECHECKS) {
-      const costly = entries.filter((entry) => costKindOf(entry) === kind)
+      const costly = entries.filter((entry) => recheckCostKindOf(entry) === kind)
       for (const entry of costly) if (!this.#turns.has(entry)) this.#turns.set(entry, this.#turn++)
-      costly.sort((a, b) => this.#lastTurnOf(a) - this.#lastTurnOf(b))
+      costly.sort((a, b) => this.#lastRecheckTurnOf(a) - this.#lastRecheckTurnOf(b))
 
       for (const entry of costly.slice(0, max)) {
         this.#turns.set(entry, this.#turn++)
@@ -34,7 +34,7 @@ export class MempoolRechecks {
     return due
   }
 
-  #lastTurnOf(entry: MempoolEntry): number {
+  #lastRecheckTurnOf(entry: MempoolEntry): number {
     const turn = this.#turns.get(entry)
     assert(turn !== undefined, 'an entry has a turn before it is sorted')
     return turn
@@ -42,7 +42,7 @@ export class MempoolRechecks {
 }
 
 /** A list of tickets costs the same, whether it is a request or a transaction of its own kind. */
-function costKindOf({ transaction }: MempoolEntry): string {
+function recheckCostKindOf({ transaction }: MempoolEntry): string {
   const isTickets =
     transaction.kind === 'request' && transaction.request.parts[0]?.act.kind === 'ticketStrike'
   return isTickets ? 'ticketStrike' : transaction.kind

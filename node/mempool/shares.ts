@@ -26,7 +26,7 @@
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import type { MempoolEntry } from './entry.ts'
-import { mergeFairly } from './fair-queueing.ts'
+import { mergeQueuesFairly } from './fair-queueing.ts'
 import { ROOM_SHARE } from './limits.ts'
 import { LinkedList, type LinkedListNode } from './linked-list.ts'
 import type { SpaceUsed } from './usage.ts'
@@ -81,7 +81,7 @@ interface Share {
   readonly waiting: LinkedList<MempoolEntry>
   /**
    * The names of the shares that have had a turn in a block while this share was first in its group. Each of
-   * them can send the group to the back of the queue only once (see `rotateServed`).
+   * them can send the group to the back of the queue only once (see `moveServedSharesToBack`).
    */
   readonly passedBy: Set<string>
 }
@@ -136,7 +136,7 @@ export class MempoolShares {
     const share = this.#shares.get(name) ?? this.#createShare(name, this.#buildGroupName(entry.transaction))
 
     if (share.group.count === 0 && entry.transaction.kind === 'ballot') this.#ballotGroups++
-    adjustUsage(share, entry, 1)
+    adjustShareUsage(share, entry, 1)
     return share.waiting.add(entry)
   }
 
@@ -145,7 +145,7 @@ export class MempoolShares {
     const share = this.#shares.get(name)
     assert(share !== undefined, 'a transaction is counted while it waits')
 
-    adjustUsage(share, link.value, -1)
+    adjustShareUsage(share, link.value, -1)
     share.waiting.remove(link)
     if (share.count > 0) return
 
@@ -187,7 +187,10 @@ export class MempoolShares {
    * the group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
    * waiting forever.
    */
-  rotateServed(ids: ReadonlySet<string>, blockShares: ReadonlyMap<string, Transaction> = new Map()): void {
+  moveServedSharesToBack(
+    ids: ReadonlySet<string>,
+    blockShares: ReadonlyMap<string, Transaction> = new Map(),
+  ): void {
     const servedGroups = new Set<Group>()
     for (const [name, transaction] of blockShares) {
       const group = this.#groups.get(this.groupOf(transaction))
@@ -199,7 +202,7 @@ export class MempoolShares {
 
     for (const group of [...this.#groups.values()]) {
       for (const [position, share] of [...group.shares].entries()) {
-        const oldest = this.#findOldestReady(share)
+        const oldest = this.#findOldestNotDeferred(share)
         const isServed = oldest === undefined || ids.has(oldest.id) || blockShares.has(share.name)
         if (!isServed) continue
 
@@ -215,7 +218,7 @@ export class MempoolShares {
   /** Yields each share's oldest transaction that is not deferred, or its oldest if all are deferred. */
   *iterateOldestPerShare(): Generator<MempoolEntry> {
     for (const share of this.#shares.values()) {
-      const oldest = this.#findOldestReady(share) ?? share.waiting.first?.value
+      const oldest = this.#findOldestNotDeferred(share) ?? share.waiting.first?.value
       assert(oldest !== undefined, 'a share has a transaction')
       yield oldest
     }
@@ -227,12 +230,12 @@ export class MempoolShares {
     const firstShare = groups[0]?.[0]
     const fairness = {
       costOf: rules.costOf ?? (() => 1),
-      lead: firstShare && this.#findOldestReady(firstShare),
+      lead: firstShare && this.#findOldestNotDeferred(firstShare),
     }
 
     const shareQueues = groups.map((shares) => shares.map((share) => this.#iterateShare(share, rules)))
-    const groupQueues = shareQueues.map((queues) => mergeFairly(queues, fairness))
-    return mergeFairly(groupQueues, fairness)
+    const groupQueues = shareQueues.map((queues) => mergeQueuesFairly(queues, fairness))
+    return mergeQueuesFairly(groupQueues, fairness)
   }
 
   *#iterateShare({ waiting }: Share, { endsShare, isWanted }: MergeRules): Generator<MempoolEntry> {
@@ -244,7 +247,7 @@ export class MempoolShares {
   }
 
   /** Returns a share's oldest transaction, skipping ballots that must stay out of the next block. */
-  #findOldestReady({ waiting }: Share): MempoolEntry | undefined {
+  #findOldestNotDeferred({ waiting }: Share): MempoolEntry | undefined {
     let link = waiting.first
     while (link !== undefined && this.#isDeferred(link.value)) link = link.after
     return link?.value
@@ -285,7 +288,7 @@ export class MempoolShares {
 }
 
 /** Counts a transaction that enters (`change` is 1) or leaves (-1) a share and its group. */
-function adjustUsage(share: Share, { bytes }: MempoolEntry, change: 1 | -1): void {
+function adjustShareUsage(share: Share, { bytes }: MempoolEntry, change: 1 | -1): void {
   share.count += change
   share.bytes += change * bytes.length
   share.group.count += change

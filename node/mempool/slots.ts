@@ -1,5 +1,5 @@
 /**
- * Tracks the verified transactions in each slot (see `slotOf`). Unverified transactions do not count, because
+ * Tracks the verified transactions in each slot (see `mempoolSlotOf`). Unverified transactions do not count, because
  * an attacker could otherwise fill a slot with forgeries.
  */
 import { assert } from '../../core/base/index.ts'
@@ -31,13 +31,13 @@ export class MempoolSlots {
    * Whether a new ballot from this voter would be a repeat. That is the case if another of the voter's
    * ballots is waiting in the mempool or has recently become final.
    */
-  wouldRepeat(voter: MempoolSlot | undefined): boolean {
+  hasWaitingOrRecentBallot(voter: MempoolSlot | undefined): boolean {
     if (voter === undefined) return false
     return this.#waiting.has(voter) || this.#voters.has(voter) || this.#earlierVoters.has(voter)
   }
 
   /** Records the voters who have a ballot in a final block. `time` is the block's time. */
-  recordVoters(voters: readonly MempoolSlot[], time: number): void {
+  recordRecentVoters(voters: readonly MempoolSlot[], time: number): void {
     const minute = Math.floor(time / MINUTE_MS)
     if (minute !== this.#minute) {
       this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Set()

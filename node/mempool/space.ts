@@ -17,13 +17,13 @@
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
-import { isAboutValidators, type MempoolEntry } from './entry.ts'
+import { isGovernanceOrEvidence, type MempoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'
 import type { LinkedListNode } from './linked-list.ts'
 import { type AdministratorOf, type IsDeferred, MempoolShares } from './shares.ts'
 import { MempoolSlots } from './slots.ts'
 import { type TransactionSender, UnverifiedQuota } from './unverified-quota.ts'
-import { isBelow, type SpaceUsed } from './usage.ts'
+import { isBelowSpaceLimit, type SpaceUsed } from './usage.ts'
 
 export type MempoolLimits = Readonly<
   Record<'maxTransactions' | 'maxBytes' | 'maxEarly' | 'maxSubmitted', number>
@@ -47,7 +47,7 @@ export class MempoolSpace {
   }
 
   /** The count and total size of the transactions that wait for a block, and how many of them are ballots. */
-  get waiting(): Readonly<Record<'count' | 'bytes' | 'ballots', number>> {
+  get waitingTotals(): Readonly<Record<'count' | 'bytes' | 'ballots', number>> {
     return this.#waiting
   }
 
@@ -72,7 +72,9 @@ export class MempoolSpace {
    * Whether a transaction may be verified in its group's guaranteed space, even if the common space is full.
    */
   hasGuaranteedRoom(group: string, from: TransactionSender): boolean {
-    return this.#isBelowMinimum(group) && this.unverified.hasMinimumLeft(from, group, this.minimum)
+    return (
+      this.#isBelowGuaranteedSpace(group) && this.unverified.hasGuaranteedSpaceLeft(from, group, this.minimum)
+    )
   }
 
   /**
@@ -80,28 +82,28 @@ export class MempoolSpace {
    * recently become final.
    */
   markRepeat(entry: MempoolEntry): MempoolEntry {
-    const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
+    const isRepeat = entry.transaction.kind === 'ballot' && this.slots.hasWaitingOrRecentBallot(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry
   }
 
   /**
    * Whether a verified transaction fits into the mempool's common space or its group's guaranteed minimum.
    */
-  hasRoomToWait({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
+  hasRoomForVerified({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
     const { shares } = this
     return (
       shares.hasRoom(transaction, bytes.length, this.#freeSpaceFor(transaction), isRepeat) ||
-      this.#isBelowMinimum(shares.groupOf(transaction))
+      this.#isBelowGuaranteedSpace(shares.groupOf(transaction))
     )
   }
 
-  #isBelowMinimum(group: string): boolean {
-    return isBelow(this.shares.spaceUsedBy(group), this.minimum)
+  #isBelowGuaranteedSpace(group: string): boolean {
+    return isBelowSpaceLimit(this.shares.spaceUsedBy(group), this.minimum)
   }
 
   /** Returns the free common space for a transaction of this kind. */
   #freeSpaceFor(transaction: Transaction): SpaceUsed {
-    const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
+    const usable = isGovernanceOrEvidence(transaction) ? 1 : 1 - VALIDATORS_RESERVE
     return {
       count: Math.ceil(usable * this.limits.maxTransactions) - this.#waiting.count,
       bytes: Math.ceil(usable * this.limits.maxBytes) - this.#waiting.bytes,

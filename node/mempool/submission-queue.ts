@@ -36,7 +36,12 @@ export interface SubmissionQueueDependencies {
   readonly chain: Pick<Chain, 'onCommit'>
   readonly mempool: Pick<
     Mempool,
-    'ballots' | 'verifying' | 'addMany' | 'findQuotaClaim' | 'countFreePlaces' | 'hasGuaranteedRoom'
+    | 'waitingBallotCount'
+    | 'verifyingCount'
+    | 'addMany'
+    | 'findQuotaGroupAndShare'
+    | 'countFreePlacesInShare'
+    | 'hasGuaranteedRoom'
   >
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
@@ -102,11 +107,11 @@ export class SubmissionQueue {
     try {
       // A running timer means that earlier requests are still waiting, and this request must not overtake
       // them.
-      let isServed = this.#timer === undefined && this.#offerNextPart(submission)
+      let isServed = this.#timer === undefined && this.#offerNextChunkToMempool(submission)
       while (submission.offered < batch.length && clock.monotonic() < deadline) {
-        if (!isServed) await this.#waitForPlace(submission, signal)
-        if (!(await this.#waitForTurn(from, signal))) break
-        isServed = this.#offerNextPart(submission)
+        if (!isServed) await this.#waitForMempoolRoom(submission, signal)
+        if (!(await this.#waitForMainThreadTurn(from, signal))) break
+        isServed = this.#offerNextChunkToMempool(submission)
       }
     } finally {
       this.#length -= 1
@@ -117,7 +122,7 @@ export class SubmissionQueue {
   }
 
   /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
-  async #waitForTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+  async #waitForMainThreadTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
     await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
     return signal?.aborted !== true
   }
@@ -128,7 +133,9 @@ export class SubmissionQueue {
    */
   #countFreePlaces(): number {
     const { mempool } = this.#dependencies
-    return Math.min(this.#maxWaitingBallots - mempool.ballots, MAX_VERIFYING) - mempool.verifying
+    return (
+      Math.min(this.#maxWaitingBallots - mempool.waitingBallotCount, MAX_VERIFYING) - mempool.verifyingCount
+    )
   }
 
   /**
@@ -142,19 +149,19 @@ export class SubmissionQueue {
 
     const { mempool } = this.#dependencies
     const isBelowFairShare =
-      mempool.verifying < MAX_VERIFYING &&
-      mempool.verifying < mempool.countFreePlaces(claim, this.#maxWaitingBallots)
+      mempool.verifyingCount < MAX_VERIFYING &&
+      mempool.verifyingCount < mempool.countFreePlacesInShare(claim, this.#maxWaitingBallots)
     return isBelowFairShare || mempool.hasGuaranteedRoom(claim, from)
   }
 
   /** Gives the next part of a request to the mempool. Returns false if there is no place for it. */
-  #offerNextPart(submission: Submission): boolean {
+  #offerNextChunkToMempool(submission: Submission): boolean {
     const { mempool } = this.#dependencies
     const { batch, offered, from } = submission
     const freePlaces = this.#countFreePlaces()
     if (freePlaces <= 0) {
       const next = batch[offered]
-      submission.claim ??= next && mempool.findQuotaClaim(next.bytes)
+      submission.claim ??= next && mempool.findQuotaGroupAndShare(next.bytes)
       if (!this.#mayEnterCrowdedMempool(submission)) return false
     }
 
@@ -175,7 +182,7 @@ export class SubmissionQueue {
   /**
    * Resolves when the mempool may have space for the request, or the request has timed out or is cancelled.
    */
-  #waitForPlace(submission: Submission, signal: AbortSignal | undefined): Promise<void> {
+  #waitForMempoolRoom(submission: Submission, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       if (signal?.aborted) return resolve()
 

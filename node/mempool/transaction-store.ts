@@ -17,14 +17,21 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { COME_LATER, checkAdmission, EARLY, nextBlockTime, startOfNextMinute, TOO_MANY } from './admission.ts'
+import {
+  COME_LATER,
+  checkMempoolAdmission,
+  EARLY,
+  nextBlockTime,
+  startOfNextMinute,
+  TOO_MANY,
+} from './admission.ts'
 import { EarlyBallots } from './early-ballots.ts'
 import {
   MAY_BECOME_VALID,
   type MempoolEntry,
   type MempoolOutcome,
   type MempoolSlot,
-  slotOf,
+  mempoolSlotOf,
 } from './entry.ts'
 import { BUSY, type HeldTransaction, SLOT_FULL } from './held-transaction.ts'
 import { MempoolRechecks } from './rechecks.ts'
@@ -56,7 +63,7 @@ export class MempoolStore {
     this.#addedListeners.push(listener)
   }
 
-  onAdopted(listener: (entry: MempoolEntry) => void): void {
+  onAdoptedForGossip(listener: (entry: MempoolEntry) => void): void {
     this.#adoptedListeners.push(listener)
   }
 
@@ -105,7 +112,7 @@ export class MempoolStore {
   }
 
   checkAdmission(decoded: Decoded): MempoolOutcome {
-    return checkAdmission(decoded, this.#chain.state(), this.#clock.now())
+    return checkMempoolAdmission(decoded, this.#chain.state(), this.#clock.now())
   }
 
   /**
@@ -121,8 +128,8 @@ export class MempoolStore {
     return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.checkAdmission(entry))
   }
 
-  /** See {@link Mempool.blockDueAt}. */
-  blockDueAt(entries: Iterable<MempoolEntry> = this.space.shares.iterateOldestPerShare()): number {
+  /** See {@link Mempool.nextBlockNeededAt}. */
+  nextBlockNeededAt(entries: Iterable<MempoolEntry> = this.space.shares.iterateOldestPerShare()): number {
     let due = Number.POSITIVE_INFINITY
     for (const entry of entries) {
       // Only ballots stay in the mempool while the ledger refuses them (`afterCommit`).
@@ -135,17 +142,17 @@ export class MempoolStore {
   }
 
   /**
-   * Returns a refusal if too many competing transactions wait (`slotOf`), or if the ballot must wait for the
+   * Returns a refusal if too many competing transactions wait (`mempoolSlotOf`), or if the ballot must wait for the
    * next minute and too many ballots already do. Otherwise returns undefined. Called before and after the
    * verification.
    */
   checkSlotLimits(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
-    return isFull || !this.#hasRoomForEarly(entry) ? COME_LATER : undefined
+    return isFull || !this.#hasRoomForEarlyBallot(entry) ? COME_LATER : undefined
   }
 
-  #hasRoomForEarly({ transaction }: MempoolEntry): boolean {
+  #hasRoomForEarlyBallot({ transaction }: MempoolEntry): boolean {
     return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
@@ -154,7 +161,7 @@ export class MempoolStore {
    * it, because other transactions may have taken the space during the verification.
    */
   recheckCapacity(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
-    if (!this.space.hasRoomToWait(entry)) return BUSY
+    if (!this.space.hasRoomForVerified(entry)) return BUSY
     return this.checkSlotLimits(entry, admission) ?? admission
   }
 
@@ -172,7 +179,7 @@ export class MempoolStore {
   dropRejected(rejected: ReadonlyMap<string, Rejection>): void {
     // Count a rejected transaction as its party's turn (`shares.ts`). Otherwise the party could stay first in
     // the queue by sending invalid transactions.
-    this.space.shares.rotateServed(new Set(rejected.keys()))
+    this.space.shares.moveServedSharesToBack(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
@@ -194,7 +201,7 @@ export class MempoolStore {
     for (const entry of [...this.space.slots.waitingIn(voter)]) {
       const admission = this.checkAdmission(entry)
       this.#early.delete(entry.id)
-      if (admission === EARLY && this.#hasRoomForEarly(entry)) this.deferToNextMinute(entry)
+      if (admission === EARLY && this.#hasRoomForEarlyBallot(entry)) this.deferToNextMinute(entry)
       else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
     }
   }
@@ -207,13 +214,15 @@ export class MempoolStore {
     const { shares, slots } = this.space
     const { blockShares, voters } = this.#findSharesAndVoters(transactions, state)
 
-    shares.rotateServed(new Set(transactions.map(({ id }) => id)), blockShares)
+    shares.moveServedSharesToBack(new Set(transactions.map(({ id }) => id)), blockShares)
     for (const { id } of transactions) this.#remove(id)
 
-    slots.recordVoters(voters, state.head.time)
+    slots.recordRecentVoters(voters, state.head.time)
     for (const voter of voters) if (slots.waitingIn(voter).length > 0) this.#recheckVoterBallots(voter)
 
-    const possiblyInvalid = shares.listPossiblyInvalid((uuid) => mayGetBallots(electionRecord(state, uuid)))
+    const possiblyInvalid = shares.listPossiblyInvalid((uuid) =>
+      mayStillAcceptBallots(electionRecord(state, uuid)),
+    )
     for (const entry of this.#rechecks.selectDue(possiblyInvalid))
       if (entry.transaction.kind === 'ballot' || this.checkAdmission(entry).code !== 'accepted')
         this.#remove(entry.id)
@@ -236,10 +245,11 @@ export class MempoolStore {
       if (i > 0 && transaction.kind !== 'ballot') continue
 
       const entry = this.#held.get(id)?.link?.value
-      const voter = transaction.kind === 'ballot' ? (entry?.slot ?? slotOf(transaction, state)) : undefined
+      const voter =
+        transaction.kind === 'ballot' ? (entry?.slot ?? mempoolSlotOf(transaction, state)) : undefined
       if (voter !== undefined) voters.push(voter)
 
-      const isRepeat = entry === undefined ? slots.wouldRepeat(voter) : entry.isRepeat
+      const isRepeat = entry === undefined ? slots.hasWaitingOrRecentBallot(voter) : entry.isRepeat
       blockShares.set(shares.shareOf(transaction, isRepeat), transaction)
     }
     return { blockShares, voters }
@@ -249,7 +259,7 @@ export class MempoolStore {
 /**
  * Whether an election's ballots stay in the mempool. After the closing they do if registrars can reopen it.
  */
-function mayGetBallots(record: ElectionRecord | undefined): boolean {
+function mayStillAcceptBallots(record: ElectionRecord | undefined): boolean {
   if (record === undefined || isDraft(record)) return false
   return awaitsCount(record) ? provisionsOf(record).closing !== undefined : isBeforeCount(record)
 }

@@ -11,7 +11,7 @@
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
 import { fitsQuota } from './shares.ts'
-import { isBelow, MempoolUsage, type SpaceUsed } from './usage.ts'
+import { isBelowSpaceLimit, MempoolUsage, type SpaceUsed } from './usage.ts'
 
 /** The peer that sent a transaction; undefined if this node made the transaction. */
 export type TransactionSender = string | undefined
@@ -41,9 +41,12 @@ export class UnverifiedQuota {
   }
 
   /** Whether the transaction's group (`shares.ts`) or its sender has guaranteed space left. */
-  hasMinimumLeft(from: TransactionSender, group: string, minimum: SpaceUsed): boolean {
-    if (isBelow(this.#byGroup.usedBy(group), minimum)) return true
-    return isBelow(this.#bySender.usedBy(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
+  hasGuaranteedSpaceLeft(from: TransactionSender, group: string, minimum: SpaceUsed): boolean {
+    if (isBelowSpaceLimit(this.#byGroup.usedBy(group), minimum)) return true
+    return (
+      isBelowSpaceLimit(this.#bySender.usedBy(from), minimum) &&
+      isBelowSpaceLimit(this.#bySender, SENDERS_MINIMUMS)
+    )
   }
 
   /**

@@ -42,6 +42,6 @@ export class MempoolUsage<Party> {
 }
 
 /** Whether `used` is below `limit`, both in the number of transactions and in bytes. */
-export function isBelow(used: SpaceUsed | undefined, limit: SpaceUsed): boolean {
+export function isBelowSpaceLimit(used: SpaceUsed | undefined, limit: SpaceUsed): boolean {
   return (used?.count ?? 0) < limit.count && (used?.bytes ?? 0) < limit.bytes
 }

@@ -13,7 +13,7 @@ import {
 import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
-import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
+import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
 import { nextBlockTime } from './admission.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { HeldTransaction } from './held-transaction.ts'
@@ -61,7 +61,7 @@ export interface VerificationBatch<T> {
  * other transactions one at a time. The chain is told about verified transactions, except for ballots, which
  * it looks up in the mempool.
  */
-export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumGroup'>>(
+export function verifyMempoolEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumGroup'>>(
   unverified: readonly T[],
   from: TransactionSender,
   dependencies: VerificationDependencies,
@@ -74,7 +74,7 @@ export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimum
     const { transaction, id, accelerator } = held.entry
     // Gossip forwards an accelerator with its ballot, so the accelerator must be checked even if the ballot
     // is known to be valid.
-    const isKnown = chain.isVerified(id) && accelerator === undefined
+    const isKnown = chain.isTransactionVerified(id) && accelerator === undefined
     if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(held)
     else if (transaction.kind === 'ballot') ballots.push(held)
     else others.push(held)
@@ -107,7 +107,7 @@ async function verifyNonBallot(
   { chain, clock, transport }: VerificationDependencies,
 ): Promise<TransactionVerification> {
   const { transaction, id } = entry
-  if (!chain.isVerified(id)) {
+  if (!chain.isTransactionVerified(id)) {
     if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
 
     // Repeat the cheap checks, because the verification relies on them and a new block may have changed the
@@ -115,20 +115,20 @@ async function verifyNonBallot(
     const state = chain.state()
     const checked = checkTransaction(state, transaction, nextBlockTime(state, clock.now()))
     const verified = checked.ok ? verifyTransaction(state, transaction) : checked
-    if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
+    if (verified.ok && !dependsOnState(transaction.kind)) chain.markTransactionVerified(id)
 
     await clock.pause()
     if (!verified.ok) return { ...VALID, fault: verified.error }
   }
 
-  return (await isReplay(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
+  return (await isReplayOfFinalTransaction(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
 /**
  * Whether a transaction is a replay of one that is already final. The check runs only under older protocol
  * versions, in which the ledger would accept the replay.
  */
-async function isReplay(
+async function isReplayOfFinalTransaction(
   { transaction: { kind }, hash }: MempoolEntry,
   from: TransactionSender,
   chain: Chain,
@@ -140,7 +140,7 @@ async function isReplay(
   // an old part through a node that runs an older release. The ledger then discards the trustee's parts, so
   // the trustee must send them again.
   if (kind === 'mixingPart' && from === undefined) return false
-  return chain.isFinal(hash)
+  return chain.isTransactionFinal(hash)
 }
 
 async function verifyBallots(
@@ -156,7 +156,7 @@ async function verifyBallots(
     assert(election !== undefined, 'the mempool has checked that the election is open')
     // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
     // the ballot faster.
-    jobs.push(createBallotJob(election, entry, entry.accelerator, entry.isOurs))
+    jobs.push(createBallotVerifyJob(election, entry, entry.accelerator, entry.isOurs))
   }
 
   let outcomes = await verifier.verify(jobs, 'normal')

@@ -65,7 +65,7 @@ export function createMeter(instruments: Instruments, now: () => number): Meter 
   }
 }
 
-export function watchBlocks(chain: Chain, instruments: Instruments): void {
+export function registerBlockMetrics(chain: Chain, instruments: Instruments): void {
   const intervals = instruments.histogram(
     'consensus_block_interval_seconds',
     'Time between a block and the one before, by the clocks of their proposers. Bad: above 2 while ' +

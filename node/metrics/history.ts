@@ -27,7 +27,7 @@ interface Sources {
 }
 
 /** Takes a sample now and then at each interval, until it is stopped. */
-export function startHistory(sources: Sources): RunningHistory {
+export function startMetricsHistory(sources: Sources): RunningHistory {
   const { clock } = sources
   const startedAt = clock.now()
   const origin = clock.monotonic()
@@ -37,7 +37,7 @@ export function startHistory(sources: Sources): RunningHistory {
 
   const takeSample = async (): Promise<void> => {
     timer = clock.setTimer(HISTORY_INTERVAL_MS, () => void takeSample())
-    samples.push({ uptimeMs: uptimeMs(), ...(await readSample(sources)) })
+    samples.push({ uptimeMs: uptimeMs(), ...(await takeMetricsSample(sources)) })
     if (samples.length > MAX_HISTORY_SAMPLES) samples.shift()
   }
   void takeSample()
@@ -58,7 +58,7 @@ export function startHistory(sources: Sources): RunningHistory {
 /** A resting node keeps its state, so it need not visit all elections for each sample. */
 const countAllBallots = memoize((state: State) => countBallots(listElectionBriefs(state)))
 
-async function readSample({
+async function takeMetricsSample({
   node,
   registry,
   hostRegistry,
@@ -72,10 +72,10 @@ async function readSample({
   }
 
   const [blocks, rounds, steps, traffic] = await Promise.all([
-    readSeries(registry, 'psephos_consensus_blocks_total'),
-    readSeries(registry, 'psephos_consensus_rounds_total'),
-    readSeries(registry, 'psephos_consensus_step_duration_seconds'),
-    readSeries(hostRegistry, 'libp2p_data_transfer_bytes_total'),
+    collectMetricValues(registry, 'psephos_consensus_blocks_total'),
+    collectMetricValues(registry, 'psephos_consensus_rounds_total'),
+    collectMetricValues(registry, 'psephos_consensus_step_duration_seconds'),
+    collectMetricValues(hostRegistry, 'libp2p_data_transfer_bytes_total'),
   ])
   const working = steps.filter(
     ({ metricName, labels }) => metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work',
@@ -83,11 +83,11 @@ async function readSample({
 
   return {
     ...gauges,
-    blocks: sumOf(blocks),
-    rounds: sumOf(rounds),
-    consensusMs: Math.round(1000 * sumOf(working)),
-    receivedBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global received')),
-    sentBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
+    blocks: sumMetricValues(blocks),
+    rounds: sumMetricValues(rounds),
+    consensusMs: Math.round(1000 * sumMetricValues(working)),
+    receivedBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global received')),
+    sentBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
   }
 }
 
@@ -98,10 +98,10 @@ interface Series {
   readonly value: number
 }
 
-async function readSeries(registry: Registry, name: string): Promise<readonly Series[]> {
+async function collectMetricValues(registry: Registry, name: string): Promise<readonly Series[]> {
   return (await registry.getSingleMetric(name)?.get())?.values ?? []
 }
 
-function sumOf(series: readonly Series[]): number {
+function sumMetricValues(series: readonly Series[]): number {
   return series.reduce((total, { value }) => total + value, 0)
 }

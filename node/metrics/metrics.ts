@@ -13,8 +13,8 @@ import type { HomeFacts } from '../health/operator-tasks.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import type { OperatorEndpoint } from '../operator-api/server.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { createMeter, instrumentDatabase, instrumentTransport, watchBlocks } from './events.ts'
-import { type RunningHistory, startHistory } from './history.ts'
+import { createMeter, instrumentDatabase, instrumentTransport, registerBlockMetrics } from './events.ts'
+import { type RunningHistory, startMetricsHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { Meter } from './meter.ts'
 import { createGaugeUpdater, createMissedBlockCounter } from './readings.ts'
@@ -64,16 +64,16 @@ export function createMetrics(): Metrics {
       database: instrumentDatabase(ports.database, instruments),
       transport: instrumentTransport(ports.transport, instruments),
     }),
-    startHistory: (node, clock) => startHistory({ node, registry, hostRegistry, clock }),
+    startHistory: (node, clock) => startMetricsHistory({ node, registry, hostRegistry, clock }),
     createEndpoint: (node, { lastSigned }, loadHome) => {
       const updateGauges = createGaugeUpdater(instruments)
       const countMissed = createMissedBlockCounter(instruments)
-      watchBlocks(node.chain, instruments)
+      registerBlockMetrics(node.chain, instruments)
       return {
         path: '/metrics',
         answer: async () => {
           const home = await loadHome?.()
-          const signedHeight = lastSigned.last()?.height
+          const signedHeight = lastSigned.lastSlot()?.height
           const snapshot = {
             home,
             report: node.diagnostics(),

@@ -32,7 +32,10 @@ interface Reading {
   readonly read: (snapshot: MetricsSnapshot) => Iterable<readonly [string, number | undefined]>
 }
 
-const single = (help: string, read: (snapshot: MetricsSnapshot) => number | undefined): Reading => ({
+const defineUnlabelledGauge = (
+  help: string,
+  read: (snapshot: MetricsSnapshot) => number | undefined,
+): Reading => ({
   help,
   read: (snapshot) => [['', read(snapshot)]],
 })
@@ -41,7 +44,7 @@ const single = (help: string, read: (snapshot: MetricsSnapshot) => number | unde
  * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
  * a node that is behind does not track the consensus in progress.
  */
-const perValidator = (
+const definePerValidatorGauge = (
   help: string,
   read: (validator: ValidatorPresence, snapshot: MetricsSnapshot) => number | undefined,
 ): Reading => ({
@@ -53,13 +56,13 @@ const perValidator = (
       : snapshot.vitals.validators.map((validator) => [validator.name, read(validator, snapshot)]),
 })
 
-const perQueue = (help: string, read: (fill: QueueFill) => number): Reading => ({
+const definePerQueueGauge = (help: string, read: (fill: QueueFill) => number): Reading => ({
   help,
   label: 'queue',
   read: ({ queues }) => queues.map((fill) => [fill.queue, read(fill)]),
 })
 
-const pickPeerHeight = (
+const findMinOrMaxPeerHeight = (
   { report }: MetricsSnapshot,
   pick: (...heights: number[]) => number,
 ): number | undefined => {
@@ -75,50 +78,56 @@ export function countBallots(elections: readonly ElectionBrief[]): number {
 }
 
 const READINGS: Readonly<Record<string, Reading>> = {
-  consensus_height: single(
+  consensus_height: defineUnlabelledGauge(
     'Height of the last block that is final here. Bad: stands still, or is below that of the other ' +
       'nodes.',
     ({ report }) => report.height,
   ),
-  consensus_head_age_seconds: single(
+  consensus_head_age_seconds: defineUnlabelledGauge(
     'Time since the last block became final here. Bad: above its limit, the network or this node stands ' +
       'still.',
     ({ vitals }) => vitals.progressAgeMs / 1000,
   ),
-  consensus_head_age_limit_seconds: single(
+  consensus_head_age_limit_seconds: defineUnlabelledGauge(
     "The limit of the last block's age by the genesis file, plus the time at rest.",
     ({ vitals }) => vitals.progressLimitMs / 1000,
   ),
-  consensus_resting: single('1 while the node rests because nothing is due.', ({ vitals }) =>
+  consensus_resting: defineUnlabelledGauge('1 while the node rests because nothing is due.', ({ vitals }) =>
     Number(vitals.isResting),
   ),
-  consensus_round: single(
+  consensus_round: defineUnlabelledGauge(
     'Round of the current height, from 0. Bad: above 0 for long means that proposals do not arrive.',
     ({ report }) => report.consensus?.round,
   ),
-  consensus_validators: single('Validators of the network.', ({ vitals }) => vitals.validators.length),
-  consensus_quorum: single('Validators that are needed to finalise a block.', ({ vitals }) => vitals.quorum),
-  consensus_missing_validators: single(
+  consensus_validators: defineUnlabelledGauge(
+    'Validators of the network.',
+    ({ vitals }) => vitals.validators.length,
+  ),
+  consensus_quorum: defineUnlabelledGauge(
+    'Validators that are needed to finalise a block.',
+    ({ vitals }) => vitals.quorum,
+  ),
+  consensus_missing_validators: defineUnlabelledGauge(
     'Validators that are silent for longer than an honest one. Bad: above 0; if the others are fewer ' +
       'than the quorum, nothing becomes final.',
     ({ vitals }) =>
       vitals.isCatchingUp ? undefined : vitals.validators.filter(({ isSilent }) => isSilent).length,
   ),
-  consensus_byzantine_validators: single(
+  consensus_byzantine_validators: defineUnlabelledGauge(
     'Validators that contradicted themselves, with evidence on the chain. Bad: above 0 means a stolen ' +
       'or copied key, or a manipulated node.',
     ({ report }) => report.validators.filter(({ contradiction }) => contradiction !== undefined).length,
   ),
-  consensus_validator_silent_seconds: perValidator(
+  consensus_validator_silent_seconds: definePerValidatorGauge(
     'Time since a validator was last heard.',
     ({ silentMs }) => silentMs / 1000,
   ),
-  consensus_validator_up: perValidator(
+  consensus_validator_up: definePerValidatorGauge(
     '1 for a validator that is heard, 0 for a missing one. Bad: 0 means that it is down, or cut off ' +
       'from this node.',
     ({ isSilent }) => Number(!isSilent),
   ),
-  consensus_validator_last_signed_height: perValidator(
+  consensus_validator_last_signed_height: definePerValidatorGauge(
     'Height of the last statement that was heard of a validator. Bad: behind the others.',
     ({ isSelf, lastHeard }, { signedHeight }) => (isSelf ? signedHeight : lastHeard?.height),
   ),
@@ -128,55 +137,69 @@ const READINGS: Readonly<Record<string, Reading>> = {
     label: 'release',
     read: ({ report }) => [[report.release ?? '', 1]],
   },
-  protocol_version: single('Protocol version of the next block.', ({ report }) => report.protocol.version),
-  protocol_decided_version: single(
+  protocol_version: defineUnlabelledGauge(
+    'Protocol version of the next block.',
+    ({ report }) => report.protocol.version,
+  ),
+  protocol_decided_version: defineUnlabelledGauge(
     'Version that the validators have decided on, otherwise the present one. Bad: above the known ' +
       'version, this node will stop.',
     ({ report: { protocol } }) => protocol.upgrade?.version ?? protocol.version,
   ),
-  protocol_known_version: single(
+  protocol_known_version: defineUnlabelledGauge(
     'Newest version that this release knows.',
     ({ report }) => report.protocol.knownTo,
   ),
-  protocol_upgrade_seconds: single(
+  protocol_upgrade_seconds: defineUnlabelledGauge(
     'Estimated time until the decided version holds.',
     ({ report: { protocol } }) => protocol.upgrade && protocol.upgrade.aboutMs / 1000,
   ),
 
-  pool_size: single(
+  pool_size: defineUnlabelledGauge(
     'Transactions that wait for a block. Bad: if it grows for minutes, more comes in than the network ' +
       'can take.',
     ({ report }) => report.pool.transactions,
   ),
-  pool_size_bytes: single('Bytes of the transactions that wait.', ({ report }) => report.pool.bytes),
-  verification_queue_length: single(
+  pool_size_bytes: defineUnlabelledGauge(
+    'Bytes of the transactions that wait.',
+    ({ report }) => report.pool.bytes,
+  ),
+  verification_queue_length: defineUnlabelledGauge(
     'Transactions whose proofs are being verified or wait for it. Bad: above 256 for long; from about ' +
       '450 on, clients must retry.',
     ({ report }) => report.pool.verifying,
   ),
-  queue_length: perQueue('Entries of a queue of this node. Bad: at its limit.', ({ length }) => length),
-  queue_limit: perQueue('Most entries of this queue.', ({ limit }) => limit),
+  queue_length: definePerQueueGauge(
+    'Entries of a queue of this node. Bad: at its limit.',
+    ({ length }) => length,
+  ),
+  queue_limit: definePerQueueGauge('Most entries of this queue.', ({ limit }) => limit),
 
-  network_peers: single(
+  network_peers: defineUnlabelledGauge(
     'Connected nodes. Bad: fewer than the other validators; at 0 the node is cut off.',
     ({ report }) => report.peers.length,
   ),
-  network_clients: single('Other connections: voters, auditors, commands.', ({ report }) => report.clients),
-
-  sync_catching_up: single('1 while this node fetches missing blocks. Bad: 1 for long.', ({ report }) =>
-    Number(report.isCatchingUp),
+  network_clients: defineUnlabelledGauge(
+    'Other connections: voters, auditors, commands.',
+    ({ report }) => report.clients,
   ),
-  sync_blocks_behind: single(
+
+  sync_catching_up: defineUnlabelledGauge(
+    '1 while this node fetches missing blocks. Bad: 1 for long.',
+    ({ report }) => Number(report.isCatchingUp),
+  ),
+  sync_blocks_behind: defineUnlabelledGauge(
     'Blocks that others have and this node has not. Bad: above 32.',
     ({ vitals: { othersHeight, height } }) => othersHeight && Math.max(0, othersHeight - height),
   ),
-  sync_lowest_peer_height: single('Lowest height of a peer. Bad: far below the highest.', (snapshot) =>
-    pickPeerHeight(snapshot, Math.min),
+  sync_lowest_peer_height: defineUnlabelledGauge(
+    'Lowest height of a peer. Bad: far below the highest.',
+    (snapshot) => findMinOrMaxPeerHeight(snapshot, Math.min),
   ),
-  sync_highest_peer_height: single('Highest height of a peer.', (snapshot) =>
-    pickPeerHeight(snapshot, Math.max),
+  sync_highest_peer_height: defineUnlabelledGauge('Highest height of a peer.', (snapshot) =>
+    findMinOrMaxPeerHeight(snapshot, Math.max),
   ),
-  sync_proofs_verified_height: single(
+  sync_proofs_verified_height: defineUnlabelledGauge(
     'Height up to which this node has verified the proofs of all ballots itself. Bad: far below the ' +
       'height for long.',
     ({ report }) => report.proofsVerifiedTo,
@@ -198,17 +221,17 @@ const READINGS: Readonly<Record<string, Reading>> = {
         Number(report.situations.some((situation) => situation.code === code)),
       ]),
   },
-  process_disk_free_bytes: single(
+  process_disk_free_bytes: defineUnlabelledGauge(
     'Bytes that the node can still write. Bad: below 2 GiB.',
     ({ vitals }) => vitals.diskFreeBytes,
   ),
-  process_disk_bytes: single("Size of the home's disk.", ({ vitals }) => vitals.diskBytes),
-  process_clock_offset_seconds: single(
+  process_disk_bytes: defineUnlabelledGauge("Size of the home's disk.", ({ vitals }) => vitals.diskBytes),
+  process_clock_offset_seconds: defineUnlabelledGauge(
     "How far this machine's clock is ahead of those of the others. Bad: beyond 0.5 either way; beyond " +
       '2, its proposals are refused.',
     ({ vitals: { clockOffsetMs } }) => clockOffsetMs && clockOffsetMs / 1000,
   ),
-  process_event_loop_lag_seconds: single(
+  process_event_loop_lag_seconds: defineUnlabelledGauge(
     'The longest recent delay of the event loop. It is up to 0.1 too low, and during a rest up to 1. ' +
       'Bad: above 0.5 means that the machine is too slow or shared.',
     ({ vitals: { eventLoopLagMs } }) => eventLoopLagMs && eventLoopLagMs / 1000,
@@ -227,17 +250,18 @@ const READINGS: Readonly<Record<string, Reading>> = {
     label: 'status',
     read: ({ report }) => Object.entries(report.statuses ?? {}),
   },
-  elections_waiting_for_trustees: single(
+  elections_waiting_for_trustees: defineUnlabelledGauge(
     'Elections whose key or result waits for trustees. Bad: above 0 for long; psephos status names the ' +
       'trustees.',
     ({ report }) => report.waitingElections.length,
   ),
-  elections_ballots: single(
+  elections_ballots: defineUnlabelledGauge(
     'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
     ({ elections }) => countBallots(elections),
   ),
-  elections_voted: single('Voters with a ballot that counts, in all elections.', ({ elections }) =>
-    sum(elections.map(({ voted }) => voted)),
+  elections_voted: defineUnlabelledGauge(
+    'Voters with a ballot that counts, in all elections.',
+    ({ elections }) => sum(elections.map(({ voted }) => voted)),
   ),
 }
 
@@ -247,7 +271,7 @@ export function createGaugeUpdater(instruments: Instruments): (snapshot: Metrics
     label,
     read,
   }))
-  const countTasks = createTaskCounter(instruments)
+  const countTasks = createOperatorTaskGaugeUpdater(instruments)
   const dropped = instruments.counter(
     'log_lines_dropped_total',
     "Log lines that could not be written. Bad: if it grows, the log's disk is full, or its reader hangs.",
@@ -271,7 +295,7 @@ export function createGaugeUpdater(instruments: Instruments): (snapshot: Metrics
 }
 
 /** Counts the operator's tasks. Each code and urgency has a series, so that an alert ends with its task. */
-function createTaskCounter(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
+function createOperatorTaskGaugeUpdater(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
   const gauge = instruments.gauge(
     'operator_tasks',
     'Tasks that psephos status lists. Bad: above 0.',

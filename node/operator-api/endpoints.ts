@@ -1,6 +1,6 @@
 import { type HeightReport, proposerOf } from '../../consensus/index.ts'
 import { present } from '../../core/base/index.ts'
-import { isReady, runHealthChecks } from '../health/checks.ts'
+import { isEveryCheckPassing, runHealthChecks } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, listOperatorTasks } from '../health/operator-tasks.ts'
 import type { Vitals } from '../health/vitals.ts'
@@ -8,7 +8,7 @@ import { createJsonResponse, type EndpointResponse, type OperatorEndpoint } from
 import type { ConsensusStatus } from './types.ts'
 
 /** Creates the operator's routes. Without `loadHome`, `/status` has only the tasks of the node. */
-export function createNodeEndpoints(
+export function createOperatorEndpoints(
   {
     diagnostics,
     vitals,
@@ -30,7 +30,7 @@ export function createNodeEndpoints(
       path: '/livez',
       answer: () => ({ status: 200, contentType: 'text/plain; charset=utf-8', body: 'ok\n' }),
     },
-    { path: '/readyz', answer: (query) => answerReadiness(vitals(), 'verbose' in query) },
+    { path: '/readyz', answer: (query) => buildReadinessResponse(vitals(), 'verbose' in query) },
     { path: '/status', answer: answerStatus },
     { path: '/consensus', answer: () => createJsonResponse(buildConsensusReport(diagnostics())) },
   ]
@@ -40,9 +40,9 @@ export function createNodeEndpoints(
  * Answers 200 if the node is ready, and otherwise 503. Lists the names of the failing checks and, if
  * `isVerbose`, all checks in full.
  */
-function answerReadiness(vitals: Vitals, isVerbose: boolean): EndpointResponse {
+function buildReadinessResponse(vitals: Vitals, isVerbose: boolean): EndpointResponse {
   const checks = runHealthChecks(vitals)
-  const ready = isReady(checks)
+  const ready = isEveryCheckPassing(checks)
   const failing = checks.filter(({ ok }) => !ok).map(({ name }) => name)
   const status = ready ? 200 : 503
   if (!isVerbose) return createJsonResponse({ ready, failing }, status)
@@ -66,7 +66,7 @@ function buildConsensusReport({
   waiting,
   waitingElections,
 }: Diagnostics): ConsensusStatus {
-  const currentHeight = consensus && nameParticipants(consensus, validators)
+  const currentHeight = consensus && replaceValidatorIndexesByNames(consensus, validators)
   return present({
     finalised: height,
     waiting,
@@ -79,7 +79,7 @@ function buildConsensusReport({
 }
 
 /** Replaces the validators' indexes in the report by their names. */
-function nameParticipants(
+function replaceValidatorIndexesByNames(
   report: HeightReport,
   validators: Diagnostics['validators'],
 ): Pick<ConsensusStatus, 'height' | 'round' | 'phase' | 'proposer' | 'rounds'> {

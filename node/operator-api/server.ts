@@ -15,9 +15,9 @@ import { lookup } from 'node:dns/promises'
 import fastify from 'fastify'
 import { utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { guardHttp } from '../../network/index.ts'
+import { limitHttpSocketsAndRequests } from '../../network/index.ts'
 import { NodeError } from '../error.ts'
-import { type HttpAddress, parseHttpListen } from '../web/listen-address.ts'
+import { type HttpAddress, parseListenAddress } from '../web/listen-address.ts'
 import { ServerCloser } from '../web/server-closer.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 import type { OperatorResponses } from './types.ts'
@@ -58,7 +58,7 @@ export function createJsonResponse(value: object, status = 200): EndpointRespons
  * Serves the endpoints. If a token is configured, requests need it in `Authorization`. Without a
  * token, a request's `Host` header must be `localhost` or a loopback address.
  */
-export async function startHttpServer(
+export async function startOperatorHttpServer(
   { address, token }: { readonly address: HttpAddress; readonly token?: string | undefined },
   endpoints: readonly OperatorEndpoint[],
 ): Promise<HttpServer> {
@@ -67,20 +67,24 @@ export async function startHttpServer(
   const resolved =
     address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
   const [host = address.host, ...others] = resolved.map((entry) => entry.address)
-  const first = await listenAt({ ...address, host }, token, endpoints)
+  const first = await serveEndpointsAtAddress({ ...address, host }, token, endpoints)
   const port = Number(new URL(first.url).port || 80)
 
   const servers: (HttpServer | undefined)[] = [first]
   // Ignore failures on the other addresses, because `localhost` may resolve to ::1 on a machine without IPv6.
   for (const other of others)
-    servers.push(await listenAt({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
+    servers.push(
+      await serveEndpointsAtAddress({ ...address, host: other, port }, token, endpoints).catch(
+        () => undefined,
+      ),
+    )
   return {
     url: first.url,
     stop: async (graceMs) => void (await Promise.all(servers.map((server) => server?.stop(graceMs)))),
   }
 }
 
-async function listenAt(
+async function serveEndpointsAtAddress(
   address: HttpAddress,
   token: string | undefined,
   endpoints: readonly OperatorEndpoint[],
@@ -89,15 +93,15 @@ async function listenAt(
     requestTimeout: HTTP_REQUEST_TIMEOUT_MS,
     connectionTimeout: HTTP_REQUEST_TIMEOUT_MS,
   })
-  guardHttp(server.server, MAX_HTTP_CONNECTIONS)
+  limitHttpSocketsAndRequests(server.server, MAX_HTTP_CONNECTIONS)
   const closer = new ServerCloser(server.server)
 
   server.addHook('onRequest', async (request, reply) => {
     if (token === undefined) {
       const host = request.host.toLowerCase()
-      if (parseHttpListen(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return
+      if (parseListenAddress(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return
       await reply.code(403).send({ error: 'ask for 127.0.0.1 or localhost, or set httpTokenFile' })
-    } else if (!hasToken(request.headers.authorization, token)) {
+    } else if (!hasValidAuthToken(request.headers.authorization, token)) {
       await reply.code(401).header('www-authenticate', CHALLENGES).send({ error: 'a token is needed' })
     }
   })
@@ -127,7 +131,7 @@ async function listenAt(
 }
 
 /** Whether an `Authorization` header has the token. The comparison takes constant time. */
-function hasToken(header: string | undefined, token: string): boolean {
+function hasValidAuthToken(header: string | undefined, token: string): boolean {
   const [, scheme, value = ''] = /^(Bearer|Basic) (.+)$/.exec(header ?? '') ?? []
   const given = scheme === 'Basic' ? decodeBasicPassword(value) : value
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))

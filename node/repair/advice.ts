@@ -6,19 +6,19 @@ import { assert, listText, optionArgs, shell } from '../../core/base/index.ts'
 import type { ConsentWait, LiveElection } from './consent.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import {
-  areCopiesEnough,
-  finalHeight,
+  canLiveCopiesRestoreChain,
+  databaseHeightOf,
   findNodeAhead,
   findNodeOnOtherChain,
   type HomeState,
-  heightOf,
-  needsBackup,
+  inferFinalHeightFromGuards,
+  isFixableOnlyFromBackup,
   type RepairObstacle,
   type RepairPlan,
   type RepairStep,
 } from './plan.ts'
-import { slotText } from './signed-slots.ts'
-import { canOthersGoOn } from './signing-recovery.ts'
+import { describeLastSignedSlot } from './signed-slots.ts'
+import { canOthersFormQuorum } from './signing-recovery.ts'
 
 /** A home's state, with the facts that only the texts need. */
 export interface RepairContext extends HomeState {
@@ -56,48 +56,51 @@ export interface RepairAdvice {
 
 export const STOP_THE_OLD = 'Make sure that the old machine never runs again with these keys.'
 
-export function adviceFor(plan: RepairPlan, context: RepairContext): RepairAdvice {
-  if (!plan.ok) return obstacleAdvice(plan.obstacle, context)
-  if (plan.next === 'catch-up') return catchUpAdvice(context)
+export function buildRepairAdvice(plan: RepairPlan, context: RepairContext): RepairAdvice {
+  if (!plan.ok) return buildRepairObstacleAdvice(plan.obstacle, context)
+  if (plan.next === 'catch-up') return buildCatchUpAdvice(context)
   if (plan.next === 'repair') {
     const ahead = findNodeAhead(context)
-    return { lines: othersLines(context), ...instruct('Then look again:', repairCommand(context, ahead)) }
+    return {
+      lines: describeOtherNodes(context),
+      ...buildCommandAdvice('Then look again:', buildRepairCommand(context, ahead)),
+    }
   }
   if (plan.isLoss) {
     const backUp = shell`psephos backup --home ${context.home} --into ${context.backupFolder}`
     return {
-      ...describeLoss(context),
-      ...instruct('Start the node, and make a new backup:', context.start, backUp),
+      ...assessBlockLoss(context),
+      ...buildCommandAdvice('Start the node, and make a new backup:', context.start, backUp),
     }
   }
 
-  const lines = othersLines(context)
+  const lines = describeOtherNodes(context)
   return {
     lines: context.isKeyInUse ? [STOP_THE_OTHER, ...lines] : lines,
-    ...instruct(startText(plan.steps, context), context.start),
+    ...buildCommandAdvice(formatStartInstruction(plan.steps, context), context.start),
   }
 }
 
 const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys again.'
 
-function startText(steps: readonly RepairStep[], context: RepairContext): string {
+function formatStartInstruction(steps: readonly RepairStep[], context: RepairContext): string {
   const asks = context.isRestored || steps.some(({ act }) => act === 'ask-others')
   if (!asks || context.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
-  return areCopiesEnough(context)
+  return canLiveCopiesRestoreChain(context)
     ? 'Start the node. It takes the missing blocks from its live copy, and goes on from there:'
     : 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
         'signed, and votes again. If too few answer, psephos status says what to do:'
 }
 
 /** Says what the operator confirms, and what is lost if that is wrong. */
-export function consentText(wait: ConsentWait): string {
+export function formatConsentWarning(wait: ConsentWait): string {
   const { copies, validators = [], elections = [] } = wait
   return [
-    `The chain ends with block ${wait.block ?? wait.height} of ${timeText(wait.time)}.`,
+    `The chain ends with block ${wait.block ?? wait.height} of ${formatUtcTime(wait.time)}.`,
     ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
-    ...precautionLines(validators),
+    ...formatRecoveryPrecautions(validators),
     '',
-    ...lossLines({ after: wait.height, upTo: wait.lostUpTo, elections }),
+    ...formatBlockLossWarning({ after: wait.height, upTo: wait.lostUpTo, elections }),
     'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
   ].join('\n')
 }
@@ -105,7 +108,7 @@ export function consentText(wait: ConsentWait): string {
 const ALL_MUST_RUN =
   'Each node must be connected and have a right clock, unless it is lost for good.\nNo node or copy may have a later block.'
 
-function precautionLines(validators: readonly string[]): readonly string[] {
+function formatRecoveryPrecautions(validators: readonly string[]): readonly string[] {
   const lines = [STOP_THE_OLD]
   if (validators.length > 0) lines.push(`Call ${listText(validators)}. ${ALL_MUST_RUN}`)
   lines.push(
@@ -115,94 +118,94 @@ function precautionLines(validators: readonly string[]): readonly string[] {
   return lines
 }
 
-function lossLines({ after, upTo, elections }: BlockLoss): readonly string[] {
+function formatBlockLossWarning({ after, upTo, elections }: BlockLoss): readonly string[] {
   return [
     upTo === undefined
       ? 'If a later block was ever final, and it signs again from here:'
       : `Blocks ${after + 1} to ${upTo} were final. If it signs again from here:`,
     '  - Every ballot and act that became final later is lost, although voters have receipts for them.',
-    ...elections.flatMap(electionLines),
+    ...elections.flatMap(describeElectionBallotLoss),
     '  - Elections that were drafted later are lost whole.',
     '  - Nodes, desks and voters that have seen a later block stop with "fork".',
   ]
 }
 
-function instruct(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
+function buildCommandAdvice(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
   return { next, way: [text, ...next.map((command) => `  ${command}`)] }
 }
 
-function repairCommand({ home }: RepairContext, peer?: Pick<OtherNode, 'address'>): string {
+function buildRepairCommand({ home }: RepairContext, peer?: Pick<OtherNode, 'address'>): string {
   return shell`psephos repair --home ${home} ${optionArgs('--peer', peer?.address)}`
 }
 
-const timeText = (time: number): string =>
+const formatUtcTime = (time: number): string =>
   `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`
 
-function othersLines({ others, database }: RepairContext): readonly string[] {
-  return others.map((other) => `${other.address} ${otherText(other, heightOf(database))}.`)
+function describeOtherNodes({ others, database }: RepairContext): readonly string[] {
+  return others.map((other) => `${other.address} ${describeOtherNode(other, databaseHeightOf(database))}.`)
 }
 
-function otherText(other: OtherNode, height: number): string {
+function describeOtherNode(other: OtherNode, height: number): string {
   if (!('height' in other))
     return other.is === 'silent' ? 'does not answer' : "shows no chain that fits this home's checkpoint"
   if (other.is === 'other-chain') return `has another block ${Math.min(other.height, height)} than this home`
-  if (other.height !== height) return `has blocks up to ${other.height}, of ${timeText(other.time)}`
+  if (other.height !== height) return `has blocks up to ${other.height}, of ${formatUtcTime(other.time)}`
   return 'ends with the same block; ballots are lost only if it had fallen behind'
 }
 
-function validatorsText({ validators }: RespondingNode): string {
+function describeNodeValidators({ validators }: RespondingNode): string {
   return validators.length === 1
     ? 'one validator'
     : `${validators.length} validators: ${listText(validators)}`
 }
 
-function catchUpAdvice(context: RepairContext): RepairAdvice {
+function buildCatchUpAdvice(context: RepairContext): RepairAdvice {
   const rival = findNodeOnOtherChain(context)
   const peer = rival ?? findNodeAhead(context)
   assert(peer !== undefined, 'a home catches up only with a node that has other blocks')
 
   const isWhole = rival === undefined && peer.validators.length > 1
   const lines = [
-    ...othersLines(context),
-    `By then, the network has ${validatorsText(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
+    ...describeOtherNodes(context),
+    `By then, the network has ${describeNodeValidators(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
   ]
-  const way = instruct(
+  const way = buildCommandAdvice(
     shell`Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,
     shell`psephos start --observe --home ${context.home} --peer ${peer.address}`,
-    repairCommand(context, peer),
+    buildRepairCommand(context, peer),
   )
   if (rival === undefined) return { lines, ...way }
-  return { lines: [...lines, FORK_LOSS], loss: forkLoss(context), ...way }
+  return { lines: [...lines, FORK_LOSS], loss: buildBlockLossForFork(context), ...way }
 }
 
 const FORK_LOSS =
   'If this home takes that chain, its own blocks are set aside, and ballots that only they have are lost.\n' +
   'If its key has signed both chains, the institution then needs new keys.'
 
-function forkLoss({ database, elections }: RepairContext): BlockLoss {
-  return { after: 0, upTo: heightOf(database), elections }
+function buildBlockLossForFork({ database, elections }: RepairContext): BlockLoss {
+  return { after: 0, upTo: databaseHeightOf(database), elections }
 }
 
 /** Says what is lost if the validator signs again from its own chain. */
-function describeLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
+function assessBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
   const { database, guards, members, time, elections, others } = context
-  const after = heightOf(database)
-  const final = (guards && finalHeight(database, guards)) ?? 0
+  const after = databaseHeightOf(database)
+  const final = (guards && inferFinalHeightFromGuards(database, guards)) ?? 0
   const loss = { after, upTo: final > after ? final : undefined, elections }
 
   const lines = [
     time === undefined
       ? 'The home has no block.'
-      : `The chain ends with block ${after} of ${timeText(time)}.`,
-    ...precautionLines(members.isLone ? [] : ['the other validator']),
+      : `The chain ends with block ${after} of ${formatUtcTime(time)}.`,
+    ...formatRecoveryPrecautions(members.isLone ? [] : ['the other validator']),
   ]
   if (members.isJoinDecided) lines.push('This chain has decided that another validator joins.')
   if (others.length === 0) lines.push('No other node is known.')
-  lines.push(...othersLines(context), '', ...lossLines(loss))
+  lines.push(...describeOtherNodes(context), '', ...formatBlockLossWarning(loss))
   return { lines, loss }
 }
 
-function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readonly string[] {
+function describeElectionBallotLoss({ name, uuid, ballots, hasClosed }: LiveElection): readonly string[] {
   const kept = `  - "${name}" (${uuid}) keeps ${ballots} ${ballots === 1 ? 'ballot' : 'ballots'}.`
   if (!hasClosed) return [`${kept} Tell the registrars that later voters must vote again.`]
   return [
@@ -211,48 +214,48 @@ function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readon
   ]
 }
 
-function restoreCommand({ backup }: RepairContext): string {
+function buildRestoreCommand({ backup }: RepairContext): string {
   return shell`psephos restore ${backup?.place ?? 'BACKUP'} --home NEW`
 }
 
-function lossAdvice(context: RepairContext): RepairAdvice {
+function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
   const { backup, database } = context
-  const height = heightOf(database)
+  const height = databaseHeightOf(database)
 
   const restore =
     backup !== undefined && backup.height > height
-      ? instruct(
+      ? buildCommandAdvice(
           `A backup has ${backup.height} blocks, and this home ${height}. Restore it:`,
-          restoreCommand(context),
+          buildRestoreCommand(context),
         )
       : { next: [], way: [] }
   const copy = context.copies?.some(({ is }) => is === 'silent')
-    ? instruct('Start the live copy, and look again:', repairCommand(context))
+    ? buildCommandAdvice('Start the live copy, and look again:', buildRepairCommand(context))
     : { next: [], way: [] }
-  const ask = instruct(
+  const ask = buildCommandAdvice(
     'If any other node may have the chain, ask it:',
-    repairCommand(context, { address: 'ADDRESS' }),
+    buildRepairCommand(context, { address: 'ADDRESS' }),
   )
 
   const confirm = shell`--confirm-block ${context.block ?? 'BLOCK'}`
-  const giveUp = instruct(
+  const giveUp = buildCommandAdvice(
     'Only if none has, give up the later blocks:',
-    `${repairCommand(context)} ${confirm}`,
+    `${buildRepairCommand(context)} ${confirm}`,
   )
   const detail =
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
     `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
-    ...describeLoss(context),
+    ...assessBlockLoss(context),
     next: [...restore.next, ...copy.next, ...ask.next],
     way: [...restore.way, ...copy.way, ...ask.way, ...giveUp.way],
     error: { code: 'others-too-few', detail },
   }
 }
 
-function onlyCopyAdvice(context: RepairContext): RepairAdvice {
+function buildUnrecoverableChainAdvice(context: RepairContext): RepairAdvice {
   const { backup, database, guards } = context
-  const upTo = (guards && finalHeight(database, guards)) || undefined
+  const upTo = (guards && inferFinalHeightFromGuards(database, guards)) || undefined
   const after = backup?.height ?? 0
 
   const lost =
@@ -263,24 +266,27 @@ function onlyCopyAdvice(context: RepairContext): RepairAdvice {
     'the whole chain in data/chain cannot be recovered, and no other node is known to have it. Nothing was ' +
     'changed. If one has, add --peer ADDRESS, or --fetch if it cannot be asked. Otherwise keep this home, ' +
     `and use psephos restore with your newest backup: ${lost} are then lost, with their ballots`
-  const way = instruct('Without another node, restore the newest backup:', restoreCommand(context))
+  const way = buildCommandAdvice(
+    'Without another node, restore the newest backup:',
+    buildRestoreCommand(context),
+  )
   return { lines: [], ...way, loss: { after, upTo, elections: [] }, error: { code: 'only-copy', detail } }
 }
 
-function fileDamagedAdvice({ faults, home, fileBackup }: RepairContext): RepairAdvice {
-  const lost = faults.filter(needsBackup)
+function buildDamagedFileAdvice({ faults, home, fileBackup }: RepairContext): RepairAdvice {
+  const lost = faults.filter(isFixableOnlyFromBackup)
   const command = shell`psephos repair --home ${home} --backup ${fileBackup}`
   const isOptional = lost.every(({ kind }) => kind === 'missing-key')
   return {
     lines: isOptional ? ['If you have removed a key on purpose, the node starts without it.'] : [],
-    ...instruct('Take the files from a backup. That loses no block:', command),
+    ...buildCommandAdvice('Take the files from a backup. That loses no block:', command),
     error: { code: 'file-damaged', detail: `${lost.map(({ what }) => what).join('; ')}. Run ${command}` },
   }
 }
 
-function obstacleAdvice(obstacle: RepairObstacle, context: RepairContext): RepairAdvice {
+function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairContext): RepairAdvice {
   const refuseWith = (code: string, detail: string): RepairAdvice => ({
-    lines: othersLines(context),
+    lines: describeOtherNodes(context),
     next: [],
     way: [],
     error: { code, detail },
@@ -288,29 +294,36 @@ function obstacleAdvice(obstacle: RepairObstacle, context: RepairContext): Repai
 
   switch (obstacle) {
     case 'loss':
-      return lossAdvice(context)
+      return buildBlockLossAdvice(context)
     case 'only-copy':
-      return onlyCopyAdvice(context)
+      return buildUnrecoverableChainAdvice(context)
     case 'file-damaged':
-      return fileDamagedAdvice(context)
+      return buildDamagedFileAdvice(context)
     case 'behind': {
       const ahead = findNodeAhead(context)
       assert(ahead !== undefined, 'a home is behind another node')
       const { address, height } = ahead
       const detail = `${address} has block ${height}, which this home lacks: fetch the blocks first`
-      return { ...catchUpAdvice(context), error: { code: 'not-alone', detail } }
+      return { ...buildCatchUpAdvice(context), error: { code: 'not-alone', detail } }
     }
     case 'fork': {
       const rival = findNodeOnOtherChain(context)
       assert(rival !== undefined, 'a fork has a node with another chain')
       return {
         ...refuseWith('fork', `${rival.address} has another chain than this home: keep this node stopped`),
-        lines: [...othersLines(context), `That chain has ${validatorsText(rival)}.`, FORK_LOSS],
+        lines: [
+          ...describeOtherNodes(context),
+          `That chain has ${describeNodeValidators(rival)}.`,
+          FORK_LOSS,
+        ],
         way: [
           'Keep this node stopped, and compare with the other operators.',
-          ...instruct('Only if that chain is the true one:', `${repairCommand(context, rival)} --fetch`).way,
+          ...buildCommandAdvice(
+            'Only if that chain is the true one:',
+            `${buildRepairCommand(context, rival)} --fetch`,
+          ).way,
         ],
-        loss: forkLoss(context),
+        loss: buildBlockLossForFork(context),
       }
     }
     case 'key-in-use':
@@ -338,17 +351,17 @@ const REFUSALS = {
 } as const
 
 /** Describes the steps of a plan. */
-export function describeSteps(
+export function describeRepairSteps(
   { steps, isLoss }: Extract<RepairPlan, { ok: true }>,
   state: HomeState,
 ): readonly string[] {
   return steps.map((step) => {
     const loss = isLoss && step.act === 'bar' ? `give up all blocks after ${step.height}, and ` : ''
-    return `${loss}${stepText(step, state)}`
+    return `${loss}${describeRepairStep(step, state)}`
   })
 }
 
-function stepText(step: RepairStep, { members }: HomeState): string {
+function describeRepairStep(step: RepairStep, { members }: HomeState): string {
   switch (step.act) {
     case 'take-file':
       return `take ${step.path} from the backup`
@@ -357,12 +370,12 @@ function stepText(step: RepairStep, { members }: HomeState): string {
         ? `go on without ${step.path}: the trustee then asks you before it decrypts a closed election`
         : `set ${step.path} aside`
     case 'write-record':
-      return `write the last-signed record that follows from the journal: ${slotText(step.recorded)}`
+      return `write the last-signed record that follows from the journal: ${describeLastSignedSlot(step.recorded)}`
     case 'bar':
       return step.isSilent
         ? `sign nothing up to height ${step.height}: writes a last-signed record and a journal that ` +
-            `prevent it${canOthersGoOn(members.count) ? '; the other validators finalise these heights' : ''}`
-        : `begin the journal anew and go on: the last-signed record stays, ${slotText(step.recorded)}`
+            `prevent it${canOthersFormQuorum(members.count) ? '; the other validators finalise these heights' : ''}`
+        : `begin the journal anew and go on: the last-signed record stays, ${describeLastSignedSlot(step.recorded)}`
     case 'ask-others':
       return 'mark the home as restored, so that it signs nothing until it knows how far the chain is'
     case 'go-first':

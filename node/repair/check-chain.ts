@@ -12,6 +12,7 @@ import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
   type Amended,
   amendmentsIn,
+  areElectionListsEvicted,
   type Block,
   blockId,
   decodeBlock,
@@ -19,11 +20,10 @@ import {
   type Genesis,
   genesisAt,
   genesisState,
-  isEvicted,
   listElectionBriefs,
   listInnerBallotIds,
-  loadLists,
-  loadLiveState,
+  loadElectionLists,
+  loadStateWithoutEndedLists,
   type StartCacheItem,
   type State,
   setEnds,
@@ -37,7 +37,7 @@ import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-im
 import { matchesTransactionsRoot } from '../chain/chain.ts'
 import { NodeError } from '../error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
-import { type ComparedHistory, coversLists } from './verified-history.ts'
+import { type ComparedHistory, isElectionInHistory } from './verified-history.ts'
 
 /** Is called after each checked block. */
 export type OnHeight = (height: number, total: number) => void
@@ -70,7 +70,7 @@ export function findDamageMessage(error: unknown): string | undefined {
 type TryCheck = <T>(check: () => Promise<T>) => Promise<T | undefined>
 
 /** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
-export async function checkChain(
+export async function checkStoredChain(
   store: ChainStore,
   trust: TrustRoot,
   onHeight?: OnHeight,
@@ -91,9 +91,9 @@ export async function checkChain(
 
   const height = store.height()
   const sets = await tryCheck(async () => {
-    const stored = await loadStoredSets(store, trust)
+    const stored = await loadVerifiedValidatorSets(store, trust)
     if (stored === undefined)
-      throw createDamageError('its blocks do not announce the validators that its state names')
+      throw createDatabaseDamageError('its blocks do not announce the validators that its state names')
     return stored
   })
 
@@ -107,7 +107,7 @@ export async function checkChain(
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
   for (let current = from; current <= height; current++) {
     const expectedParent: Uint8Array | undefined = parent
-    const header = (await tryCheck(() => loadWholeBlock(store, current)))?.header
+    const header = (await tryCheck(() => loadCheckedBlock(store, current)))?.header
     parent = header && blockId(header)
     if (header !== undefined) {
       await tryCheck(async () => {
@@ -115,7 +115,7 @@ export async function checkChain(
           header.height !== current ||
           (expectedParent !== undefined && !equalBytes(header.parent, expectedParent))
         )
-          throw createDamageError(`block ${current} does not follow block ${current - 1}`)
+          throw createDatabaseDamageError(`block ${current} does not follow block ${current - 1}`)
       })
       await checkCertificateAndIndexes(store, current, sets?.rules, tryCheck)
     }
@@ -123,31 +123,31 @@ export async function checkChain(
   }
 
   const state = await tryCheck(() => loading)
-  if (state !== undefined) await checkEndedLists(store, state, history?.unchanged, tryCheck)
+  if (state !== undefined) await checkEndedElectionLists(store, state, history?.unchanged, tryCheck)
   return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
 }
 
 /** Checks the lists of ended elections one after the other, so that only one is in memory. */
-async function checkEndedLists(
+async function checkEndedElectionLists(
   store: ChainStore,
   state: State,
   unchanged: ComparedHistory['unchanged'],
   tryCheck: TryCheck,
 ): Promise<void> {
   for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
-    if (coversLists(unchanged, index) || !isEvicted(state, uuid)) continue
+    if (isElectionInHistory(unchanged, index) || !areElectionListsEvicted(state, uuid)) continue
     await tryCheck(async () => {
-      const lists = await loadLists(state, uuid, (range) => store.stateEntries(range))
-      if (!lists.ok) throw createDamageError(`the stored state: ${lists.error.detail}`)
+      const lists = await loadElectionLists(state, uuid, (range) => store.stateEntries(range))
+      if (!lists.ok) throw createDatabaseDamageError(`the stored state: ${lists.error.detail}`)
     })
   }
 }
 
-async function loadWholeBlock(store: ChainStore, height: number): Promise<Block> {
+async function loadCheckedBlock(store: ChainStore, height: number): Promise<Block> {
   const stored = await store.loadBlock(height)
   const block = stored === undefined ? undefined : decodeBlock(stored.block)
   if (block === undefined || !block.ok || !matchesTransactionsRoot(block.value))
-    throw createDamageError(`block ${height} cannot be read`)
+    throw createDatabaseDamageError(`block ${height} cannot be read`)
   return block.value
 }
 
@@ -159,7 +159,7 @@ async function checkCertificateAndIndexes(
 ): Promise<void> {
   const stored = await store.loadBlock(height)
   await tryCheck(async () => {
-    // Skip the signature check if the validator sets could not be loaded. `checkChain` has already reported
+    // Skip the signature check if the validator sets could not be loaded. `checkStoredChain` has already reported
     // that fault.
     if (stored === undefined || (rules !== undefined && !verifyCertifiedBlock(stored, rules).ok))
       throw createUnsignedBlockError(height)
@@ -167,7 +167,7 @@ async function checkCertificateAndIndexes(
 
   const block = stored && decodeWholeBlock(stored.block)
   await tryCheck(async () => {
-    if (!block?.ok) throw createDamageError(`block ${height} cannot be read`)
+    if (!block?.ok) throw createDatabaseDamageError(`block ${height} cannot be read`)
   })
   if (!block?.ok) return
 
@@ -177,15 +177,17 @@ async function checkCertificateAndIndexes(
     ...listInnerBallotIds(transactions),
   ])
     await tryCheck(async () => {
-      const locations = await store.findLocations(hash)
+      const locations = await store.findTransactionLocations(hash)
       if (!locations.some((location) => location.height === height && location.index === index))
-        throw createDamageError(`the index does not have transaction ${toHex(hash)} of block ${height}`)
+        throw createDatabaseDamageError(
+          `the index does not have transaction ${toHex(hash)} of block ${height}`,
+        )
     })
 
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
     await tryCheck(async () => {
       if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
-        throw createDamageError(`the index of elections does not have block ${height}`)
+        throw createDatabaseDamageError(`the index of elections does not have block ${height}`)
     })
 }
 
@@ -195,24 +197,24 @@ export async function loadCheckedState(
   { genesis, networkId }: TrustRoot,
   cache?: readonly StartCacheItem[],
 ): Promise<State> {
-  const state = await loadLiveState(
+  const state = await loadStateWithoutEndedLists(
     genesis,
     networkId,
     (range) => store.stateEntries(range),
     undefined,
     cache,
   )
-  if (!state.ok) throw createDamageError(`the stored state: ${state.error.detail}`)
+  if (!state.ok) throw createDatabaseDamageError(`the stored state: ${state.error.detail}`)
 
   const height = store.height()
-  const header = height === 0 ? undefined : (await loadWholeBlock(store, height)).header
+  const header = height === 0 ? undefined : (await loadCheckedBlock(store, height)).header
   if (
     state.value.head.height !== height ||
     !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
   )
-    throw createDamageError(`the stored state is not that of block ${height}`)
+    throw createDatabaseDamageError(`the stored state is not that of block ${height}`)
   if (header !== undefined && !equalBytes(header.stateRoot, stateRoot(state.value)))
-    throw createDamageError(`the stored state has not the root of block ${height}`)
+    throw createDatabaseDamageError(`the stored state has not the root of block ${height}`)
   return state.value
 }
 
@@ -222,12 +224,12 @@ export async function loadCheckedState(
  */
 const PREFIX = 'the database does not add up: '
 
-function createDamageError(what: string): NodeError {
+function createDatabaseDamageError(what: string): NodeError {
   return new NodeError('storage-damaged', `${PREFIX}${what}`)
 }
 
 function createUnsignedBlockError(height: number): NodeError {
-  return createDamageError(`no quorum signed block ${height} as it is stored`)
+  return createDatabaseDamageError(`no quorum signed block ${height} as it is stored`)
 }
 
 export interface StoredSets {
@@ -240,7 +242,7 @@ export interface StoredSets {
  * the blocks: the last block that each set signed must have a valid certificate and must announce the next
  * set. Returns undefined if the check fails.
  */
-async function loadStoredSets(
+async function loadVerifiedValidatorSets(
   store: ChainStore,
   { genesis, networkId }: TrustRoot,
 ): Promise<StoredSets | undefined> {
@@ -251,7 +253,10 @@ async function loadStoredSets(
   const genesisOf = (height: number): Genesis => genesisAt(amended, height)
   const rules: BlockImportOptions = {
     networkId,
-    validatorSets: { at: (height) => ({ keys: validatorKeysOf(genesisOf(height)) }), isCertain: () => true },
+    validatorSets: {
+      at: (height) => ({ keys: validatorKeysOf(genesisOf(height)) }),
+      isSettledAt: () => true,
+    },
   }
 
   for (const height of setEnds(amended, 1, store.height(), amendments.value.length)) {

@@ -17,10 +17,10 @@ import {
 import { openStoredChain } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
-import { type CheckedChain, checkChain, findDamageMessage, type OnHeight } from './check-chain.ts'
+import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
-import { deriveLastSigned, type Signatory, slotText } from './signed-slots.ts'
-import { compareHistory } from './verified-history.ts'
+import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from './signed-slots.ts'
+import { hashAndCompareChainHistory } from './verified-history.ts'
 
 export type DatabaseCondition =
   /** `height` is 0 if the database has no block yet. */
@@ -96,8 +96,8 @@ export async function checkDatabase(
     database = opened
 
     const store = await openStoredChain(database, trust.networkId)
-    const compare = since && ((state: State) => compareHistory(opened, state, since.verified))
-    return { ...(await checkChain(store, trust, onHeight, compare, since?.cache)), store, close }
+    const compare = since && ((state: State) => hashAndCompareChainHistory(opened, state, since.verified))
+    return { ...(await checkStoredChain(store, trust, onHeight, compare, since?.cache)), store, close }
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
     const what = isForeign ? 'it names another network than the genesis file' : findDamageMessage(error)
@@ -108,13 +108,16 @@ export async function checkDatabase(
   }
 }
 
-export function databaseCondition({ height, faults, count }: CheckedChain): DatabaseCondition {
+export function toDatabaseCondition({ height, faults, count }: CheckedChain): DatabaseCondition {
   if (count === 0) return { is: 'sound', height }
   const more = count > 1 ? ` (and ${count - 1} more)` : ''
   return { is: 'damaged', what: `${faults[0]}${more}` }
 }
 
-export async function checkGuards(paths: DataPaths, signatory: Signatory): Promise<GuardConditions> {
+export async function checkDoubleSignGuards(
+  paths: DataPaths,
+  signatory: Signatory,
+): Promise<GuardConditions> {
   return {
     journal: await checkWal(paths.journal, signatory),
     lastSigned: await checkLastSigned(paths.lastSigned),
@@ -122,7 +125,7 @@ export async function checkGuards(paths: DataPaths, signatory: Signatory): Promi
 }
 
 function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
-  return catchDamage<WalCondition>(
+  return catchStorageDamage<WalCondition>(
     async () => {
       const content = await readWal(path)
       if (content === undefined) return { is: 'missing' }
@@ -135,7 +138,7 @@ function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
 
       const { height } = content
       if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
-      const implies = deriveLastSigned(content, signatory)
+      const implies = deriveLastSignedFromWal(content, signatory)
       return implies === undefined && height > 0
         ? { is: 'damaged', what: 'it has a record that no node writes', height }
         : { is: 'sound', height, implies }
@@ -145,7 +148,7 @@ function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
 }
 
 function checkLastSigned(path: string): Promise<LastSignedCondition> {
-  return catchDamage<LastSignedCondition>(
+  return catchStorageDamage<LastSignedCondition>(
     async () => {
       const content = await readLastSigned(path)
       return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
@@ -154,7 +157,7 @@ function checkLastSigned(path: string): Promise<LastSignedCondition> {
   )
 }
 
-async function catchDamage<T>(check: () => Promise<T>, onDamage: (what: string) => T): Promise<T> {
+async function catchStorageDamage<T>(check: () => Promise<T>, onDamage: (what: string) => T): Promise<T> {
   try {
     return await check()
   } catch (error) {
@@ -172,34 +175,38 @@ export async function isEmptyDirectory(path: string): Promise<boolean> {
   return names.length === 0
 }
 
-export function conditionsText({
+export function describeDataConditions({
   faults,
   database,
   guards,
   isRestored,
   isKeyInUse,
 }: DataConditions): readonly string[] {
-  const lines = [...faults.map(({ what }) => what), `database: ${databaseText(database)}`]
+  const lines = [...faults.map(({ what }) => what), `database: ${describeDatabaseCondition(database)}`]
   if (isKeyInUse) lines.push('its key has signed something that this home does not know')
   if (isRestored) return [...lines, 'restored from a backup: it does not know what it signed last']
   if (guards === undefined) return lines
   const { journal, lastSigned } = guards
-  return [...lines, `journal: ${walText(journal)}`, `last-signed record: ${lastSignedText(lastSigned)}`]
+  return [
+    ...lines,
+    `journal: ${describeWalCondition(journal)}`,
+    `last-signed record: ${describeLastSignedCondition(lastSigned)}`,
+  ]
 }
 
-function databaseText(database: DatabaseCondition): string {
+function describeDatabaseCondition(database: DatabaseCondition): string {
   if (database.is === 'unchecked') return 'not checked, because that needs the genesis file'
   if (database.is === 'damaged') return `damaged: ${database.what}`
   return database.height === 0 ? 'empty' : `sound, a complete chain of height ${database.height}`
 }
 
-function walText(journal: WalCondition): string {
+function describeWalCondition(journal: WalCondition): string {
   const height = 'height' in journal && journal.height !== undefined ? `, of height ${journal.height}` : ''
   return journal.is === 'damaged' ? `damaged${height}: ${journal.what}` : `${journal.is}${height}`
 }
 
-function lastSignedText(record: LastSignedCondition): string {
+function describeLastSignedCondition(record: LastSignedCondition): string {
   if (record.is === 'missing') return 'missing'
   if (record.is === 'damaged') return `damaged: ${record.what}`
-  return `sound, ${record.recorded === undefined ? 'nothing was signed' : slotText(record.recorded)}`
+  return `sound, ${record.recorded === undefined ? 'nothing was signed' : describeLastSignedSlot(record.recorded)}`
 }

@@ -8,33 +8,33 @@ import { readdir, readFile } from 'node:fs/promises'
 import { basename, join, relative, resolve } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
 import { assert, toHex, unicodeText } from '../../core/base/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
-import { isInside } from '../backup/manifest.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { isAllowedBackupPath } from '../backup/manifest.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
 import { checkpointPath, loadTrustRoot } from '../home/checkpoint.ts'
 import {
-  askOnlyOnce,
   cardPath,
   dataPaths,
-  exists,
   genesisPath,
   homeKeyFiles,
+  memoizePassphraseProvider,
+  parseGenesisOrThrow,
+  pathExists,
   peerIdPath,
-  readAnyHome,
+  readHomeWithOptionalGenesis,
   readSettings,
-  requireGenesis,
   requireNotBackup,
   settingsPath,
 } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
-import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
-import { FORGOTTEN_FOLDER, loadForgettingRecord } from '../home/trustee-forgotten.ts'
+import { isPermanentTrusteeFile, openDecryptionRecords } from '../home/trustee-decryptions.ts'
+import { FORGOTTEN_FOLDER, loadKeyForgettingRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
 import { findDamageMessage } from './check-chain.ts'
 import {
   type CheckedKeys,
-  checkKeys,
+  checkHomeKeys,
   type FileDamage,
   type KeyCheckOptions,
   type KeyClaims,
@@ -69,9 +69,12 @@ const REFUSALS: readonly NodeErrorCode[] = [
 type TryRead = <T>(path: string, read: () => Promise<T>) => Promise<T | undefined>
 
 /** Checks a home's files, and returns their faults. Rejects if the directory is no home, or is unreadable. */
-export async function checkFiles(directory: string, options: FileCheckOptions = {}): Promise<CheckedFiles> {
+export async function inspectHomeFiles(
+  directory: string,
+  options: FileCheckOptions = {},
+): Promise<CheckedFiles> {
   await requireNotBackup(directory)
-  if (!(await exists(join(directory, 'keys')))) await readAnyHome(directory)
+  if (!(await pathExists(join(directory, 'keys')))) await readHomeWithOptionalGenesis(directory)
 
   const faults: FileDamage[] = []
   const tryRead: TryRead = (path, read) =>
@@ -86,25 +89,25 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
   const settings = await tryRead(settingsPath(directory), () => readSettings(directory))
   const network = await tryRead(genesisPath(directory), () => loadGenesis(directory))
   // With sound settings and genesis, only the peer id can make this reader fail.
-  if (faults.length === 0) await tryRead(peerIdPath(directory), () => readAnyHome(directory))
+  if (faults.length === 0) await tryRead(peerIdPath(directory), () => readHomeWithOptionalGenesis(directory))
 
   const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
-  const card = await tryRead(cardPath(directory), () => loadCardClaims(directory))
-  const claims = { ...inferClaimsWithoutCard(peerId, network), ...card }
-  const keys = await checkKeys(directory, claims, {
+  const card = await tryRead(cardPath(directory), () => loadKeyClaimsFromCard(directory))
+  const claims = { ...inferKeyClaimsWithoutCard(peerId, network), ...card }
+  const keys = await checkHomeKeys(directory, claims, {
     ...options,
-    ask: options.ask && askOnlyOnce(options.ask),
+    ask: options.ask && memoizePassphraseProvider(options.ask),
   })
   faults.push(...keys.faults)
   if (peerId && keys.peerId !== peerId)
     faults.push({ path: 'peer-id', kind: 'file', what: `${peerIdPath(directory)} is not ${keys.peerId}` })
 
-  if (settings !== undefined) await checkToken(directory, settings, tryRead)
+  if (settings !== undefined) await checkHttpTokenFile(directory, settings, tryRead)
   faults.push(...(await checkTrusteeRecords(directory)))
   const compared = await findDamageAgainstBackup(options.original ?? directory)
   faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
 
-  const hasValidatorKey = await exists(homeKeyFiles(directory).validator.path)
+  const hasValidatorKey = await pathExists(homeKeyFiles(directory).validator.path)
   const trust = network && (await tryRead(checkpointPath(directory), () => loadTrustRoot(directory, network)))
   const checkpointFault = network && trust === undefined && hasValidatorKey ? faults.pop() : undefined
 
@@ -115,19 +118,19 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
 }
 
 async function readIfExists(path: string): Promise<Uint8Array | undefined> {
-  return (await exists(path)) ? new Uint8Array(await readFile(path)) : undefined
+  return (await pathExists(path)) ? new Uint8Array(await readFile(path)) : undefined
 }
 
 /** Reads the genesis file. Returns undefined if the home has no network yet. */
 async function loadGenesis(directory: string): Promise<TrustRoot | undefined> {
   const path = genesisPath(directory)
   const file = await readIfExists(path)
-  if (file !== undefined) return requireGenesis(file, path)
-  if (await exists(dataPaths(directory).database)) throw new NodeError('home-missing', path)
+  if (file !== undefined) return parseGenesisOrThrow(file, path)
+  if (await pathExists(dataPaths(directory).database)) throw new NodeError('home-missing', path)
   return undefined
 }
 
-async function loadCardClaims(directory: string): Promise<Partial<KeyClaims>> {
+async function loadKeyClaimsFromCard(directory: string): Promise<Partial<KeyClaims>> {
   const bytes = await readIfExists(cardPath(directory))
   if (bytes === undefined) return {}
 
@@ -140,14 +143,14 @@ async function loadCardClaims(directory: string): Promise<Partial<KeyClaims>> {
   const [address] = addresses
   assert(address !== undefined, "a validator's card has an address")
   return {
-    network: { name: peerAt(address), file, isSigned: true },
+    network: { name: requirePeerIdInAddress(address), file, isSigned: true },
     validator: { name: publicKey, file, isSigned: true },
     trusteeSeed: { name: trustee, file, isSigned: true },
   }
 }
 
 /** Returns what the peer id and the genesis file say about the keys of a home without a validator's card. */
-function inferClaimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
+function inferKeyClaimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
   const seat = network?.genesis.validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${peerId}`))
   return {
     network: peerId ? { name: peerId, file: 'peer-id', isSigned: false } : undefined,
@@ -157,17 +160,21 @@ function inferClaimsWithoutCard(peerId: string | undefined, network: TrustRoot |
 }
 
 /** Checks the token file if it lies in the home. `psephos config check` finds wrong permissions. */
-async function checkToken(directory: string, settings: NodeSettings, tryRead: TryRead): Promise<void> {
+async function checkHttpTokenFile(
+  directory: string,
+  settings: NodeSettings,
+  tryRead: TryRead,
+): Promise<void> {
   const path = resolve(directory, settings.httpTokenFile ?? '')
-  if (!isInside(relative(directory, path))) return
+  if (!isAllowedBackupPath(relative(directory, path))) return
   await tryRead(path, () => readHttpToken({ directory, settings })).catch((error: unknown) => {
     if (!(error instanceof NodeError && error.code === 'key-exposed')) throw error
   })
 }
 
 async function checkTrusteeRecords(directory: string): Promise<readonly FileDamage[]> {
-  const [folder, decryptions] = [join(directory, 'trustee'), openDecryptions(directory)]
-  const names = (await exists(folder)) ? await readdir(folder, { recursive: true }) : []
+  const [folder, decryptions] = [join(directory, 'trustee'), openDecryptionRecords(directory)]
+  const names = (await pathExists(folder)) ? await readdir(folder, { recursive: true }) : []
   const paths = names.map((name) => `trustee/${name}`).sort()
 
   const faults: FileDamage[] = []
@@ -175,12 +182,12 @@ async function checkTrusteeRecords(directory: string): Promise<readonly FileDama
     try {
       const isForgetting = path.startsWith(FORGOTTEN_FOLDER) && /\/\d+-\d+\.json$/.test(path)
       await (isForgetting
-        ? loadForgettingRecord(directory, basename(path, '.json'))
-        : decryptions.check(path))
+        ? loadKeyForgettingRecord(directory, basename(path, '.json'))
+        : decryptions.requireUndamagedFile(path))
     } catch (error) {
       if (findDamageMessage(error) === undefined) throw error
       const what = `${join(directory, path)} is damaged or of a later release`
-      faults.push({ path, kind: isLastingRecord(path) ? 'trustee-record' : 'trustee-note', what })
+      faults.push({ path, kind: isPermanentTrusteeFile(path) ? 'trustee-record' : 'trustee-note', what })
     }
   return faults
 }

@@ -2,23 +2,23 @@
  * The one check of a home, behind `backup`, `restore`, `repair`, `db check` and `doctor`. It reads the files,
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
-import { lastValidatorChangeOf, type TrustRoot, trustedStart } from '../../client/index.ts'
+import { checkpointHeadOrGenesis, lastValidatorChangeOf, type TrustRoot } from '../../client/index.ts'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
-import { usableAddresses } from '../../network/multiaddrs.ts'
-import { dataPaths, exists, genesisPath } from '../home/home.ts'
+import { selectDialableAddresses } from '../../network/multiaddrs.ts'
+import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
 import type { OnHeight } from './check-chain.ts'
 import {
   type CheckedDatabase,
   checkDatabase,
-  checkGuards,
+  checkDoubleSignGuards,
   type DataConditions,
-  databaseCondition,
   NO_DATABASE,
+  toDatabaseCondition,
 } from './check-data.ts'
-import { type CheckedFiles, checkFiles, type FileCheckOptions } from './check-files.ts'
+import { type CheckedFiles, type FileCheckOptions, inspectHomeFiles } from './check-files.ts'
 import type { FileDamage } from './check-keys.ts'
-import { isRestored } from './restored-home.ts'
+import { isHomeMarkedRestored } from './restored-home.ts'
 import type { Signatory } from './signed-slots.ts'
 
 export interface HomeCheckOptions extends FileCheckOptions {
@@ -49,7 +49,7 @@ export interface CheckedHome {
 
 /** Checks a home. Rejects if it cannot be read, or if a daemon has its database open. */
 export async function checkHome(directory: string, options: HomeCheckOptions = {}): Promise<CheckedHome> {
-  const files = await checkFiles(directory, options)
+  const files = await inspectHomeFiles(directory, options)
   const { trust } = files
   const paths = dataPaths(directory)
   const chain = trust
@@ -57,14 +57,14 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
     : NO_DATABASE
 
   try {
-    const isUnchecked = trust === undefined && (await exists(paths.database))
-    const signatory = trust && files.hasValidatorKey ? signatoryOf(trust, files, chain) : undefined
+    const isUnchecked = trust === undefined && (await pathExists(paths.database))
+    const signatory = trust && files.hasValidatorKey ? buildWalReplayContext(trust, files, chain) : undefined
     const findings: DataConditions = {
       faults: [...files.faults, ...findDamageRevealedByChain(directory, files, chain)],
-      database: isUnchecked ? { is: 'unchecked' } : databaseCondition(chain),
-      guards: signatory && (await checkGuards(paths, signatory)),
-      isRestored: await isRestored(paths),
-      isKeyInUse: await exists(paths.keyInUse),
+      database: isUnchecked ? { is: 'unchecked' } : toDatabaseCondition(chain),
+      guards: signatory && (await checkDoubleSignGuards(paths, signatory)),
+      isRestored: await isHomeMarkedRestored(paths),
+      isKeyInUse: await pathExists(paths.keyInUse),
     }
     return { directory, files, chain, findings, members: findKnownValidators(files, chain) }
   } catch (error) {
@@ -74,7 +74,7 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
 }
 
 /** Lists the damage that makes a copy of a home worthless as a backup. A copy has no guards. */
-export function listDamageOfCopy({ findings: { faults, database } }: CheckedHome): readonly string[] {
+export function listBackupDamage({ findings: { faults, database } }: CheckedHome): readonly string[] {
   const ofFiles = faults.filter(({ kind }) => kind !== 'missing-key').map(({ what }) => what)
   return database.is === 'damaged' ? [...ofFiles, `data/chain: ${database.what}`] : ofFiles
 }
@@ -95,7 +95,7 @@ function findDamageRevealedByChain(
 }
 
 /** If the chain is not sound, the validators are assumed to be those in the genesis file. */
-function signatoryOf(
+function buildWalReplayContext(
   { genesis, networkId }: TrustRoot,
   files: CheckedFiles,
   chain: CheckedDatabase,
@@ -121,7 +121,7 @@ function findKnownValidators(
   const isCheckpointNewer =
     (lastValidatorChangeOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
   const keys = isCheckpointNewer
-    ? trustedStart(trust).validators
+    ? checkpointHeadOrGenesis(trust).validators
     : validators.map(({ publicKey }) => publicKey)
 
   const joining = chain.state === undefined ? [] : listJoiningValidators(chain.state)
@@ -137,7 +137,7 @@ function findKnownValidators(
     count: keys.length,
     isLone: keys.length === 1 && keys.every(isOwn),
     isJoinDecided: joining.length > 0,
-    addresses: addressLists.flatMap(usableAddresses),
+    addresses: addressLists.flatMap(selectDialableAddresses),
   }
 }
 

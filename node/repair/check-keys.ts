@@ -9,12 +9,12 @@ import { derivePeerName } from '../../network/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
-import { asCaller } from '../home/owner.ts'
-import { type NodeKeys, openKey, type PassphraseProvider } from '../keys/keys.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { decodeOrDecryptKeyFile, type NodeKeys, type PassphraseProvider } from '../keys/keys.ts'
 import { isKeystore } from '../keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
-import { splitTrusteeKeys } from '../keys/trustee-months.ts'
-import { trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { decodeSeedAndMonthKey } from '../keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import { findDamageMessage } from './check-chain.ts'
 
 /**
@@ -60,11 +60,11 @@ export interface CheckedKeys {
 const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => string>> = {
   network: derivePeerName,
   validator: (secret) => toHex(publicKeyOf(secret)),
-  trusteeSeed: (secret) => toHex(trusteePublicKey(splitTrusteeKeys(secret).seed)),
+  trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeSeedAndMonthKey(secret).seed)),
 }
 
 /** Checks the keys. Fails with `passphrase-wrong` if the passphrase opens none of them. */
-export async function checkKeys(
+export async function checkHomeKeys(
   directory: string,
   claims: KeyClaims,
   options: KeyCheckOptions,
@@ -76,7 +76,9 @@ export async function checkKeys(
   for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {
     const [path, claim] = [relative(directory, file.path), claims[role]]
     const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
-    const key = await asCaller(source, () => inspectKey({ ...file, path: source }, options.ask))
+    const key = await runAsRootIfPathNamed(source, () =>
+      inspectKeyFile({ ...file, path: source }, options.ask),
+    )
     conditions.push(key)
 
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
@@ -111,14 +113,17 @@ type KeyCondition =
   | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
   | { readonly is: 'damaged' | 'refused'; readonly what: string }
 
-async function inspectKey(
+async function inspectKeyFile(
   { path, purpose }: KeyFile,
   ask: PassphraseProvider | undefined,
 ): Promise<KeyCondition> {
   try {
     const file = await systemFiles.read(path, MAX_KEY_FILE_BYTES)
     if (file === undefined) return { is: 'missing' }
-    return { is: isKeystore(file) ? 'opened' : 'plain', secret: await openKey(path, file, purpose, ask) }
+    return {
+      is: isKeystore(file) ? 'opened' : 'plain',
+      secret: await decodeOrDecryptKeyFile(path, file, purpose, ask),
+    }
   } catch (error) {
     const code = error instanceof NodeError ? error.code : undefined
     if (code === 'passphrase-missing') return { is: 'locked' }

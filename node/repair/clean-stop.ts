@@ -34,12 +34,12 @@ export interface CleanStop {
 const STOP = z.object({ height: z.number(), copies: z.record(z.string(), z.number()) })
 
 /** Loads the record. A damaged one counts as missing. */
-export async function loadCleanStop(path: string, files: DurableFiles): Promise<CleanStop | undefined> {
+export async function loadCleanStopRecord(path: string, files: DurableFiles): Promise<CleanStop | undefined> {
   const bytes = await files.read(path, MAX_MARK_BYTES).catch(() => undefined)
   return bytes && STOP.safeParse(fromJson(bytes)).data
 }
 
 /** Saves the record. If the disk refuses it, the next start is treated as one after a crash. */
-export function saveCleanStop(path: string, stop: CleanStop, files: DurableFiles): Promise<void> {
+export function saveCleanStopRecord(path: string, stop: CleanStop, files: DurableFiles): Promise<void> {
   return files.replace(path, utf8(`${JSON.stringify(stop)}\n`)).catch(() => undefined)
 }

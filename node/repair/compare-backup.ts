@@ -7,47 +7,54 @@ import { readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
-import { type BackupManifest, hashIn, loadManifest } from '../backup/manifest.ts'
-import { exists } from '../home/home.ts'
-import { loadNote } from '../home/notes.ts'
-import { asCaller } from '../home/owner.ts'
-import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
+import { type BackupManifest, findFileHashInManifest, loadBackupManifest } from '../backup/manifest.ts'
+import { pathExists } from '../home/home.ts'
+import { loadHomeNote } from '../home/notes.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { isPermanentTrusteeFile, openDecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { FileDamage } from './check-keys.ts'
 
 /** A copy's time is rounded to milliseconds. */
 const SAME_TIME_MS = 2
 
 /** Whether a backup has the same bytes in a file as the home. */
-export async function isAsInBackup(home: string, manifest: BackupManifest, path: string): Promise<boolean> {
-  const bytes = await asCaller(home, () => readFile(join(home, path))).catch(() => undefined)
-  return bytes !== undefined && toHex(sha256(bytes)) === hashIn(manifest, path)
+export async function isFileSameAsInBackup(
+  home: string,
+  manifest: BackupManifest,
+  path: string,
+): Promise<boolean> {
+  const bytes = await runAsRootIfPathNamed(home, () => readFile(join(home, path))).catch(() => undefined)
+  return bytes !== undefined && toHex(sha256(bytes)) === findFileHashInManifest(manifest, path)
 }
 
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
 export async function findDamageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
-  const good = (await loadNote(home, 'backup'))?.good
-  const manifest = good && (await loadManifest(good.place).catch(() => undefined))
+  const good = (await loadHomeNote(home, 'backup'))?.good
+  const manifest = good && (await loadBackupManifest(good.place).catch(() => undefined))
   if (good === undefined || manifest === undefined || Date.parse(manifest.madeAt) !== good.at) return []
 
   // A later mark as restored covers a missing record.
-  const restoredAt = await openDecryptions(home)
+  const restoredAt = await openDecryptionRecords(home)
     .loadRestoredAt()
     .catch(() => undefined)
   const isCovered = (restoredAt ?? 0) > good.at
 
   const faults: FileDamage[] = []
   for (const { path } of manifest.files) {
-    const isRecord = isLastingRecord(path)
+    const isRecord = isPermanentTrusteeFile(path)
     if (!isRecord && path !== 'node.yaml' && !path.startsWith('keys/')) continue
 
     const [file, kind] = [join(home, path), isRecord ? 'trustee-record' : 'file'] as const
-    if (!(await exists(file))) {
+    if (!(await pathExists(file))) {
       if (isRecord && !isCovered) faults.push({ path, kind, what: `${file} is missing` })
       continue
     }
 
     // Read the bytes before the time, because the running node may write the file in between.
-    if ((await isAsInBackup(home, manifest, path)) || !(await haveSameTime(file, join(good.place, path))))
+    if (
+      (await isFileSameAsInBackup(home, manifest, path)) ||
+      !(await haveSameModificationTime(file, join(good.place, path)))
+    )
       continue
     faults.push({
       path,
@@ -58,7 +65,7 @@ export async function findDamageAgainstBackup(home: string): Promise<readonly Fi
   return faults
 }
 
-async function haveSameTime(...files: readonly [string, string]): Promise<boolean> {
+async function haveSameModificationTime(...files: readonly [string, string]): Promise<boolean> {
   const [first, second] = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
   return (
     first !== undefined && second !== undefined && Math.abs(first.mtimeMs - second.mtimeMs) < SAME_TIME_MS

@@ -58,7 +58,7 @@ function consentTokenOf({ run, validators = [] }: ConsentWait): string {
 }
 
 /** Returns the name by which operators compare a block: its height, and the start of its id. */
-export function blockName(height: number, blockId: string): string {
+export function formatShortBlockName(height: number, blockId: string): string {
   return `${height}-${blockId.slice(0, 8)}`
 }
 
@@ -81,16 +81,16 @@ export class OperatorConsent {
   }
 
   /** Loads the wait of the running node, or the one that its last run did not end. */
-  async loadWait(): Promise<ConsentWait | undefined> {
+  async loadRequest(): Promise<ConsentWait | undefined> {
     const bytes = await this.#files.read(this.#paths.copyWait, MAX_MARK_BYTES)
     return bytes && WAIT.safeParse(fromJson(bytes)).data
   }
 
-  saveWait(wait: ConsentWait): Promise<void> {
+  saveRequest(wait: ConsentWait): Promise<void> {
     return this.#files.replace(this.#paths.copyWait, utf8(`${JSON.stringify(wait)}\n`))
   }
 
-  async endWait(): Promise<void> {
+  async removeRequestAndConsent(): Promise<void> {
     await this.#files.remove(this.#paths.copyWait)
     await this.#files.remove(this.#paths.consent)
   }

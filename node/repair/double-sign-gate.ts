@@ -29,24 +29,24 @@ import { assert, listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { computeHeartbeatMs, type Genesis } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddresses } from '../../network/multiaddrs.ts'
 import type { SigningSlot } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { slotOf } from '../consensus/consensus-message.ts'
+import { signingSlotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import { isVotingBarred } from '../consensus/wal-record.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import type { DecryptionRecords, MarkCause } from '../home/trustee-decryptions.ts'
-import { blockName, type ConsentWait, listLiveElections } from './consent.ts'
+import { type ConsentWait, formatShortBlockName, listLiveElections } from './consent.ts'
 import { MAX_NAMED_ELECTIONS, MAX_UNEXPLAINED_GROWTHS, PATIENCE_MS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
 import { COMMIT_STEP } from './signed-slots.ts'
-import { canOthersGoOn, SigningRecovery, startAfterBlock } from './signing-recovery.ts'
+import { canOthersFormQuorum, planVotingAfterBlock, SigningRecovery } from './signing-recovery.ts'
 
 interface Dependencies extends CommonDependencies {
   /** Without guards, the gate is always open. */
@@ -57,7 +57,11 @@ interface Dependencies extends CommonDependencies {
   readonly findRunning: ((addresses: readonly string[]) => Promise<string | undefined>) | undefined
   readonly consensus: Pick<
     ConsensusReactor,
-    'askForOwnVote' | 'checkOwnVote' | 'highestOwnVote' | 'leaveHeight' | 'resumeAfterUnlock'
+    | 'fetchOwnLastVoteFromPeer'
+    | 'checkVoteForTwin'
+    | 'highestOwnVote'
+    | 'abandonCurrentHeight'
+    | 'resumeAfterUnlock'
   >
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
@@ -103,8 +107,9 @@ export class DoubleSignGate {
     const { guards, copies, logger } = this.#dependencies
     if (guards === undefined) return
 
-    this.#wait = await guards.consent.loadWait()
-    if (this.copies().length > 0 || (copies.isLone && guards.isLocked)) await this.#checkForTwin(guards)
+    this.#wait = await guards.consent.loadRequest()
+    if (this.listLiveCopies().length > 0 || (copies.isOnlyValidator && guards.isLocked))
+      await this.#checkForTwin(guards)
 
     if (!guards.isLocked) return
     logger.warn('this home was restored: no vote until it knows the last block')
@@ -115,11 +120,13 @@ export class DoubleSignGate {
     const { findRunning, transport } = this.#dependencies
     const [validator] = this.#validators
     assert(validator !== undefined, 'a network has a validator')
-    const published = usableAddresses(validator.addresses)
-    const twin = await findRunning?.(published.filter((address) => peerAt(address) === transport.self))
+    const published = selectDialableAddresses(validator.addresses)
+    const twin = await findRunning?.(
+      published.filter((address) => requirePeerIdInAddress(address) === transport.self),
+    )
 
     if (twin === undefined) return
-    await guards.markKeyInUse()
+    await guards.markKeyUsedElsewhere()
     throw createKeyInUseError(`another process answers as this validator at ${twin}`)
   }
 
@@ -128,7 +135,7 @@ export class DoubleSignGate {
     await this.#mutex.waitForUnlock()
   }
 
-  copies(): readonly LiveCopy[] {
+  listLiveCopies(): readonly LiveCopy[] {
     return this.#dependencies.copies.list()
   }
 
@@ -138,33 +145,34 @@ export class DoubleSignGate {
   }
 
   /** Whether the peers must be polled even during a rest. */
-  get needsAnswers(): boolean {
-    return this.#dependencies.guards?.isLocked === true || !this.#isOpen || this.copies().length > 0
+  get needsPeerPolling(): boolean {
+    return this.#dependencies.guards?.isLocked === true || !this.#isOpen || this.listLiveCopies().length > 0
   }
 
   /** Whether the validator waits for something that `psephos repair --confirm-block` can replace. */
   get awaitsConsent(): boolean {
     const isShown = this.#run !== undefined && this.#wait?.height === this.#dependencies.chain.height()
-    return isShown && (this.#describeWaitForCopies() !== undefined || this.#isStalled)
+    return isShown && (this.#describeWaitForCopies() !== undefined || this.#isStalledWhileBarred)
   }
 
   /** Says why the validator has no vote, unless it only waits for its first peer. */
-  get waiting(): string | undefined {
+  get waitReason(): string | undefined {
     const { guards } = this.#dependencies
     const waitForCopies = this.#describeWaitForCopies()
     if (waitForCopies !== undefined) return waitForCopies
 
     if (guards?.isLocked !== true)
-      return this.#isStalled
+      return this.#isStalledWhileBarred
         ? 'this validator may have signed after its last block, and no block comes'
         : undefined
-    if (this.#standstill === undefined && this.copies().length === 0) return this.#recovery?.waiting
+    if (this.#standstill === undefined && this.listLiveCopies().length === 0)
+      return this.#recovery?.waitReason
     return 'this home was restored: it votes again in a moment, unless another machine signs with its key'
   }
 
   /** Says why the live copies cannot end the wait, if they cannot. */
   #describeWaitForCopies(): string | undefined {
-    if (this.#isOpen || this.copies().length === 0) return undefined
+    if (this.#isOpen || this.listLiveCopies().length === 0) return undefined
     const missing = this.#listUnconfirmedCopies()
       .filter(({ hasOtherChain, silentMs }) => hasOtherChain || silentMs >= PATIENCE_MS)
       .map(({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`)
@@ -172,85 +180,94 @@ export class DoubleSignGate {
     if (missing.length > 0)
       return `no vote until the live copy has confirmed that this disk is not an old one: ${listText(missing)}`
     if (this.#listUnconfirmedCopies().length > 0 || this.#recovery === undefined) return undefined
-    if (this.#lostUpTo !== undefined) return 'this validator has signed blocks that its live copy lacks'
-    return this.#haveAllLagged ? 'this validator may have signed blocks that its live copy lacks' : undefined
+    if (this.#highestMissingFinalHeight !== undefined)
+      return 'this validator has signed blocks that its live copy lacks'
+    return this.#haveAllCopiesLagged
+      ? 'this validator may have signed blocks that its live copy lacks'
+      : undefined
   }
 
   /** Rule 6. One of several validators first needs a peer, which may have later blocks. */
-  get #isStalled(): boolean {
+  get #isStalledWhileBarred(): boolean {
     const { guards, chain, clock, copies } = this.#dependencies
     const { validatorSets } = this.#options
     if (guards === undefined || !this.#isCaughtUp || !isVotingBarred(guards.wal, chain.height())) return false
-    if (validatorSets.selfAt(chain.height() + 1) === undefined) return false
-    if (copies.isLone ? guards.isLocked && this.copies().length > 0 : this.#firstAnswerAt > clock.monotonic())
+    if (validatorSets.ownSeatAt(chain.height() + 1) === undefined) return false
+    if (
+      copies.isOnlyValidator
+        ? guards.isLocked && this.listLiveCopies().length > 0
+        : this.#firstAnswerAt > clock.monotonic()
+    )
       return false
     // The others may need a few rounds to pass a silent height.
-    const { heartbeatMs, roundTimeoutMs } = validatorSets.genesis().parameters
+    const { heartbeatMs, roundTimeoutMs } = validatorSets.currentAmendedGenesis().parameters
     const usualMs = guards.isLocked ? 0 : heartbeatMs + this.#validators.length * roundTimeoutMs
-    return clock.monotonic() - chain.committedAt() >= usualMs + PATIENCE_MS
+    return clock.monotonic() - chain.lastCommittedAt() >= usualMs + PATIENCE_MS
   }
 
   /** Takes the word of `BlockSync` on whether the node has all blocks that it knows of. */
   setCaughtUp(isCaughtUp: boolean): void {
     this.#isCaughtUp = isCaughtUp
-    this.applyRules()
+    this.reevaluate()
   }
 
   /** Begins a recovery because of an unknown signature of this key. Returns false if it is too late. */
-  tryRecoverFrom(slot: SigningSlot): boolean {
+  tryRecoverFromUnknownVote(slot: SigningSlot): boolean {
     const { guards, logger } = this.#dependencies
     if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false
     logger.warn('this home is older than a signature of its key: it recovers as a restored one', { ...slot })
     this.#isOld = true
 
-    this.#lockGuards(guards)
-    this.#enqueue(() => this.#markRestored(guards, 'rolled-back'))
+    this.#lockGuardsAndBeginRecovery(guards)
+    this.#enqueue(() => this.#markHomeRestored(guards, 'rolled-back'))
     return true
   }
 
-  #lockGuards(guards: HomeGuards): void {
-    guards.lock()
+  #lockGuardsAndBeginRecovery(guards: HomeGuards): void {
+    guards.lockSigning()
     this.#isCleared = false
     this.#isMarking = true
     this.#beginRecovery(guards)
     this.#updateMayAct()
   }
 
-  async #markRestored(guards: HomeGuards, cause: MarkCause): Promise<void> {
+  async #markHomeRestored(guards: HomeGuards, cause: MarkCause): Promise<void> {
     // The trustee comes first, because a home with the other mark does not get here again.
     await this.#markTrusteeRestored(cause)
     await guards.markRestored()
-    await this.#dependencies.consensus.leaveHeight()
+    await this.#dependencies.consensus.abandonCurrentHeight()
     this.#isMarking = false
   }
 
   /** Asks a peer that has just named its head for all else that the rules need. */
-  async queryPeer(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
+  async queryPeerForOwnVotes(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
     const { consensus, copies, guards, clock } = this.#dependencies
     const isRecovering = guards !== undefined && !guards.hasSigned && this.#recovery !== undefined
-    if (!(await consensus.askForOwnVote(peer, signal, isRecovering && !this.#isCleared))) return
+    if (!(await consensus.fetchOwnLastVoteFromPeer(peer, signal, isRecovering && !this.#isCleared))) return
 
     if (head.height >= this.#silentHeight) this.#lowestHead = Math.min(head.height, this.#lowestHead)
     this.#firstAnswerAt = Math.min(clock.monotonic(), this.#firstAnswerAt)
     for (const validator of this.#validators)
-      if (isPeerOf(validator, peer)) this.#answered.add(validator.name)
+      if (isPeerOfValidator(validator, peer)) this.#answered.add(validator.name)
     copies.recordHead(peer, head)
 
-    if (guards?.isLocked && !copies.isLone && !this.#isMarking) await this.#recovery?.askHeight(peer, signal)
-    this.applyRules()
+    if (guards?.isLocked && !copies.isOnlyValidator && !this.#isMarking)
+      await this.#recovery?.fetchPeerHeight(peer, signal)
+    this.reevaluate()
   }
 
   /** Applies the rules again. After a commit, call it before consensus begins the next height. */
-  applyRules(): void {
+  reevaluate(): void {
     const { copies, guards, chain, onCopied } = this.#dependencies
     this.#updateMayAct()
 
     if (guards === undefined) return
-    if (!copies.isLone && this.#wait === undefined && !isVotingBarred(guards.wal, chain.height())) return
+    if (!copies.isOnlyValidator && this.#wait === undefined && !isVotingBarred(guards.wal, chain.height()))
+      return
 
     this.#enqueue(async () => {
-      if (await copies.compareHeads()) onCopied()
-      await this.#tryEndWait(guards)
+      if (await copies.compareHeadsWithOwnChain()) onCopied()
+      await this.#tryResumeSigning(guards)
     })
   }
 
@@ -270,8 +287,8 @@ export class DoubleSignGate {
     const { guards, copies, chain, clock } = this.#dependencies
     if (guards === undefined || guards.hasSigned) return true
     if (this.#isMarking) return false
-    if (copies.isLone) return this.#isCleared
-    if (guards.lastSigned.last() === undefined) return true
+    if (copies.isOnlyValidator) return this.#isCleared
+    if (guards.lastSigned.lastSlot() === undefined) return true
 
     const haveAllAnswered = this.#answered.size >= this.#validators.length - 1
     if (!haveAllAnswered && clock.monotonic() - this.#firstAnswerAt < START_WAIT_MS) return false
@@ -280,78 +297,80 @@ export class DoubleSignGate {
   }
 
   get #validators(): Genesis['validators'] {
-    return this.#options.validatorSets.genesis().validators
+    return this.#options.validatorSets.currentAmendedGenesis().validators
   }
 
   /** The last slots in which this key is known to have signed, by the peers and by the own record. */
   get #signedSlots(): readonly SigningSlot[] {
     const { consensus, guards } = this.#dependencies
     const heard = consensus.highestOwnVote()
-    const recorded = guards?.isLocked ? guards.recordedSlot : guards?.lastSigned.last()
-    return [heard && slotOf(heard), recorded].filter((slot) => slot !== undefined)
+    const recorded = guards?.isLocked ? guards.lastSignedSlotAtLock : guards?.lastSigned.lastSlot()
+    return [heard && signingSlotOf(heard), recorded].filter((slot) => slot !== undefined)
   }
 
   /** The last block that is known to have been final, if the chain lacks it. */
-  get #lostUpTo(): number | undefined {
+  get #highestMissingFinalHeight(): number | undefined {
     const { chain, copies } = this.#dependencies
     const finals = this.#signedSlots.map(({ height, round, step }) => {
-      if (copies.isLone) return step === COMMIT_STEP ? height : height - 1
+      if (copies.isOnlyValidator) return step === COMMIT_STEP ? height : height - 1
       return height - (round === MAX_ROUND ? 2 : 1)
     })
-    const upTo = Math.max(this.#recovery?.highest ?? 0, ...finals)
+    const upTo = Math.max(this.#recovery?.highestFinalHeight ?? 0, ...finals)
     return upTo > chain.height() ? upTo : undefined
   }
 
   #listUnconfirmedCopies(): readonly LiveCopy[] {
-    return this.copies().filter(({ height, isAhead }) => height === undefined || isAhead)
+    return this.listLiveCopies().filter(({ height, isAhead }) => height === undefined || isAhead)
   }
 
   #listLaggedCopies(): readonly string[] {
     const { copies } = this.#dependencies
-    return this.copies()
+    return this.listLiveCopies()
       .filter(({ peer, address }) => copies.hasLagged(peer) || this.#wait?.lagged?.includes(address))
       .map(({ address }) => address)
   }
 
-  get #haveAllLagged(): boolean {
-    return this.copies().length > 0 && this.#listLaggedCopies().length === this.copies().length
+  get #haveAllCopiesLagged(): boolean {
+    return (
+      this.listLiveCopies().length > 0 && this.#listLaggedCopies().length === this.listLiveCopies().length
+    )
   }
 
   /** Ends the wait of a start or a recovery, if the rules allow it. */
-  async #tryEndWait(guards: HomeGuards): Promise<void> {
+  async #tryResumeSigning(guards: HomeGuards): Promise<void> {
     const { copies, chain } = this.#dependencies
     if (this.#isMarking) return
 
-    const awaitsCopies = copies.isLone && !this.#isOpen
-    const hasConsent = await this.#readConsent(guards, awaitsCopies)
+    const awaitsCopies = copies.isOnlyValidator && !this.#isOpen
+    const hasConsent = await this.#pollOperatorConsent(guards, awaitsCopies)
     if (hasConsent) await this.#markTrusteeRestored(awaitsCopies ? 'without-copy' : 'restored')
-    if (awaitsCopies && !(await this.#acceptCopies(guards, hasConsent))) return
+    if (awaitsCopies && !(await this.#tryEndWaitForLiveCopies(guards, hasConsent))) return
 
     // The new recovery has no answers yet. Those of validators that make no blocks would only bar it again.
     if (hasConsent && !guards.isLocked && isVotingBarred(guards.wal, chain.height())) {
-      this.#lockGuards(guards)
-      await this.#markRestored(guards, 'restored')
+      this.#lockGuardsAndBeginRecovery(guards)
+      await this.#markHomeRestored(guards, 'restored')
     }
 
     if (this.#isMarking) return
     if (guards.isLocked) {
-      const start = this.#findStart(hasConsent)
+      const start = this.#findVotingStart(hasConsent)
       if (start === undefined) return
       await this.#unlockGuards(guards, start)
-    } else if (!awaitsCopies && this.#isStalled) return
+    } else if (!awaitsCopies && this.#isStalledWhileBarred) return
 
-    this.#isCleared ||= copies.isLone || (hasConsent && this.#silentHeight === 0)
-    if (this.#wait !== undefined) await guards.consent.endWait()
+    this.#isCleared ||= copies.isOnlyValidator || (hasConsent && this.#silentHeight === 0)
+    if (this.#wait !== undefined) await guards.consent.removeRequestAndConsent()
     this.#wait = undefined
   }
 
   /** Rule 3: returns whether the node has all that its copies can give. */
-  async #acceptCopies(guards: HomeGuards, hasConsent: boolean): Promise<boolean> {
+  async #tryEndWaitForLiveCopies(guards: HomeGuards, hasConsent: boolean): Promise<boolean> {
     // A consent gives up no block that a copy offers.
     const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
       !hasConsent || (isAhead && silentMs < PATIENCE_MS)
     if (!this.#isCaughtUp || this.#listUnconfirmedCopies().some(isAwaited)) return false
-    if (!this.#haveAllLagged || hasConsent) return true
+    if (!this.#haveAllCopiesLagged || hasConsent) return true
     if (guards.isLocked) return false
 
     this.#dependencies.logger.warn('the live copy was behind this disk: the trustee asks before it decrypts')
@@ -360,19 +379,22 @@ export class DoubleSignGate {
   }
 
   /** Returns the start that the other validators or the copies prove, or else the one after a consent. */
-  #findStart(hasConsent: boolean): VotingStart | undefined {
-    const resumed = startAfterBlock(this.#dependencies.chain.height(), this.#signedSlots)
-    const isProvedByCopies = this.copies().length > 0 && this.#lostUpTo === undefined
-    const proved = isProvedByCopies ? resumed : this.#recovery?.findStart(this.#signedSlots)
+  #findVotingStart(hasConsent: boolean): VotingStart | undefined {
+    const resumed = planVotingAfterBlock(this.#dependencies.chain.height(), this.#signedSlots)
+    const isProvedByCopies = this.listLiveCopies().length > 0 && this.#highestMissingFinalHeight === undefined
+    const proved = isProvedByCopies ? resumed : this.#recovery?.findVotingStart(this.#signedSlots)
     if (hasConsent) return proved ?? resumed
-    return proved && (canOthersGoOn(this.#validators.length) || this.#checkStandstill()) ? proved : undefined
+    return proved && (canOthersFormQuorum(this.#validators.length) || this.#checkChainStandstill())
+      ? proved
+      : undefined
   }
 
   /** Returns whether the operator has confirmed the last block, and the peers were polled again since then. */
-  async #readConsent(guards: HomeGuards, awaitsCopies: boolean): Promise<boolean> {
+  async #pollOperatorConsent(guards: HomeGuards, awaitsCopies: boolean): Promise<boolean> {
     const { clock, chain } = this.#dependencies
-    const hasCopies = awaitsCopies && (this.copies().length > 0 || this.#wait !== undefined)
-    const wait = hasCopies || this.#isStalled ? await this.#updateWait(guards) : undefined
+    const hasCopies = awaitsCopies && (this.listLiveCopies().length > 0 || this.#wait !== undefined)
+    const wait =
+      hasCopies || this.#isStalledWhileBarred ? await this.#updateConsentRequest(guards) : undefined
     const isGiven =
       wait !== undefined && (await guards.consent.isGiven(wait)) && wait.height === chain.height()
 
@@ -381,50 +403,54 @@ export class DoubleSignGate {
   }
 
   /** Keeps the wait on disk up to date, and returns it. */
-  async #updateWait({ consent }: HomeGuards): Promise<ConsentWait> {
+  async #updateConsentRequest({ consent }: HomeGuards): Promise<ConsentWait> {
     const { chain, clock, random, logger } = this.#dependencies
-    const copyAddresses = this.copies().map(({ address }) => address)
+    const copyAddresses = this.listLiveCopies().map(({ address }) => address)
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
     if (this.#wait?.copies.some((address) => !copyAddresses.includes(address)))
       await this.#markTrusteeRestored('without-copy')
 
     const { height, time, id } = chain.state().head
-    const block = blockName(height, toHex(id))
-    const self = this.#options.validatorSets.selfAt(height + 1)?.index
+    const block = formatShortBlockName(height, toHex(id))
+    const self = this.#options.validatorSets.ownSeatAt(height + 1)?.index
     this.#run ??= toHex(random(16))
     const wait = {
-      run: `${this.#run} ${block} ${this.#lostUpTo ?? 0}`,
+      run: `${this.#run} ${block} ${this.#highestMissingFinalHeight ?? 0}`,
       copies: this.#listUnconfirmedCopies().map(({ address }) => address),
       lagged: this.#listLaggedCopies(),
       height,
       time,
       block,
       validators: this.#validators.filter((_, index) => index !== self).map(({ name }) => name),
-      lostUpTo: this.#lostUpTo,
+      lostUpTo: this.#highestMissingFinalHeight,
       elections: listLiveElections(chain.state(), clock.now()).slice(0, MAX_NAMED_ELECTIONS),
     }
-    if (JSON.stringify(wait) !== JSON.stringify(this.#wait)) await consent.saveWait(wait)
+    if (JSON.stringify(wait) !== JSON.stringify(this.#wait)) await consent.saveRequest(wait)
     this.#wait = wait
 
     if (this.awaitsConsent && !this.#hasWarned) {
       this.#hasWarned = true
-      logger.warn('no vote yet: psephos status says what to do', { reason: this.waiting })
+      logger.warn('no vote yet: psephos status says what to do', { reason: this.waitReason })
     }
     return wait
   }
 
-  #beginRecovery({ goesFirst }: HomeGuards): void {
-    const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.checkOwnVote(bytes)
-    this.#recovery = new SigningRecovery(this.#options, { ...this.#dependencies, goesFirst, onOwnVote })
+  #beginRecovery({ votesFirstAfterRestore }: HomeGuards): void {
+    const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.checkVoteForTwin(bytes)
+    this.#recovery = new SigningRecovery(this.#options, {
+      ...this.#dependencies,
+      goesFirst: votesFirstAfterRestore,
+      onOwnVote,
+    })
   }
 
   async #unlockGuards(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, copies, logger, onUnlocked } = this.#dependencies
 
     // The chain's time is up to date now.
-    if (this.#isOld || copies.isLone)
+    if (this.#isOld || copies.isOnlyValidator)
       await this.#markTrusteeRestored(this.#isOld ? 'rolled-back' : 'restored')
-    await guards.unlock(start)
+    await guards.unlockSigning(start)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
     this.#updateMayAct()
@@ -437,7 +463,7 @@ export class DoubleSignGate {
     logger.info('this validator votes again above everything that it may have signed', fields)
   }
 
-  #checkStandstill(): boolean {
+  #checkChainStandstill(): boolean {
     const { chain, clock, onFailure } = this.#dependencies
     if (!this.#isCaughtUp) return false
 
@@ -451,7 +477,7 @@ export class DoubleSignGate {
       return false
     }
 
-    const { heartbeatMs, roundTimeoutMs } = this.#options.validatorSets.genesis().parameters
+    const { heartbeatMs, roundTimeoutMs } = this.#options.validatorSets.currentAmendedGenesis().parameters
     const blockMs = Math.max(heartbeatMs + roundTimeoutMs, computeHeartbeatMs(chain.state()))
     return now - this.#standstill.since >= blockMs + roundTimeoutMs
   }

@@ -3,17 +3,23 @@
 export { type Backup, backupHome } from '../backup/backup.ts'
 export { compactDatabase, type DatabaseFigures, measureDatabase } from '../backup/database-maintenance.ts'
 export { listFilesInSettings } from '../backup/inventory.ts'
-export { takeLostBlocks } from '../backup/lost-blocks.ts'
-export { type BackupManifest, loadManifest } from '../backup/manifest.ts'
-export { restoreHome, unpackBackup } from '../backup/restore.ts'
-export { formatDatedName } from '../backup/rotation.ts'
+export { restoreDamagedBlocks } from '../backup/lost-blocks.ts'
+export { type BackupManifest, loadBackupManifest } from '../backup/manifest.ts'
+export { copyAndVerifyBackup, restoreHome } from '../backup/restore.ts'
+export { formatDatedBackupName } from '../backup/rotation.ts'
 export { openStoredChain } from '../chain/migration.ts'
-export { consentText, describeSteps, type RepairAdvice, STOP_THE_OLD } from './advice.ts'
+export { describeRepairSteps, formatConsentWarning, type RepairAdvice, STOP_THE_OLD } from './advice.ts'
 export { loadCheckedState } from './check-chain.ts'
-export { conditionsText, type DataConditions } from './check-data.ts'
-export { checkFiles } from './check-files.ts'
+export { type DataConditions, describeDataConditions } from './check-data.ts'
+export { inspectHomeFiles } from './check-files.ts'
 export { type CheckedHome, checkHome } from './check-home.ts'
 export { type ConsentWait, OperatorConsent } from './consent.ts'
 export { CONSENT_EFFECT_MS } from './limits.ts'
-export { areSound, finalHeight, isNewHome, type RepairChoices } from './plan.ts'
-export { loadRunningWait, openRepair, type Repair, type RepairOptions, requireBlock } from './repair.ts'
+export { areSigningGuardsSound, inferFinalHeightFromGuards, isNewHome, type RepairChoices } from './plan.ts'
+export {
+  loadPendingConsentRequest,
+  prepareRepair,
+  type Repair,
+  type RepairOptions,
+  requireLastBlockConfirmed,
+} from './repair.ts'

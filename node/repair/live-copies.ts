@@ -12,12 +12,12 @@
 import { assert, equalBytes, LruMap, unwrap } from '../../core/base/index.ts'
 import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { CopyStatus } from '../trustee/board.ts'
 import type { CleanStop } from './clean-stop.ts'
@@ -55,7 +55,7 @@ interface Dependencies {
 }
 
 /** Selects the live copies among the peers of the validator with this key and peer id, one address each. */
-export function selectCopies(
+export function selectLiveCopyAddresses(
   peers: readonly string[],
   { genesis, inside }: { readonly genesis: Genesis; readonly inside?: State['inside'] },
   self: { readonly key: Uint8Array | undefined; readonly peer: PeerName | undefined },
@@ -70,8 +70,8 @@ export function selectCopies(
     ({ publicKey }) => self.key === undefined || !equalBytes(publicKey, self.key),
   )
 
-  return [...new Map(peers.map((address) => [peerAt(address), address]))]
-    .filter(([peer]) => peer !== self.peer && !others.some((validator) => isPeerOf(validator, peer)))
+  return [...new Map(peers.map((address) => [requirePeerIdInAddress(address), address]))]
+    .filter(([peer]) => peer !== self.peer && !others.some((validator) => isPeerOfValidator(validator, peer)))
     .map(([, address]) => address)
 }
 
@@ -90,19 +90,19 @@ export class LiveCopies {
   }
 
   /** Whether this node is the only validator of the next block. */
-  get isLone(): boolean {
+  get isOnlyValidator(): boolean {
     const next = this.#dependencies.chain.height() + 1
-    return this.#sets.at(next).keys.length === 1 && this.#sets.selfAt(next) !== undefined
+    return this.#sets.at(next).keys.length === 1 && this.#sets.ownSeatAt(next) !== undefined
   }
 
   /** Lists the copies. The list is empty unless this node is the only validator. */
   list(): readonly LiveCopy[] {
-    if (!this.isLone) return []
+    if (!this.isOnlyValidator) return []
 
     const { peers, chain, transport, clock } = this.#dependencies
     const self = { key: this.#sets.signer?.publicKey, peer: transport.self }
-    return selectCopies(peers(), chain.state(), self).map((address) => {
-      const peer = peerAt(address)
+    return selectLiveCopyAddresses(peers(), chain.state(), self).map((address) => {
+      const peer = requirePeerIdInAddress(address)
       const state = this.#states.get(peer) ?? { heardAt: clock.monotonic() }
       this.#states.set(peer, state)
       const { heardAt, claim, height, hasOtherChain = false } = state
@@ -118,11 +118,11 @@ export class LiveCopies {
     const state = this.#stateOf(peer)
     state.heardAt = this.#dependencies.clock.monotonic()
     state.claim = head
-    this.noteMissing(peer, head.height + 1)
+    this.recordMissingBlock(peer, head.height + 1)
   }
 
   /** Records that a peer lacks a block. A copy may fetch its missing blocks before it tells its status. */
-  noteMissing(peer: PeerName, height: number): void {
+  recordMissingBlock(peer: PeerName, height: number): void {
     const { lastStop } = this.#dependencies
     const confirmed = lastStop?.height === this.#startHeight ? lastStop.copies[peer] : undefined
     const expected = confirmed ?? this.#startHeight
@@ -149,7 +149,7 @@ export class LiveCopies {
   }
 
   /** Compares the copies' heads with this node's blocks. Returns whether a copy has made progress. */
-  async compareHeads(): Promise<boolean> {
+  async compareHeadsWithOwnChain(): Promise<boolean> {
     const { chain } = this.#dependencies
     let hasGrown = false
     for (const state of this.#states.values()) {
@@ -157,7 +157,7 @@ export class LiveCopies {
       if (claim === undefined || claim.height > chain.height()) continue
 
       state.claim = undefined
-      state.hasOtherChain = !(await this.#hasBlock(claim))
+      state.hasOtherChain = !(await this.#isHeadInOwnChain(claim))
       const height = state.hasOtherChain ? undefined : claim.height
       hasGrown ||= (height ?? 0) > (state.height ?? 0)
       state.height = height
@@ -165,7 +165,7 @@ export class LiveCopies {
     return hasGrown
   }
 
-  async #hasBlock({ height, blockId: id }: PeerHead): Promise<boolean> {
+  async #isHeadInOwnChain({ height, blockId: id }: PeerHead): Promise<boolean> {
     const { chain, store } = this.#dependencies
     if (height === chain.height()) return equalBytes(id, chain.state().head.id)
     if (height === 0) return true
@@ -174,7 +174,7 @@ export class LiveCopies {
   }
 
   /** Tells whether all copies have the chain as it was at the first call with this name. */
-  copied(name: string): CopyStatus {
+  pollReplicationStatus(name: string): CopyStatus {
     const { chain, clock } = this.#dependencies
     const awaited = this.#awaited.get(name) ?? { height: chain.height(), at: clock.monotonic() }
     this.#awaited.set(name, awaited)

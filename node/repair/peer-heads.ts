@@ -15,7 +15,7 @@ import {
 } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { FIND_TWIN_MS, QUERY_OTHERS_MS } from './limits.ts'
 
@@ -35,20 +35,22 @@ export type OtherNode = RespondingNode | { readonly address: string; readonly is
  * Asks all addresses at once, and compares their chains with `store` if that is given. Omits a silent address
  * if its node has answered at another one.
  */
-export async function queryOtherNodes(
+export async function fetchOtherNodeHeads(
   trust: TrustRoot,
   addresses: readonly string[],
   store: ChainStore | undefined,
 ): Promise<readonly OtherNode[]> {
   const answers = await Promise.all(
-    [...new Set(addresses)].map((address) => queryNode(trust, address, store)),
+    [...new Set(addresses)].map((address) => fetchNodeHeadWithTimeout(trust, address, store)),
   )
-  const heard = new Set(answers.filter(({ is }) => is !== 'silent').map(({ address }) => peerAt(address)))
-  return answers.filter(({ is, address }) => is !== 'silent' || !heard.has(peerAt(address)))
+  const heard = new Set(
+    answers.filter(({ is }) => is !== 'silent').map(({ address }) => requirePeerIdInAddress(address)),
+  )
+  return answers.filter(({ is, address }) => is !== 'silent' || !heard.has(requirePeerIdInAddress(address)))
 }
 
 /** Returns one of these addresses at which a node with that address's peer id answers. */
-export async function findRunning(
+export async function findReachableAddress(
   networkId: Uint8Array,
   addresses: readonly string[],
 ): Promise<string | undefined> {
@@ -63,7 +65,7 @@ export async function findRunning(
   }
 }
 
-async function queryNode(
+async function fetchNodeHeadWithTimeout(
   trust: TrustRoot,
   address: string,
   store: ChainStore | undefined,
@@ -72,7 +74,7 @@ async function queryNode(
   const timer = new AbortController()
   try {
     const timeout = wait(QUERY_OTHERS_MS, undefined, { signal: timer.signal })
-    const answer = await Promise.race([asResult(fetchHead(connection, address, store)), timeout])
+    const answer = await Promise.race([asResult(fetchAndCompareHead(connection, address, store)), timeout])
     if (answer?.ok) return answer.value
     return { address, is: answer === undefined || answer.error.code === 'no-peer' ? 'silent' : 'unproven' }
   } finally {
@@ -81,7 +83,7 @@ async function queryNode(
   }
 }
 
-async function fetchHead(
+async function fetchAndCompareHead(
   { reader }: ClientConnection,
   address: string,
   store: ChainStore | undefined,

@@ -31,7 +31,7 @@ import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import { COMMIT_STEP, createSigningBarrier } from './signed-slots.ts'
-import { canOthersGoOn } from './signing-recovery.ts'
+import { canOthersFormQuorum } from './signing-recovery.ts'
 
 export interface KnownBackup {
   readonly place: string
@@ -117,8 +117,8 @@ export type RepairPlan =
     }
   | { readonly ok: false; readonly obstacle: RepairObstacle }
 
-const refusePlan = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
-const planSteps = (
+const createRefusedRepairPlan = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
+const createRepairPlan = (
   steps: readonly RepairStep[],
   next: 'start' | 'repair' | 'catch-up' = 'start',
 ): RepairPlan => ({
@@ -128,102 +128,108 @@ const planSteps = (
 })
 
 export function planRepair(state: HomeState, choices: RepairChoices = {}): RepairPlan {
-  const lost = state.faults.filter(needsBackup)
+  const lost = state.faults.filter(isFixableOnlyFromBackup)
   if (lost.length > 0 && choices.backup !== undefined)
-    return planSteps(
+    return createRepairPlan(
       lost.map(({ path }) => ({ act: 'take-file', path })),
       'repair',
     )
-  if (lost.some(({ kind }) => kind === 'file')) return refusePlan('file-damaged')
+  if (lost.some(({ kind }) => kind === 'file')) return createRefusedRepairPlan('file-damaged')
 
-  const plan = planData(state, choices)
+  const plan = planDataFolderRepair(state, choices)
   if (!plan.ok) return plan
 
   const records = state.faults
-    .filter((fault) => !needsBackup(fault))
+    .filter((fault) => !isFixableOnlyFromBackup(fault))
     .map(
       ({ path, kind }): RepairStep => ({ act: 'forget-record', path, isLasting: kind === 'trustee-record' }),
     )
   const steps = [...records, ...plan.steps]
   if (lost.length === 0 || plan.next !== 'start') return { ...plan, steps }
   // A key may have been removed on purpose, so it does not hold up the other repairs.
-  return steps.length === 0 ? refusePlan('file-damaged') : { ...plan, steps, next: 'repair' }
+  return steps.length === 0 ? createRefusedRepairPlan('file-damaged') : { ...plan, steps, next: 'repair' }
 }
 
-export function needsBackup({ kind }: FileDamage): boolean {
+export function isFixableOnlyFromBackup({ kind }: FileDamage): boolean {
   return kind === 'file' || kind === 'missing-key'
 }
 
-function planData(state: HomeState, choices: RepairChoices): RepairPlan {
+function planDataFolderRepair(state: HomeState, choices: RepairChoices): RepairPlan {
   const { database, guards, members, isRestored } = state
-  if (state.runsAt !== undefined) return refusePlan('key-in-use')
+  if (state.runsAt !== undefined) return createRefusedRepairPlan('key-in-use')
 
   if (state.isKeyInUse) {
-    const plan = planData({ ...state, isKeyInUse: false, isRestored: true }, choices)
+    const plan = planDataFolderRepair({ ...state, isKeyInUse: false, isRestored: true }, choices)
     if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
     return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
   }
 
   if (choices.first) {
-    if (!isRestored) return refusePlan('not-restored')
+    if (!isRestored) return createRefusedRepairPlan('not-restored')
     // Every quorum must have one of the quorum - 1 validators that answer.
     const canGoFirst = 2 * quorum(members.count) >= members.count + 2
-    return canGoFirst ? planSteps([{ act: 'go-first' }]) : refusePlan('cannot-go-first')
+    return canGoFirst ? createRepairPlan([{ act: 'go-first' }]) : createRefusedRepairPlan('cannot-go-first')
   }
 
   if (findNodeOnOtherChain(state) !== undefined) {
     const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
-    return choices.fetch ? planSteps([...mark, { act: 'leave-chain' }], 'catch-up') : refusePlan('fork')
+    return choices.fetch
+      ? createRepairPlan([...mark, { act: 'leave-chain' }], 'catch-up')
+      : createRefusedRepairPlan('fork')
   }
 
-  if (members.isLone && database.is === 'damaged') return planOnlyCopy(state, choices)
+  if (members.isLone && database.is === 'damaged') return planLoneDatabaseRepair(state, choices)
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
-  if (guards === undefined) return planSteps(mend)
+  if (guards === undefined) return createRepairPlan(mend)
 
-  const [ahead, height] = [findNodeAhead(state), heightOf(database)]
+  const [ahead, height] = [findNodeAhead(state), databaseHeightOf(database)]
   const wouldGoOn = choices.alone === true || choices.giveUpAfter !== undefined
-  if (ahead !== undefined && wouldGoOn) return refusePlan('behind')
+  if (ahead !== undefined && wouldGoOn) return createRefusedRepairPlan('behind')
   if (ahead !== undefined && members.isLone) {
-    const isCovered = areSound(database, guards) && walHeight(guards) >= ahead.height
-    const next = areCopiesEnough(state) ? 'start' : 'catch-up'
-    return planSteps(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
+    const isCovered = areSigningGuardsSound(database, guards) && walHeightOf(guards) >= ahead.height
+    const next = canLiveCopiesRestoreChain(state) ? 'start' : 'catch-up'
+    return createRepairPlan(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
   }
-  if (isRestored && !wouldGoOn && areCopiesEnough(state)) return planSteps([])
+  if (isRestored && !wouldGoOn && canLiveCopiesRestoreChain(state)) return createRepairPlan([])
 
   const mayLose = members.isLone
     ? choices.signedUpTo !== undefined ||
-      (lastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > height
-    : isRestored && wouldGoOn && !canOthersGoOn(members.count) && database.is === 'sound'
-  if (mayLose) return planLoss(state, guards, choices)
-  const plan = planGuards(state, guards, choices)
-  return plan.ok ? planSteps([...plan.steps, ...mend]) : plan
+      (inferLastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > height
+    : isRestored && wouldGoOn && !canOthersFormQuorum(members.count) && database.is === 'sound'
+  if (mayLose) return planGivingUpLostBlocks(state, guards, choices)
+  const plan = planSigningGuardsRepair(state, guards, choices)
+  return plan.ok ? createRepairPlan([...plan.steps, ...mend]) : plan
 }
 
 /** Whether all live copies answer, and one of them has every block that is known to exist. */
-export function areCopiesEnough(state: HomeState): boolean {
+export function canLiveCopiesRestoreChain(state: HomeState): boolean {
   const { copies = [], database, backup } = state
-  const known = Math.max(heightOf(database), findNodeAhead(state)?.height ?? 0, backup?.height ?? 0)
+  const known = Math.max(databaseHeightOf(database), findNodeAhead(state)?.height ?? 0, backup?.height ?? 0)
   const highest = findHighestNode(copies, 'same-chain')?.height ?? -1
   return highest >= known && copies.every(({ is }) => is === 'same-chain')
 }
 
 /** Plans for a lone validator's damaged database. The next repair sees how much of the chain is left. */
-function planOnlyCopy(state: HomeState, choices: RepairChoices): RepairPlan {
-  const reached = lastPossiblyFinalHeight(state)
+function planLoneDatabaseRepair(state: HomeState, choices: RepairChoices): RepairPlan {
+  const reached = inferLastPossiblyFinalHeight(state)
   const height = Math.max(1, reached ?? 0)
   const hasCopy = choices.fetch || (reached !== undefined && (findNodeAhead(state)?.height ?? 0) >= height)
-  if (!hasCopy) return planSteps([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
+  if (!hasCopy) return createRepairPlan([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
 
   // Without its database and without a guard, the home would look new, and sign block 1 again.
   const isUnguarded = state.guards !== undefined && !state.isRestored && !reached
   const mark: readonly RepairStep[] = isUnguarded ? [{ act: 'ask-others' }] : []
-  return planSteps([...mark, { act: 'mend-database' }], 'repair')
+  return createRepairPlan([...mark, { act: 'mend-database' }], 'repair')
 }
 
-function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
+function planGivingUpLostBlocks(
+  state: HomeState,
+  guards: GuardConditions,
+  choices: RepairChoices,
+): RepairPlan {
   const { database, others, members, backup } = state
-  const height = heightOf(database)
-  const isRecordAhead = (finalHeight(database, guards) ?? 0) > height
+  const height = databaseHeightOf(database)
+  const isRecordAhead = (inferFinalHeightFromGuards(database, guards) ?? 0) > height
   const isDoubtful =
     isRecordAhead ||
     members.isJoinDecided ||
@@ -231,44 +237,54 @@ function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoi
     others.some(({ is }) => is !== 'same-chain')
   const hasConsent =
     choices.giveUpAfter === undefined ? choices.alone && !isDoubtful : choices.giveUpAfter === height
-  if (!hasConsent) return refusePlan('loss')
+  if (!hasConsent) return createRefusedRepairPlan('loss')
 
   // A record of the lost blocks would keep the validator from ever signing again.
-  const step = planVotingBarUpTo(height, isRecordAhead ? undefined : recordOf(guards))
+  const step = planSigningBarrier(height, isRecordAhead ? undefined : lastSignedSlotOf(guards))
   return { ok: true, steps: [step], next: 'start', isLoss: true }
 }
 
-function planGuards(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
+function planSigningGuardsRepair(
+  state: HomeState,
+  guards: GuardConditions,
+  choices: RepairChoices,
+): RepairPlan {
   const { database, members, isRestored, hasRun } = state
   const { journal, lastSigned } = guards
   const { signedUpTo, alone } = choices
 
-  if (signedUpTo === undefined && isRestored && !alone) return planSteps([])
+  if (signedUpTo === undefined && isRestored && !alone) return createRepairPlan([])
   if (signedUpTo === undefined && !isRestored) {
-    if (isNewHome(database, guards)) return planSteps(hasRun ? [{ act: 'ask-others' }] : [])
-    if (areSound(database, guards)) return planSteps([])
-    if (journal.is === 'sound' && !isOutOfDate(database, guards) && journal.implies !== undefined)
-      return planSteps([{ act: 'write-record', recorded: journal.implies }])
+    if (isNewHome(database, guards)) return createRepairPlan(hasRun ? [{ act: 'ask-others' }] : [])
+    if (areSigningGuardsSound(database, guards)) return createRepairPlan([])
+    if (journal.is === 'sound' && !isWalOutdated(database, guards) && journal.implies !== undefined)
+      return createRepairPlan([{ act: 'write-record', recorded: journal.implies }])
   }
 
-  if (members.isLone || (alone && !canOthersGoOn(members.count)))
+  if (members.isLone || (alone && !canOthersFormQuorum(members.count)))
     return database.is === 'sound'
-      ? planSteps([planVotingBarUpTo(database.height, recordOf(guards))])
-      : refusePlan('height-unknown')
-  if (alone) return refusePlan('not-alone')
+      ? createRepairPlan([planSigningBarrier(database.height, lastSignedSlotOf(guards))])
+      : createRefusedRepairPlan('height-unknown')
+  if (alone) return createRefusedRepairPlan('not-alone')
 
   // A WAL below the chain's height does not show what the validator signed at later heights.
-  const knowsHeight = walHeight(guards) >= Math.max(1, heightOf(database)) || lastSigned.is === 'sound'
-  if (signedUpTo === undefined && !(knowsHeight && canOthersGoOn(members.count)))
-    return planSteps([{ act: 'ask-others' }])
+  const knowsHeight =
+    walHeightOf(guards) >= Math.max(1, databaseHeightOf(database)) || lastSigned.is === 'sound'
+  if (signedUpTo === undefined && !(knowsHeight && canOthersFormQuorum(members.count)))
+    return createRepairPlan([{ act: 'ask-others' }])
 
   const next = database.is === 'sound' ? database.height + 1 : 0
-  const height = Math.max(walHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)
-  return planSteps([planVotingBarUpTo(height, recordOf(guards))])
+  const height = Math.max(
+    walHeightOf(guards),
+    lastSignedSlotOf(guards)?.slot.height ?? 0,
+    signedUpTo ?? 0,
+    next,
+  )
+  return createRepairPlan([planSigningBarrier(height, lastSignedSlotOf(guards))])
 }
 
 /** Returns the step that bars all heights up to this one. It keeps a later last-signed record. */
-function planVotingBarUpTo(height: number, known: SignedSlot | undefined): RepairStep {
+function planSigningBarrier(height: number, known: SignedSlot | undefined): RepairStep {
   const barrier = createSigningBarrier(height)
   const recorded = known !== undefined && compareSlots(known.slot, barrier.slot) > 0 ? known : barrier
   return { act: 'bar', height, recorded, isSilent: recorded === barrier }
@@ -277,7 +293,7 @@ function planVotingBarUpTo(height: number, known: SignedSlot | undefined): Repai
 /** Returns the node with the highest block above this home's chain, if there is one. */
 export function findNodeAhead({ others, database }: HomeState): RespondingNode | undefined {
   const highest = findHighestNode(others, 'same-chain')
-  return highest !== undefined && highest.height > heightOf(database) ? highest : undefined
+  return highest !== undefined && highest.height > databaseHeightOf(database) ? highest : undefined
 }
 
 /**
@@ -286,7 +302,7 @@ export function findNodeAhead({ others, database }: HomeState): RespondingNode |
  */
 export function findNodeOnOtherChain({ others, database, members }: HomeState): RespondingNode | undefined {
   const isBacked =
-    !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= heightOf(database)
+    !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= databaseHeightOf(database)
   return isBacked ? undefined : findHighestNode(others, 'other-chain')
 }
 
@@ -297,21 +313,29 @@ function findHighestNode(others: readonly OtherNode[], is: RespondingNode['is'])
 }
 
 /** Returns the last block that a lone validator may have made final, or undefined if the home cannot tell. */
-function lastPossiblyFinalHeight({ database, guards, isRestored, hasRun }: HomeState): number | undefined {
+function inferLastPossiblyFinalHeight({
+  database,
+  guards,
+  isRestored,
+  hasRun,
+}: HomeState): number | undefined {
   if (guards === undefined || isRestored) return undefined
   if (isNewHome(database, guards)) return hasRun ? undefined : 0
-  return finalHeight(database, guards)
+  return inferFinalHeightFromGuards(database, guards)
 }
 
 /** Returns the height that a lone validator's chain needs by its guards; undefined if both are lost. */
-export function finalHeight(database: DatabaseCondition, guards: GuardConditions): number | undefined {
+export function inferFinalHeightFromGuards(
+  database: DatabaseCondition,
+  guards: GuardConditions,
+): number | undefined {
   const { journal, lastSigned } = guards
-  const isJournalSound = journal.is === 'sound' && !isOutOfDate(database, guards)
+  const isJournalSound = journal.is === 'sound' && !isWalOutdated(database, guards)
   if (lastSigned.is !== 'sound' && !isJournalSound) return undefined
 
   // A validator stores a block before it begins the next height.
-  const stored = Math.max(0, walHeight(guards) - 1)
-  const slot = recordOf(guards)?.slot
+  const stored = Math.max(0, walHeightOf(guards) - 1)
+  const slot = lastSignedSlotOf(guards)?.slot
   if (slot === undefined) return stored
 
   // It signs a commit before it stores the block. After a kill in between, its WAL gives the same block.
@@ -320,24 +344,24 @@ export function finalHeight(database: DatabaseCondition, guards: GuardConditions
   return Math.max(stored, slot.step === COMMIT_STEP && !isReplayed ? slot.height : slot.height - 1)
 }
 
-export function heightOf(database: DatabaseCondition): number {
+export function databaseHeightOf(database: DatabaseCondition): number {
   return database.is === 'sound' ? database.height : 0
 }
 
-function walHeight({ journal }: GuardConditions): number {
+function walHeightOf({ journal }: GuardConditions): number {
   return 'height' in journal ? (journal.height ?? 0) : 0
 }
 
-function recordOf({ lastSigned }: GuardConditions): SignedSlot | undefined {
+function lastSignedSlotOf({ lastSigned }: GuardConditions): SignedSlot | undefined {
   return lastSigned.is === 'sound' ? lastSigned.recorded : undefined
 }
 
 /** Whether a daemon can start with these guards as they are. */
-export function areSound(database: DatabaseCondition, guards: GuardConditions): boolean {
-  return guards.journal.is === 'sound' && guards.lastSigned.is === 'sound' && !isOutOfDate(database, guards)
+export function areSigningGuardsSound(database: DatabaseCondition, guards: GuardConditions): boolean {
+  return guards.journal.is === 'sound' && guards.lastSigned.is === 'sound' && !isWalOutdated(database, guards)
 }
 
-/** Whether `data/` looks as if no node had ever run in it. `openGuards` lets such a home start. */
+/** Whether `data/` looks as if no node had ever run in it. `openDoubleSignGuards` lets such a home start. */
 export function isNewHome(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
   const isJournalNew = journal.is === 'missing' || (journal.is === 'sound' && journal.height === 0)
   const isRecordNew =
@@ -355,8 +379,8 @@ export function isNewHome(database: DatabaseCondition, { journal, lastSigned }: 
  * node begins a new WAL. If the record is lost, such a WAL counts as outdated, even though the node
  * may only have been an observer at the later heights.
  */
-function isOutOfDate(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
+function isWalOutdated(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {
   if (journal.is !== 'sound') return false
   if (lastSigned.is === 'sound') return (lastSigned.recorded?.slot.height ?? 0) > journal.height
-  return journal.height < heightOf(database)
+  return journal.height < databaseHeightOf(database)
 }

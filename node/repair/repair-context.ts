@@ -2,18 +2,18 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
-import { hashIn, loadManifest } from '../backup/manifest.ts'
-import { BACKUP_MANIFEST, exists } from '../home/home.ts'
-import { loadBackupFolder, loadNote } from '../home/notes.ts'
-import { serviceCommands } from '../home/service.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { findFileHashInManifest, loadBackupManifest } from '../backup/manifest.ts'
+import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
+import { loadBackupFolderSetting, loadHomeNote } from '../home/notes.ts'
+import { detectStartStopCommands } from '../home/service.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
-import { blockName, listLiveElections } from './consent.ts'
-import { selectCopies } from './live-copies.ts'
-import { queryOtherNodes } from './peer-heads.ts'
+import { formatShortBlockName, listLiveElections } from './consent.ts'
+import { selectLiveCopyAddresses } from './live-copies.ts'
+import { fetchOtherNodeHeads } from './peer-heads.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
-import { canOthersGoOn } from './signing-recovery.ts'
+import { canOthersFormQuorum } from './signing-recovery.ts'
 
 export interface RepairContextOptions {
   /** The home's path in commands. A home that is being restored does not lie there yet. */
@@ -43,11 +43,11 @@ export async function gatherRepairContext(
 ): Promise<RepairContext> {
   const { directory, files, chain, findings, members } = checked
   const { home } = options
-  const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
+  const { good, keyless } = (await loadHomeNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
-  const folder = good === undefined ? await loadBackupFolder(directory) : dirname(good.place)
+  const folder = good === undefined ? await loadBackupFolderSetting(directory) : dirname(good.place)
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
-  const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
+  const isNotedThere = noted !== undefined && (await pathExists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId
 
   const context: RepairContext = {
@@ -59,10 +59,10 @@ export async function gatherRepairContext(
     home,
     start: options.lacksPassphrase
       ? shell`psephos setup --home ${home} --passphrase-file FILE`
-      : serviceCommands(home, directory).start,
+      : detectStartStopCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
-    fileBackup: good && (await hasAllMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
-    block: lastId && blockName(chain.height, toHex(lastId)),
+    fileBackup: good && (await hasAllMissingKeysInBackup(good.place, checked)) ? good.place : 'BACKUP',
+    block: lastId && formatShortBlockName(chain.height, toHex(lastId)),
     time: chain.height > 0 ? chain.state?.head.time : undefined,
     elections: chain.state === undefined ? [] : listLiveElections(chain.state, options.now),
   }
@@ -70,30 +70,33 @@ export async function gatherRepairContext(
 
   const plan = planRepair(context, options.choices)
   const isAtStake =
-    files.hasValidatorKey && !canOthersGoOn(members.count) && (!plan.ok || plan.steps.length > 0)
+    files.hasValidatorKey && !canOthersFormQuorum(members.count) && (!plan.ok || plan.steps.length > 0)
   const peers = members.isLone ? (files.settings?.peers ?? []) : []
   const self = { key: files.validator, peer: files.peerId }
-  const copies = selectCopies(peers, chain.state ?? files.trust, self).map(peerAt)
+  const copies = selectLiveCopyAddresses(peers, chain.state ?? files.trust, self).map(requirePeerIdInAddress)
   if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return context
 
-  const isOwn = (address: string): boolean => peerAt(address) === files.peerId
+  const isOwn = (address: string): boolean => requirePeerIdInAddress(address) === files.peerId
   const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
   const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
   if (asked.length > 0) options.onAsk?.()
 
-  const answers = await queryOtherNodes(files.trust, asked, chain.count === 0 ? chain.store : undefined)
+  const answers = await fetchOtherNodeHeads(files.trust, asked, chain.count === 0 ? chain.store : undefined)
   return {
     ...context,
     others: answers.filter(({ address }) => !isOwn(address)),
-    copies: answers.filter(({ address }) => copies.includes(peerAt(address))),
+    copies: answers.filter(({ address }) => copies.includes(requirePeerIdInAddress(address))),
     runsAt: answers.find(({ address, is }) => isOwn(address) && is !== 'silent')?.address,
   }
 }
 
-async function hasAllMissingKeys(backup: string, { findings: { faults } }: CheckedHome): Promise<boolean> {
-  const manifest = await loadManifest(backup).catch(() => undefined)
+async function hasAllMissingKeysInBackup(
+  backup: string,
+  { findings: { faults } }: CheckedHome,
+): Promise<boolean> {
+  const manifest = await loadBackupManifest(backup).catch(() => undefined)
   return (
     manifest !== undefined &&
-    faults.every(({ kind, path }) => kind !== 'missing-key' || hashIn(manifest, path))
+    faults.every(({ kind, path }) => kind !== 'missing-key' || findFileHashInManifest(manifest, path))
   )
 }

@@ -9,36 +9,42 @@ import { join } from 'node:path'
 import { assert } from '../../core/base/index.ts'
 import {
   copyAside,
-  mendLevelDatabase,
   moveAside,
   openLevelDatabase,
-  requireUnlocked,
+  repairLevelDatabase,
+  requireDatabaseUnlocked,
   StorageError,
   saveLastSigned,
   saveWal,
   systemFiles,
 } from '../../storage/index.ts'
-import { loadManifest } from '../backup/manifest.ts'
+import { loadBackupManifest } from '../backup/manifest.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
 import { NodeError } from '../error.ts'
-import { askOnlyOnce, dataPaths, exists, readHome } from '../home/home.ts'
-import { loadNote, removeNote, saveNote } from '../home/notes.ts'
-import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
+import { dataPaths, memoizePassphraseProvider, pathExists, readHome } from '../home/home.ts'
+import { loadHomeNote, removeHomeNote, saveHomeNote } from '../home/notes.ts'
+import { DECRYPTED_PATH, openDecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
+import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
-import { adviceFor, type RepairAdvice, type RepairContext } from './advice.ts'
+import { buildRepairAdvice, type RepairAdvice, type RepairContext } from './advice.ts'
 import type { OnHeight } from './check-chain.ts'
 import { checkDatabase } from './check-data.ts'
-import { checkFiles } from './check-files.ts'
+import { inspectHomeFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
-import { isAsInBackup } from './compare-backup.ts'
+import { isFileSameAsInBackup } from './compare-backup.ts'
 import { type ConsentWait, OperatorConsent } from './consent.ts'
-import { needsBackup, planRepair, type RepairChoices, type RepairPlan, type RepairStep } from './plan.ts'
+import {
+  isFixableOnlyFromBackup,
+  planRepair,
+  type RepairChoices,
+  type RepairPlan,
+  type RepairStep,
+} from './plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
 import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
-import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
-import { canOthersGoOn } from './signing-recovery.ts'
+import { markHomeRestored, markHomeVotesFirst, unmarkHomeRestored } from './restored-home.ts'
+import { canOthersFormQuorum } from './signing-recovery.ts'
 
 export interface RepairOptions
   extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
@@ -64,8 +70,8 @@ export interface Repair {
 }
 
 /** Returns the wait of a running validator for a consent, or undefined if no node waits in this home. */
-export async function loadRunningWait(home: string): Promise<ConsentWait | undefined> {
-  const wait = await new OperatorConsent(home).loadWait()
+export async function loadPendingConsentRequest(home: string): Promise<ConsentWait | undefined> {
+  const wait = await new OperatorConsent(home).loadRequest()
   if (wait === undefined) return undefined
 
   try {
@@ -77,36 +83,38 @@ export async function loadRunningWait(home: string): Promise<ConsentWait | undef
 }
 
 /** Throws `other-block` unless the operator has named the home's last block. */
-export function requireBlock(confirmed: string, last: string | undefined): void {
+export function requireLastBlockConfirmed(confirmed: string, last: string | undefined): void {
   if (confirmed === last) return
   const detail = `the last block of this home is ${last ?? 'unknown'}, not ${confirmed}: compare again`
   throw new NodeError('other-block', detail)
 }
 
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
-export function openRepair(options: RepairOptions): Promise<Repair> {
-  return checkAndPlan({ ...options, ask: askOnlyOnce(options.ask) }).catch((error: unknown) => {
-    const isRunning = error instanceof StorageError && error.code === 'locked'
-    if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
-    throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
-  })
+export function prepareRepair(options: RepairOptions): Promise<Repair> {
+  return checkHomeAndPlanRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch(
+    (error: unknown) => {
+      const isRunning = error instanceof StorageError && error.code === 'locked'
+      if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
+      throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
+    },
+  )
 }
 
-async function checkAndPlan(options: RepairOptions): Promise<Repair> {
+async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
   const { home, choices, confirmBlock, ask, onHeight } = options
-  const files = await checkFiles(home)
+  const files = await inspectHomeFiles(home)
   // A home without a network has nothing to repair, and this reader says so.
-  if (files.trust === undefined && !files.faults.some(needsBackup)) await readHome(home)
+  if (files.trust === undefined && !files.faults.some(isFixableOnlyFromBackup)) await readHome(home)
 
   const needsKey = files.hasValidatorKey && files.validator === undefined && files.faults.length === 0
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
-    const judged = await clearGenesisByBackup(checked, choices.backup)
+    const judged = await dropGenesisFaultIfSameInBackup(checked, choices.backup)
     const context = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
 
-    if (confirmBlock !== undefined && canOthersGoOn(context.members.count))
+    if (confirmBlock !== undefined && canOthersFormQuorum(context.members.count))
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
-    if (confirmBlock !== undefined) requireBlock(confirmBlock, context.block)
+    if (confirmBlock !== undefined) requireLastBlockConfirmed(confirmBlock, context.block)
 
     const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
     const plan = planRepair(context, { ...choices, giveUpAfter })
@@ -117,13 +125,14 @@ async function checkAndPlan(options: RepairOptions): Promise<Repair> {
       replacements = await loadReplacementFiles({ home, backup: choices.backup }, paths, ask)
     }
 
-    const advice = adviceFor(plan, context)
+    const advice = buildRepairAdvice(plan, context)
     return {
       context,
       plan,
       advice: { ...advice, lines: [...advice.lines, ...(replacements?.lines ?? [])] },
       isLocked: checked.files.isLocked,
-      carryOut: () => carryOut(plan, { ...options, checked, context, replacements }).catch(throwNodeError),
+      carryOut: () =>
+        executeRepairPlan(plan, { ...options, checked, context, replacements }).catch(throwNodeError),
       close: checked.chain.close,
     }
   } catch (error) {
@@ -133,10 +142,14 @@ async function checkAndPlan(options: RepairOptions): Promise<Repair> {
 }
 
 /** Clears the genesis file of blame for a database of another network, if the backup has the same file. */
-async function clearGenesisByBackup(checked: CheckedHome, backup: string | undefined): Promise<CheckedHome> {
+async function dropGenesisFaultIfSameInBackup(
+  checked: CheckedHome,
+  backup: string | undefined,
+): Promise<CheckedHome> {
   const { directory, chain, findings } = checked
   if (!chain.isForeign || backup === undefined) return checked
-  if (!(await isAsInBackup(directory, await loadManifest(backup), 'genesis.json'))) return checked
+  if (!(await isFileSameAsInBackup(directory, await loadBackupManifest(backup), 'genesis.json')))
+    return checked
   const faults = findings.faults.filter(({ path }) => path !== 'genesis.json')
   return { ...checked, findings: { ...findings, faults } }
 }
@@ -147,36 +160,36 @@ interface Work extends RepairOptions {
   readonly replacements: ReplacementFiles | undefined
 }
 
-async function carryOut(plan: RepairPlan, work: Work): ReturnType<Repair['carryOut']> {
+async function executeRepairPlan(plan: RepairPlan, work: Work): ReturnType<Repair['carryOut']> {
   assert(plan.ok, 'only a plan that can be carried out is')
   const { home, now, context } = work
-  if (work.checked.chain.isUnlocked) await requireUnlocked(dataPaths(home).database)
+  if (work.checked.chain.isUnlocked) await requireDatabaseUnlocked(dataPaths(home).database)
 
   const trial = plan.steps.find((step) => step.act === 'try-on-copy')
-  if (trial !== undefined && (await mendTrialCopy(work)) < trial.height)
-    return { refusal: adviceFor({ ok: false, obstacle: 'only-copy' }, context) }
+  if (trial !== undefined && (await tryRepairOnDatabaseCopy(work)) < trial.height)
+    return { refusal: buildRepairAdvice({ ok: false, obstacle: 'only-copy' }, context) }
 
   const suffix = `.set-aside-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`
   const setAside: string[] = []
   const keepAside: KeepAside = async (path, how) => {
-    if (!(await exists(path))) return
+    if (!(await pathExists(path))) return
     await how(path, `${path}${suffix}`)
     setAside.push(`${path}${suffix}`)
   }
-  for (const step of plan.steps) await carryOutStep(step, keepAside, work)
+  for (const step of plan.steps) await executeRepairStep(step, keepAside, work)
 
-  if (plan.next === 'start') await removeNote(home, 'damage')
-  const note = await loadNote(home, 'backup')
+  if (plan.next === 'start') await removeHomeNote(home, 'damage')
+  const note = await loadHomeNote(home, 'backup')
   // The damage that the last backup has found is gone.
   if (plan.next === 'start' && note?.failed?.isDamage)
-    await saveNote(home, 'backup', { ...note, failed: undefined })
+    await saveHomeNote(home, 'backup', { ...note, failed: undefined })
   return { setAside }
 }
 
 /** Copies or moves a file to a name with the date, if it exists. */
 type KeepAside = (path: string, how: typeof copyAside) => Promise<void>
 
-async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work): Promise<void> {
+async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: Work): Promise<void> {
   const { home, now, checked, context, replacements } = work
   const paths = dataPaths(home)
   switch (step.act) {
@@ -187,11 +200,11 @@ async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work):
       const path = join(home, step.path)
       await keepAside(path, copyAside)
       await systemFiles.prepare(path)
-      return replaceFile(path, bytes, PUBLIC_FILES.test(step.path) ? 0o644 : 0o600)
+      return replaceFileAtomically(path, bytes, PUBLIC_FILES.test(step.path) ? 0o644 : 0o600)
     }
     case 'forget-record': {
       // Mark the trustee before the record goes, so that a crash leaves no gap without a mark.
-      const [path, decryptions] = [join(home, step.path), openDecryptions(home)]
+      const [path, decryptions] = [join(home, step.path), openDecryptionRecords(home)]
       const isMainLost = context.faults.some((fault) => fault.path === DECRYPTED_PATH)
       if (step.path === DECRYPTED_PATH)
         await keepAside(path, copyAside).then(() => decryptions.resetAsRestored(now))
@@ -208,14 +221,14 @@ async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work):
       await saveLastSigned(paths.lastSigned, step.recorded)
       await keepAside(paths.journal, copyAside)
       await saveWal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
-      return unmarkRestored(paths)
+      return unmarkHomeRestored(paths)
     case 'ask-others':
       // The trustee's records may be as old as the guards.
-      if (context.isKeyInUse) await openDecryptions(home).markRestored(now)
-      await markRestored(paths, 'Repaired. It is not known what this validator signed last.')
+      if (context.isKeyInUse) await openDecryptionRecords(home).markRestored(now)
+      await markHomeRestored(paths, 'Repaired. It is not known what this validator signed last.')
       return setDamagedGuardsAside(keepAside, work)
     case 'go-first':
-      return markFirst(paths)
+      return markHomeVotesFirst(paths)
     case 'try-on-copy':
       // `carryOut` has done this before all other steps.
       return
@@ -223,7 +236,7 @@ async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work):
     case 'mend-database':
       await checked.chain.close()
       // Treat an empty chain as a failed recovery, so that the old files are kept under another name.
-      if (step.act === 'leave-chain' || (await mendAndCheckDatabase(paths.database, work)) === 0)
+      if (step.act === 'leave-chain' || (await repairAndCheckDatabase(paths.database, work)) === 0)
         await keepAside(paths.database, moveAside)
   }
 }
@@ -236,7 +249,7 @@ async function setDamagedGuardsAside(keepAside: KeepAside, { home, context }: Wo
 }
 
 /** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. Returns its height. */
-async function mendTrialCopy(work: Work): Promise<number> {
+async function tryRepairOnDatabaseCopy(work: Work): Promise<number> {
   const path = dataPaths(work.home).database
   const copy = `${path}.trial`
   const remove = (): Promise<void> => rm(copy, { recursive: true, force: true })
@@ -246,16 +259,16 @@ async function mendTrialCopy(work: Work): Promise<number> {
   await remove()
   try {
     await cp(path, copy, { recursive: true, dereference: true })
-    return await mendAndCheckDatabase(copy, work)
+    return await repairAndCheckDatabase(copy, work)
   } finally {
     await remove()
   }
 }
 
 /** Recovers a database, and returns the height of its chain; 0 if the chain is not complete. */
-async function mendAndCheckDatabase(path: string, { checked, onHeight }: Work): Promise<number> {
+async function repairAndCheckDatabase(path: string, { checked, onHeight }: Work): Promise<number> {
   try {
-    await mendLevelDatabase(path)
+    await repairLevelDatabase(path)
   } catch {
     return 0
   }

@@ -1,12 +1,17 @@
 /** Reads the files with which `psephos repair --backup` replaces damaged ones, and checks that they fit. */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type BackupManifest, createInvalidBackupError, hashIn, loadManifest } from '../backup/manifest.ts'
-import { asCaller } from '../home/owner.ts'
+import {
+  type BackupManifest,
+  createInvalidBackupError,
+  findFileHashInManifest,
+  loadBackupManifest,
+} from '../backup/manifest.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
-import { checkFiles } from './check-files.ts'
-import { isAsInBackup } from './compare-backup.ts'
+import { inspectHomeFiles } from './check-files.ts'
+import { isFileSameAsInBackup } from './compare-backup.ts'
 
 const SEED = 'keys/trustee.seed'
 
@@ -22,28 +27,28 @@ export async function loadReplacementFiles(
   paths: readonly string[],
   ask: PassphraseProvider,
 ): Promise<ReplacementFiles> {
-  const manifest = await loadManifest(backup)
+  const manifest = await loadBackupManifest(backup)
   const comparisons = ['peer-id', 'card.json', 'keys/network.key'].map((path) =>
-    isAsInBackup(home, manifest, path),
+    isFileSameAsInBackup(home, manifest, path),
   )
   if (!(await Promise.all(comparisons)).includes(true))
     throw createInvalidBackupError(`${backup} is of another home`)
 
   const files = new Map<string, Uint8Array>()
   for (const path of paths) {
-    if (!(await isAsInBackup(backup, manifest, path)))
+    if (!(await isFileSameAsInBackup(backup, manifest, path)))
       throw createInvalidBackupError(`${join(backup, path)} is missing, or was changed after the backup`)
-    files.set(path, await asCaller(backup, () => readFile(join(backup, path))))
+    files.set(path, await runAsRootIfPathNamed(backup, () => readFile(join(backup, path))))
   }
 
   const keys = paths.filter((path) => path.startsWith('keys/'))
   if (keys.length > 0) {
-    const { faults } = await checkFiles(home, { ask, replaced: { backup, paths: keys } })
+    const { faults } = await inspectHomeFiles(home, { ask, replaced: { backup, paths: keys } })
     // If another file is taken as well, that one may be the cause. The next repair shows it.
     const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
     if (fault !== undefined) throw createInvalidBackupError(fault.what)
   }
-  if (paths.includes(SEED)) await requireNoForgottenMonths(home, manifest)
+  if (paths.includes(SEED)) await requireNoForgottenKeysInBackup(home, manifest)
 
   const { madeAt } = manifest
   const losses = {
@@ -53,9 +58,12 @@ export async function loadReplacementFiles(
   return { files, lines: Object.entries(losses).flatMap(([path, line]) => (files.has(path) ? [line] : [])) }
 }
 
-async function requireNoForgottenMonths(home: string, manifest: BackupManifest): Promise<void> {
+async function requireNoForgottenKeysInBackup(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
-    if (/^\d+-\d+\.json$/.test(name) && hashIn(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined)
+    if (
+      /^\d+-\d+\.json$/.test(name) &&
+      findFileHashInManifest(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined
+    )
       throw createInvalidBackupError(
         'this backup has month keys that the trustee has forgotten since, so destroy it',
       )

@@ -13,7 +13,7 @@ import {
   compareSlots,
   type DurableFiles,
   type LastSigned,
-  openGuards,
+  openDoubleSignGuards,
   readLastSigned,
   type SignedSlot,
   type SigningSlot,
@@ -24,8 +24,8 @@ import {
 } from '../../storage/index.ts'
 import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
-import { type DataPaths, dataPaths, exists } from '../home/home.ts'
-import { type CleanStop, loadCleanStop, saveCleanStop } from './clean-stop.ts'
+import { type DataPaths, dataPaths, pathExists } from '../home/home.ts'
+import { type CleanStop, loadCleanStopRecord, saveCleanStopRecord } from './clean-stop.ts'
 import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
@@ -42,7 +42,7 @@ export interface VotingStart {
 }
 
 /** Returns a `VotingStart` that also keeps the validator silent at the first height after `recorded`. */
-export function startAfterSilence(recorded: SignedSlot): VotingStart {
+export function planVotingAfterSilentHeight(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
@@ -56,7 +56,7 @@ export class HomeGuards implements Guards {
   #isLocked = true
   #hasSigned = false
   #goesFirst = false
-  #recordedSlot: SigningSlot | undefined
+  #lastSignedSlotAtLock: SigningSlot | undefined
 
   private constructor(home: string, files: DurableFiles) {
     this.consent = new OperatorConsent(home, files)
@@ -64,7 +64,7 @@ export class HomeGuards implements Guards {
     this.#files = files
   }
 
-  /** Opens the guards, locked if the home is restored. Rejects like `openGuards`, or with `key-in-use`. */
+  /** Opens the guards, locked if the home is restored. Rejects like `openDoubleSignGuards`, or with `key-in-use`. */
   static async open(
     home: string,
     chainHeight: number,
@@ -80,8 +80,8 @@ export class HomeGuards implements Guards {
     guards.#isLocked = await hasMark(paths.restored)
     if (guards.#isLocked) {
       guards.#goesFirst = await hasMark(paths.goesFirst)
-      guards.#recordedSlot = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
-    } else guards.#inner = await openGuards(paths, chainHeight, files)
+      guards.#lastSignedSlotAtLock = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
+    } else guards.#inner = await openDoubleSignGuards(paths, chainHeight, files)
     return guards
   }
 
@@ -95,23 +95,23 @@ export class HomeGuards implements Guards {
   }
 
   /** Whether the operator has decided that this validator votes before the other restored validators. */
-  get goesFirst(): boolean {
+  get votesFirstAfterRestore(): boolean {
     return this.#goesFirst
   }
 
   /** The slot in the last-signed record on disk when the guards were locked. */
-  get recordedSlot(): SigningSlot | undefined {
-    return this.#recordedSlot
+  get lastSignedSlotAtLock(): SigningSlot | undefined {
+    return this.#lastSignedSlotAtLock
   }
 
   readonly wal: WriteAheadLog = {
     // While locked, the WAL reports a height that no chain can reach, so the consensus runner never
     // starts a height.
-    height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.wal.height()),
-    records: () => (this.#isLocked ? [] : this.#opened.wal.records()),
-    append: (record) => this.#opened.wal.append(record),
-    sync: () => this.#opened.wal.sync(),
-    reset: (height) => this.#opened.wal.reset(height),
+    height: () => (this.#isLocked ? MAX_HEIGHT : this.#openedGuards.wal.height()),
+    records: () => (this.#isLocked ? [] : this.#openedGuards.wal.records()),
+    append: (record) => this.#openedGuards.wal.append(record),
+    sync: () => this.#openedGuards.wal.sync(),
+    reset: (height) => this.#openedGuards.wal.reset(height),
     close: () => this.#writes.runExclusive(async () => this.#inner?.wal.close()),
   }
 
@@ -120,53 +120,57 @@ export class HomeGuards implements Guards {
       if (this.#isLocked)
         return refuse('slot-regression', 'this home was restored, and it is not known yet what it signed')
       this.#hasSigned = true
-      return this.#opened.lastSigned.sign(slot, bytes, sign)
+      return this.#openedGuards.lastSigned.sign(slot, bytes, sign)
     },
-    last: () =>
-      this.#isLocked ? { height: MAX_HEIGHT, round: MAX_ROUND, step: 3 } : this.#opened.lastSigned.last(),
-    mayHaveSigned: (slot, bytes) => this.#isLocked || this.#opened.lastSigned.mayHaveSigned(slot, bytes),
+    lastSlot: () =>
+      this.#isLocked
+        ? { height: MAX_HEIGHT, round: MAX_ROUND, step: 3 }
+        : this.#openedGuards.lastSigned.lastSlot(),
+    mayHaveSigned: (slot, bytes) =>
+      this.#isLocked || this.#openedGuards.lastSigned.mayHaveSigned(slot, bytes),
     close: () => this.#writes.runExclusive(async () => this.#inner?.lastSigned.close()),
   }
 
-  get #opened(): Guards {
+  get #openedGuards(): Guards {
     assert(this.#inner !== undefined, 'no height runs in a restored home')
     return this.#inner
   }
 
-  /** Refuses all signatures from now on. The running height may still write to the WAL until `unlock`. */
-  lock(): void {
-    this.#recordedSlot = this.#opened.lastSigned.last()
+  /** Refuses all signatures from now on. The running height may still write to the WAL until `unlockSigning`. */
+  lockSigning(): void {
+    this.#lastSignedSlotAtLock = this.#openedGuards.lastSigned.lastSlot()
     this.#isLocked = true
   }
 
   /** Makes the lock last beyond this run. */
   markRestored(): Promise<void> {
     return this.#writes.runExclusive(() =>
-      markRestored(this.#paths, 'Older than its own signature.', this.#files),
+      markHomeRestored(this.#paths, 'Older than its own signature.', this.#files),
     )
   }
 
   /** Loads the record of the last shutdown, unless the home is restored. */
-  async loadStop(): Promise<CleanStop | undefined> {
-    return this.#isLocked ? undefined : loadCleanStop(this.#paths.cleanStop, this.#files)
+  async loadCleanStop(): Promise<CleanStop | undefined> {
+    return this.#isLocked ? undefined : loadCleanStopRecord(this.#paths.cleanStop, this.#files)
   }
 
   /** Records a shutdown. A run without a signature may not have checked its copies, so it records nothing. */
-  async saveStop(stop: CleanStop | undefined): Promise<void> {
-    if (this.#hasSigned && stop !== undefined) await saveCleanStop(this.#paths.cleanStop, stop, this.#files)
+  async saveCleanStop(stop: CleanStop | undefined): Promise<void> {
+    if (this.#hasSigned && stop !== undefined)
+      await saveCleanStopRecord(this.#paths.cleanStop, stop, this.#files)
   }
 
   /** Keeps the validator from starting until `psephos repair` has run. */
-  markKeyInUse(): Promise<void> {
+  markKeyUsedElsewhere(): Promise<void> {
     const text = utf8('Another process has signed with the key of this validator.\n')
     return this.#writes.runExclusive(() => this.#files.replace(this.#paths.keyInUse, text))
   }
 
   /**
    * Writes a last-signed record that covers everything the validator may have signed, and a WAL for the
-   * height at which it resumes. A start without silence must already take account of `recordedSlot`.
+   * height at which it resumes. A start without silence must already take account of `lastSignedSlotAtLock`.
    */
-  unlock(start: VotingStart): Promise<void> {
+  unlockSigning(start: VotingStart): Promise<void> {
     const [paths, files] = [this.#paths, this.#files]
     return this.#writes.runExclusive(async () => {
       await this.#inner?.wal.close()
@@ -177,20 +181,21 @@ export class HomeGuards implements Guards {
       // that one, because the last-signed record must never move backwards.
       const known = (await readLastSigned(paths.lastSigned, files))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
-      const { recorded, height, isSilent } = isHigher && start.isSilent ? startAfterSilence(known) : start
+      const { recorded, height, isSilent } =
+        isHigher && start.isSilent ? planVotingAfterSilentHeight(known) : start
 
       await saveLastSigned(paths.lastSigned, recorded, files)
       await saveWal(paths.journal, height, isSilent ? [SILENCE] : [], files)
-      await unmarkRestored(paths, files)
+      await unmarkHomeRestored(paths, files)
 
-      this.#inner = await openGuards(paths, height - 1, files)
+      this.#inner = await openDoubleSignGuards(paths, height - 1, files)
       this.#isLocked = false
     })
   }
 }
 
 /** Durably marks a home as restored. Its node then looks out for a twin again, so it may start. */
-export async function markRestored(
+export async function markHomeRestored(
   paths: DataPaths,
   text: string,
   files: DurableFiles = systemFiles,
@@ -200,12 +205,15 @@ export async function markRestored(
   await files.remove(paths.keyInUse)
 }
 
-export function isRestored({ restored }: DataPaths): Promise<boolean> {
-  return exists(restored)
+export function isHomeMarkedRestored({ restored }: DataPaths): Promise<boolean> {
+  return pathExists(restored)
 }
 
 /** Durably records the operator's decision that this validator votes before the other restored validators. */
-export async function markFirst({ goesFirst }: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
+export async function markHomeVotesFirst(
+  { goesFirst }: DataPaths,
+  files: DurableFiles = systemFiles,
+): Promise<void> {
   await files.replace(goesFirst, utf8('Goes first of the validators that were restored.\n'))
 }
 
@@ -213,7 +221,7 @@ export async function markFirst({ goesFirst }: DataPaths, files: DurableFiles = 
  * Removes the files that mark a home as restored. Call it only when the WAL and the last-signed record
  * are on disk.
  */
-export async function unmarkRestored(paths: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
+export async function unmarkHomeRestored(paths: DataPaths, files: DurableFiles = systemFiles): Promise<void> {
   // This file goes first, because it must not outlast a crash and apply to a later recovery.
   await files.remove(paths.goesFirst)
   await files.remove(paths.restored)

@@ -17,8 +17,8 @@ import { assert, equalBytes } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
-import { slotOf } from '../consensus/consensus-message.ts'
-import { decodeRecord, isSilent } from '../consensus/wal-record.ts'
+import { signingSlotOf } from '../consensus/consensus-message.ts'
+import { decodeWalRecord, hasNoVoteMarker } from '../consensus/wal-record.ts'
 
 export interface Signatory {
   readonly networkId: Uint8Array
@@ -54,13 +54,13 @@ export function createSigningBarrier(height: number): SignedSlot {
  * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
  * signing anything at the WAL's height.
  */
-export function deriveLastSigned(
+export function deriveLastSignedFromWal(
   wal: { readonly height: number; readonly records: readonly Uint8Array[] },
   { networkId, publicKey, genesisAt, isCertain }: Signatory,
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
-  if (isSilent(records)) return createSigningBarrier(height)
+  if (hasNoVoteMarker(records)) return createSigningBarrier(height)
 
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }
@@ -70,13 +70,13 @@ export function deriveLastSigned(
   let state = createState({ height, validators, timing, self })
   let highest: SignedSlot = createSigningBarrier(height - 1)
   const noteSigned = (statement: Statement): void => {
-    const slot = slotOf(statement)
+    const slot = signingSlotOf(statement)
     if (compareSlots(slot, highest.slot) <= 0) return
     highest = { slot, hash: sha256(statementBytes(networkId, statement)) }
   }
 
   for (const bytes of records) {
-    const record = decodeRecord(bytes)
+    const record = decodeWalRecord(bytes)
     if (!record.ok) return undefined
     const { input } = record.value
     const isGuessWrong =
@@ -94,7 +94,7 @@ export function deriveLastSigned(
 
 const STATEMENTS = ['round change', 'proposal', 'prepare', 'commit']
 
-export function slotText({ slot: { height, round, step } }: SignedSlot): string {
+export function describeLastSignedSlot({ slot: { height, round, step } }: SignedSlot): string {
   const statement = STATEMENTS[step] ?? `step ${step}`
   return round === MAX_ROUND
     ? `nothing more is signed up to height ${height}`

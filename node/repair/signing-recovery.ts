@@ -64,7 +64,7 @@ import type { Chain } from '../chain/chain.ts'
 import { PENALTY_BAD_STATEMENT } from '../consensus/limits.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { startAfterSilence, type VotingStart } from './restored-home.ts'
+import { planVotingAfterSilentHeight, type VotingStart } from './restored-home.ts'
 import { createSigningBarrier } from './signed-slots.ts'
 
 /** Whether a validator's last signature is at most one height above its last block. */
@@ -73,12 +73,12 @@ export function mayReportHeight(last: SigningSlot | undefined, height: number): 
 }
 
 /** Whether the others of n validators are a quorum without this one. */
-export function canOthersGoOn(n: number): boolean {
+export function canOthersFormQuorum(n: number): boolean {
   return n - 1 >= quorum(n)
 }
 
 /** Returns the start at the height after a block, above the rounds of the slots that are known to be signed. */
-export function startAfterBlock(block: number, signed: readonly SigningSlot[]): VotingStart {
+export function planVotingAfterBlock(block: number, signed: readonly SigningSlot[]): VotingStart {
   const height = block + 1
   const rounds = signed.flatMap((slot) =>
     slot.height === height && slot.round < MAX_ROUND ? slot.round : [],
@@ -114,10 +114,14 @@ export class SigningRecovery {
     this.#dependencies = dependencies
   }
 
-  #countAnswers(): { readonly n: number; readonly answered: number; readonly missing: readonly string[] } {
+  #countHeightReports(): {
+    readonly n: number
+    readonly answered: number
+    readonly missing: readonly string[]
+  } {
     const { validatorSets } = this.#options
-    const { validators } = validatorSets.genesis()
-    const self = validatorSets.selfAt(this.#dependencies.chain.height() + 1)?.index
+    const { validators } = validatorSets.currentAmendedGenesis()
+    const self = validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
     const missing = validators
       .filter(({ publicKey }, index) => index !== self && !this.#heights.has(toHex(publicKey)))
       .map(({ name }) => name)
@@ -125,13 +129,13 @@ export class SigningRecovery {
   }
 
   /** The highest height that is known to be final. */
-  get highest(): number {
+  get highestFinalHeight(): number {
     return Math.max(this.#dependencies.chain.height(), ...this.#heights.values())
   }
 
   /** Says which answers are missing. */
-  get waiting(): string {
-    const { n, answered, missing } = this.#countAnswers()
+  get waitReason(): string {
+    const { n, answered, missing } = this.#countHeightReports()
     if (n === 1) return 'this home was restored, and no other validator can tell whether later blocks exist'
     const needed = Math.min(quorum(n), n - 1)
     return (
@@ -141,28 +145,32 @@ export class SigningRecovery {
   }
 
   /** Returns the start that needs no consent, if there is one. `signed` has this key's known slots. */
-  findStart(signed: readonly SigningSlot[]): VotingStart | undefined {
+  findVotingStart(signed: readonly SigningSlot[]): VotingStart | undefined {
     const { goesFirst } = this.#dependencies
-    const { n, answered } = this.#countAnswers()
-    const { highest } = this
-    if (answered >= quorum(n)) return startAfterSilence(createSigningBarrier(highest + 2))
+    const { n, answered } = this.#countHeightReports()
+    const { highestFinalHeight } = this
+    if (answered >= quorum(n))
+      return planVotingAfterSilentHeight(createSigningBarrier(highestFinalHeight + 2))
 
     const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1
-    const isAhead = signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)
-    return isEnough && !isAhead ? startAfterBlock(highest, signed) : undefined
+    const isAhead = signed.some(
+      ({ height, round }) => height + Number(round === MAX_ROUND) > highestFinalHeight + 1,
+    )
+    return isEnough && !isAhead ? planVotingAfterBlock(highestFinalHeight, signed) : undefined
   }
 
-  async askHeight(peer: PeerName, signal: AbortSignal): Promise<void> {
+  async fetchPeerHeight(peer: PeerName, signal: AbortSignal): Promise<void> {
     const { transport, random, logger } = this.#dependencies
     const nonce = random(NONCE_BYTES)
     try {
       for await (const chunk of transport.request(peer, 'reached', encodeReachedRequest({ nonce }), signal)) {
-        if (!this.#acceptAnswer(chunk, nonce))
+        if (!this.#verifyAndRecordHeight(chunk, nonce))
           transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false height')
       }
 
-      const { n, answered } = this.#countAnswers()
-      if (this.#asked.has(peer) && answered < quorum(n)) await this.#askThroughRelay(peer, nonce, signal)
+      const { n, answered } = this.#countHeightReports()
+      if (this.#asked.has(peer) && answered < quorum(n))
+        await this.#fetchHeightsThroughRelay(peer, nonce, signal)
       this.#asked.set(peer, true)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -171,7 +179,7 @@ export class SigningRecovery {
   }
 
   /** Asks through a peer for validators that this node cannot reach. A false answer may not be its fault. */
-  async #askThroughRelay(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
+  async #fetchHeightsThroughRelay(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
     const { transport, onOwnVote } = this.#dependencies
     const { signer } = this.#options.validatorSets
     assert(signer !== undefined, 'only a validator recovers')
@@ -181,11 +189,12 @@ export class SigningRecovery {
     for await (const chunk of transport.request(peer, 'around', request, signal)) {
       await transport.takeTurn?.(peer, 'answers', signal)
       const relayed = decodeRelayed(chunk)
-      if (relayed.ok && this.#acceptAnswer(relayed.value.reached, nonce)) onOwnVote(relayed.value.statement)
+      if (relayed.ok && this.#verifyAndRecordHeight(relayed.value.reached, nonce))
+        onOwnVote(relayed.value.statement)
     }
   }
 
-  #acceptAnswer(bytes: Uint8Array, nonce: Uint8Array): boolean {
+  #verifyAndRecordHeight(bytes: Uint8Array, nonce: Uint8Array): boolean {
     const { networkId, validatorSets } = this.#options
     const answer = decodeReached(bytes)
     if (!answer.ok) return false
@@ -198,7 +207,7 @@ export class SigningRecovery {
     const height = certificate?.value.height ?? 0
     // Ignore the answer for now if this node does not know the validators of that height yet. The peer is
     // asked again after the blocks below that height have arrived.
-    if (!validatorSets.isCertain(height + 1)) return true
+    if (!validatorSets.isSettledAt(height + 1)) return true
 
     if (
       certificate !== undefined &&
@@ -207,7 +216,7 @@ export class SigningRecovery {
       return false
 
     const validators = validatorSets.at(height + 1)
-    if (validatorSets.selfAt(height + 1)?.index === validator) return false
+    if (validatorSets.ownSeatAt(height + 1)?.index === validator) return false
     if (!verifyReached({ validator, height, signature }, nonce, validators, networkId)) return false
 
     const publicKey = validators.keys[validator]

@@ -6,13 +6,13 @@
 import { createHash } from 'node:crypto'
 import { assert } from '../../core/base/index.ts'
 import {
-  electionIndexOfKey,
+  buildElectionListDbKeyRanges,
+  electionIndexOfDbKey,
   listElectionBriefs,
   listEvictedUuids,
-  listRanges,
   type State,
 } from '../../core/ledger/index.ts'
-import { type DatabaseMaintenance, digestBlocks, digestState } from '../../storage/index.ts'
+import { type DatabaseMaintenance, digestBlocksUpToHeights, digestStateByGroup } from '../../storage/index.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { MAX_UNHASHED_ELECTIONS } from './limits.ts'
 
@@ -26,19 +26,23 @@ export interface ComparedHistory {
 }
 
 /** Hashes the history of a database whose stored state is `state`, and compares it with an earlier one. */
-export async function compareHistory(
+export async function hashAndCompareChainHistory(
   database: DatabaseMaintenance,
   state: State,
   earlier: VerifiedHistory | undefined,
 ): Promise<ComparedHistory> {
-  const present = measureHistoryExtent(state)
+  const present = computeImmutableHistoryExtent(state)
   const isBehind = earlier !== undefined && earlier.height <= present.height
-  const [earlierBlocks, presentBlocks] = await digestBlocks(database, [
+  const [earlierBlocks, presentBlocks] = await digestBlocksUpToHeights(database, [
     isBehind ? earlier.height : 0,
     present.height,
   ])
   assert(earlierBlocks !== undefined && presentBlocks !== undefined, 'each height has a digest')
-  const lists = await digestState(database, listRanges(0, present.elections), electionIndexOfKey)
+  const lists = await digestStateByGroup(
+    database,
+    buildElectionListDbKeyRanges(0, present.elections),
+    electionIndexOfDbKey,
+  )
 
   const hashHistory = (extent: HistoryExtent, blocksDigest: string): string => {
     // The extent is hashed too, so that a damaged note cannot cover more than was verified.
@@ -46,7 +50,7 @@ export async function compareHistory(
       JSON.stringify([extent.height, extent.elections, extent.except, blocksDigest]),
     )
     for (const [index, digest] of [...lists].sort(([a], [b]) => a - b))
-      if (coversLists(extent, index)) hash.update(digest)
+      if (isElectionInHistory(extent, index)) hash.update(digest)
     return hash.digest('hex')
   }
 
@@ -57,11 +61,11 @@ export async function compareHistory(
 }
 
 /** Whether a history includes the roll and the board of the election with this index. */
-export function coversLists(history: HistoryExtent | undefined, index: number): boolean {
+export function isElectionInHistory(history: HistoryExtent | undefined, index: number): boolean {
   return history !== undefined && index < history.elections && !history.except.includes(index)
 }
 
-function measureHistoryExtent(state: State): HistoryExtent {
+function computeImmutableHistoryExtent(state: State): HistoryExtent {
   const [briefs, ended] = [listElectionBriefs(state), new Set(listEvictedUuids(state))]
   const changing = briefs.flatMap(({ uuid }, index) => (ended.has(uuid) ? [] : index))
   return {

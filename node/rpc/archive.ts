@@ -15,7 +15,7 @@ import {
   encodeElectionProof,
   proveElection,
 } from '../../core/ledger/index.ts'
-import { decodeUuid, displace, NetworkError, type SlotHolder } from '../../network/index.ts'
+import { decodeUuid, evictRequestOfBusiestHost, NetworkError, type SlotHolder } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { encodeWithCertifiedHead, type QuerySource, requireWellFormed } from './election-queries.ts'
@@ -55,7 +55,7 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
   const makeRoomOrRefuse = (host: string): void => {
     if (readers.size < MAX_ARCHIVES_AT_ONCE) return
 
-    const displacedReader = displace(readers, host)
+    const displacedReader = evictRequestOfBusiestHost(readers, host)
     if (displacedReader === undefined) {
       refusedAt = clock.monotonic()
       throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
@@ -101,10 +101,10 @@ async function* streamArchive(
   uuid: string,
   host: string,
 ): AsyncGenerator<Uint8Array> {
-  const snapshot = await chain.loadSnapshot(uuid, host)
+  const snapshot = await chain.loadStateWithElection(uuid, host)
   const state = snapshot.state()
 
-  const unpin = chain.pinLists(uuid)
+  const unpin = chain.pinElectionInCache(uuid)
   try {
     yield encodeWithCertifiedHead(snapshot, encodeElectionProof(proveElection(state, uuid)))
 

@@ -14,7 +14,11 @@ export interface CastBatchDependencies {
 }
 
 /** Returns a function that resolves when the caller's ballot should enter the mempool. */
-export function createCastBatches({ chain, clock, slackMs }: CastBatchDependencies): () => Promise<void> {
+export function createBallotBatchWaiter({
+  chain,
+  clock,
+  slackMs,
+}: CastBatchDependencies): () => Promise<void> {
   const held: (() => void)[] = []
   let timer: Timer | undefined
   let releaseAt = Number.POSITIVE_INFINITY

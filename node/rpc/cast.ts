@@ -4,9 +4,9 @@
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import {
-  computeReplacingBallotId,
+  areElectionListsEvicted,
+  computeReplacingTransactionId,
   encodeBallotProof,
-  isEvicted,
   isOnBoard,
   proveBallot,
 } from '../../core/ledger/index.ts'
@@ -20,12 +20,12 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { Timer } from '../system/time/clock.ts'
-import { createCastBatches } from './cast-batches.ts'
+import { createBallotBatchWaiter } from './cast-batches.ts'
 import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
-  readonly mempool: Pick<Mempool, 'findWaiting' | 'blockDueAt'>
+  readonly mempool: Pick<Mempool, 'findWaiting' | 'nextBlockNeededAt'>
   readonly submissions: Pick<SubmissionQueue, 'submit'>
   readonly slackMs: () => number
 }
@@ -33,7 +33,7 @@ export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'cl
 export function createCastHandler(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, mempool, submissions } = dependencies
   const waitUntil = createConditionWaiter(dependencies)
-  const waitForBatch = createCastBatches(dependencies)
+  const waitForBatch = createBallotBatchWaiter(dependencies)
 
   return async function* (from, request, signal, host = from) {
     const cast = requireWellFormed(decodeCastRequest(request))
@@ -43,23 +43,23 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     await waitForBatch()
     const outcomes = await submissions.submit([cast], from, signal)
 
-    const id = toHex(computeReplacingBallotId(cast.bytes) ?? ballotId)
+    const id = toHex(computeReplacingTransactionId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
       mempool.findWaiting(id) === undefined || clock.monotonic() >= deadline || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
     // by naming a ballot that stays in the mempool.
     const entry = mempool.findWaiting(id)
     const isDue =
-      entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.blockDueAt([entry]) === 0
+      entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.nextBlockNeededAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
 
     // A refused ballot must not make the node load an ended election.
     const isTaken = outcomes.some(({ code }) => code === 'accepted' || code === 'known')
-    if (signal.aborted || (!isTaken && isEvicted(chain.state(), uuid))) return
+    if (signal.aborted || (!isTaken && areElectionListsEvicted(chain.state(), uuid))) return
 
     // Without a proof, the client asks again.
-    const snapshot = await chain.loadSnapshot(uuid, host).catch(() => undefined)
+    const snapshot = await chain.loadStateWithElection(uuid, host).catch(() => undefined)
     if (snapshot === undefined || !isOnBoard(snapshot.state(), uuid, ballotId)) return
     yield encodeWithCertifiedHead(
       snapshot,

@@ -36,7 +36,7 @@ import type { Clock } from '../system/time/clock.ts'
 import { LISTED_AT_ONCE, MAX_CACHED_ELECTION_PROOFS, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
 
 export interface QuerySource {
-  readonly chain: Pick<Chain, 'state' | 'head' | 'loadSnapshot' | 'pinLists'>
+  readonly chain: Pick<Chain, 'state' | 'head' | 'loadStateWithElection' | 'pinElectionInCache'>
   readonly clock: Pick<Clock, 'pause'>
 }
 
@@ -55,13 +55,13 @@ export function serveElectionQueries(transport: Pick<Transport, 'handle'>, sourc
 
   transport.handle('ballot', async function* (from, request, _signal, host = from) {
     const question = requireWellFormed(decodeBallotRequest(request))
-    const snapshot = await chain.loadSnapshot(question.uuid, host)
+    const snapshot = await chain.loadStateWithElection(question.uuid, host)
     yield encodeWithCertifiedHead(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
   })
 
   transport.handle('growth', async function* (from, request, _signal, host = from) {
     const { uuid, ballots } = requireWellFormed(decodeGrowthRequest(request))
-    const snapshot = await chain.loadSnapshot(uuid, host)
+    const snapshot = await chain.loadStateWithElection(uuid, host)
     const proof = encodeBoardGrowthProof(proveBoardGrowth(snapshot.state(), uuid, ballots))
     yield encodeWithCertifiedHead(snapshot, proof)
   })
@@ -72,12 +72,12 @@ export function serveElectionQueries(transport: Pick<Transport, 'handle'>, sourc
 
   transport.handle('voter', async function* (from, request, _signal, host = from) {
     const voter = requireWellFormed(decodeVoterRequest(request))
-    yield* buildVoterResponse(await chain.loadSnapshot(voter.uuid, host), voter)
+    yield* buildVoterProofChunks(await chain.loadStateWithElection(voter.uuid, host), voter)
   })
 }
 
 /** Returns the chunks of the response to `voter`. They all come from one state. */
-export function buildVoterResponse(
+export function buildVoterProofChunks(
   chain: ChainSnapshot,
   { uuid, credential, wantsOffices }: VoterRequest,
 ): readonly Uint8Array[] {

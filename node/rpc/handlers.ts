@@ -10,12 +10,12 @@ import {
   decodeActsRequest,
   decodeBlocksRequest,
   decodeEnvelopesRequest,
-  decodeIdSubject,
   decodeIds,
   decodeLightRequest,
   decodeReachedRequest,
   decodeStatementRequest,
   decodeTransactionBatch,
+  decodeTransactionIdPrefix,
   encodeCertifiedBlock,
   encodeHeights,
   encodeOutcomes,
@@ -27,11 +27,11 @@ import type { ChainStore, LastSigned } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { unlessDamaged } from '../chain/damaged-block.ts'
+import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { type Diagnostics, redactForPeers } from '../health/diagnostics.ts'
+import { type Diagnostics, redactDiskSpaceForPeers } from '../health/diagnostics.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { LiveCopies } from '../repair/live-copies.ts'
@@ -39,13 +39,13 @@ import { mayReportHeight } from '../repair/signing-recovery.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
-import { buildVoterResponse, requireWellFormed, serveElectionQueries } from './election-queries.ts'
+import { buildVoterProofChunks, requireWellFormed, serveElectionQueries } from './election-queries.ts'
 import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
 import { streamTransactionBatches } from './offered.ts'
-import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } from './relay.ts'
-import { createWatchHandler, type WatchDependencies } from './watch.ts'
+import { createEnvelopeRelayHandler, createNeighbourRelayHandler, type RelayDependencies } from './relay.ts'
+import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
   readonly store: Pick<ChainStore, 'findHeightsBySubject' | 'findHeightsByIdPrefix'>
@@ -55,8 +55,8 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly consensus: ConsensusReactor
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
-  readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
-  readonly copies: Pick<LiveCopies, 'noteMissing'>
+  readonly sync: Pick<BlockSync, 'isCaughtUp' | 'listNodePeers'>
+  readonly copies: Pick<LiveCopies, 'recordMissingBlock'>
   readonly doubleSignGate: { readonly mayAct: boolean }
   readonly envelopes: EnvelopeHandler
   readonly diagnostics: () => Diagnostics
@@ -66,15 +66,15 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
 export function registerRpcHandlers(dependencies: RpcDependencies): void {
   const { transport, chain, blocks } = dependencies
   serveElectionQueries(transport, dependencies)
-  serveChain(dependencies)
-  serveNode(dependencies)
+  serveBlocksAndTransactions(dependencies)
+  serveNodeStatusAndVotes(dependencies)
 
   const loadVoterProofs: WatchDependencies['loadVoterProofs'] = (voter, host) =>
-    chain.loadSnapshot(voter.uuid, host).then(
-      (snapshot) => buildVoterResponse(snapshot, voter),
+    chain.loadStateWithElection(voter.uuid, host).then(
+      (snapshot) => buildVoterProofChunks(snapshot, voter),
       () => [],
     )
-  transport.handle('watch', createWatchHandler({ ...dependencies, loadVoterProofs }))
+  transport.handle('watch', createElectionWatchHandler({ ...dependencies, loadVoterProofs }))
 
   const streamArchive = createArchiveHandler(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => streamArchive(request, signal, host))
@@ -85,8 +85,8 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
 
   transport.handle(
     'envelopes',
-    createEnvelopesHandler(dependencies, async function* (from, request, signal, host = from) {
-      yield await dependencies.envelopes.answer(
+    createEnvelopeRelayHandler(dependencies, async function* (from, request, signal, host = from) {
+      yield await dependencies.envelopes.answerRequest(
         requireWellFormed(decodeEnvelopesRequest(request)),
         host,
         signal,
@@ -101,19 +101,19 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
 }
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
-function serveChain(dependencies: RpcDependencies): void {
+function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
   const { transport, store, blocks, ballots, consensus } = dependencies
 
   transport.handle('blocks', async function* (peer, request, signal) {
     const { from, count } = requireWellFormed(decodeBlocksRequest(request))
     // A copy that asks for a single old block mends its disk, and is not behind.
-    if (count > 1) dependencies.copies.noteMissing(peer, from)
+    if (count > 1) dependencies.copies.recordMissingBlock(peer, from)
 
     let bytesLeft = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
       // A damaged block ends the response. The peer gets the refusal when it asks for the rest.
       const reading = blocks.loadBlock(height, () => transport.takeTurn?.(peer, 'requests', signal))
-      const stored = await (height === from ? reading : unlessDamaged(reading))
+      const stored = await (height === from ? reading : catchDamagedBlock(reading))
       if (stored === undefined) return
 
       const chunk = encodeCertifiedBlock(stored)
@@ -151,12 +151,12 @@ function serveChain(dependencies: RpcDependencies): void {
   })
   transport.handle(
     'cast',
-    createCastHandler({ ...dependencies, submissions, slackMs: () => consensus.slackMs() }),
+    createCastHandler({ ...dependencies, submissions, slackMs: () => consensus.computeBallotSlackMs() }),
   )
 
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = requireWellFormed(decodeActsRequest(request))
-    yield encodeHeights(await loadActHeights(store, uuid, from))
+    yield encodeHeights(await loadBlockHeightsForSubject(store, uuid, from))
   })
 }
 
@@ -164,12 +164,12 @@ function serveChain(dependencies: RpcDependencies): void {
  * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
  * which may be an election, for example.
  */
-async function loadActHeights(
+async function loadBlockHeightsForSubject(
   store: RpcDependencies['store'],
   subject: string,
   from: number,
 ): Promise<readonly number[]> {
-  const idPrefix = decodeIdSubject(subject)
+  const idPrefix = decodeTransactionIdPrefix(subject)
   if (idPrefix === undefined) return store.findHeightsBySubject(subjectOf(subject), from, MAX_ACT_HEIGHTS)
 
   const heights = await store.findHeightsByIdPrefix(idPrefix, MAX_ACT_HEIGHTS)
@@ -188,7 +188,7 @@ function* iterateRequestedIds(request: Uint8Array, signal: AbortSignal): Generat
 }
 
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
-function serveNode(dependencies: RpcDependencies): void {
+function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
   const { transport, chain, clock, consensus, validatorSets, lastSigned, sync, diagnostics } = dependencies
 
   transport.handle('status', async function* () {
@@ -202,7 +202,7 @@ function serveNode(dependencies: RpcDependencies): void {
   })
 
   transport.handle('prepared', async function* (_from, request) {
-    const roundChange = consensus.encodeWholeRoundChange(requireWellFormed(decodeSigned(request)))
+    const roundChange = consensus.encodeFullRoundChange(requireWellFormed(decodeSigned(request)))
     if (roundChange !== undefined) yield roundChange
   })
 
@@ -212,9 +212,9 @@ function serveNode(dependencies: RpcDependencies): void {
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = requireWellFormed(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
-    const self = validatorSets.selfAt(head.height + 1)
+    const self = validatorSets.ownSeatAt(head.height + 1)
     const isCurrent = sync.isCaughtUp && dependencies.doubleSignGate.mayAct
-    if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.last(), head.height)) return
+    if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.lastSlot(), head.height)) return
 
     // The certificate is missing while the last block is damaged.
     const certificate = head.height === 0 ? new Uint8Array(0) : chain.head()?.certificate
@@ -224,8 +224,8 @@ function serveNode(dependencies: RpcDependencies): void {
     yield encodeReached({ validator: self.index, signature, certificate })
   })
 
-  transport.handle('around', createAroundHandler(dependencies))
+  transport.handle('around', createNeighbourRelayHandler(dependencies))
   transport.handle('diagnostics', async function* () {
-    yield new TextEncoder().encode(JSON.stringify(redactForPeers(diagnostics())))
+    yield new TextEncoder().encode(JSON.stringify(redactDiskSpaceForPeers(diagnostics())))
   })
 }

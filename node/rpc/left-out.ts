@@ -3,8 +3,8 @@
  * voter was struck off the roll, or if it stayed sealed.
  */
 import {
+  countBoardRebuildProgress,
   countLeftOutBallots,
-  countSortedBallots,
   electionRecord,
   leftOutBallots,
 } from '../../core/ledger/index.ts'
@@ -15,7 +15,7 @@ import type { Clock } from '../system/time/clock.ts'
 import { requireWellFormed } from './election-queries.ts'
 
 export interface LeftOutSource {
-  readonly chain: Pick<Chain, 'state' | 'loadSnapshot'>
+  readonly chain: Pick<Chain, 'state' | 'loadStateWithElection'>
   readonly ballots: Pick<BoardArchive, 'loadTransaction'>
   readonly clock: Pick<Clock, 'pause'>
 }
@@ -40,9 +40,14 @@ export async function* streamLeftOutBallots(
 
   // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
   const findLeftOutFrom = async (start: number) => {
-    const state = (await chain.loadSnapshot(uuid, host)).state()
+    const state = (await chain.loadStateWithElection(uuid, host)).state()
     return [
-      ...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, countSortedBallots(record))),
+      ...leftOutBallots(
+        state,
+        uuid,
+        start,
+        Math.min(start + ballotsAtOnce, countBoardRebuildProgress(record)),
+      ),
     ]
   }
 

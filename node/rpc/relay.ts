@@ -4,7 +4,7 @@
  *
  * A *sentry* is an observer that serves the pages at a validator's published web address.
  */
-import { pageAt } from '../../client/index.ts'
+import { multiaddrToPageUrl } from '../../client/index.ts'
 import {
   decodeAroundRequest,
   encodeAroundRequest,
@@ -13,18 +13,18 @@ import {
   encodeStatementRequest,
   MAX_RELAY_HOPS,
   NetworkError,
+  normaliseWebAddress,
   type PeerName,
   PROTOCOL_LIMITS,
   type Protocol,
   type RequestHandler,
   type Transport,
-  webAddress,
 } from '../../network/index.ts'
-import { peerAt } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
-import { linkAbort } from '../system/linked-abort.ts'
+import { isPeerOfValidator } from '../gossip/validator-peers.ts'
+import { createLinkedAbortController } from '../system/linked-abort.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { MAX_LATEST_REQUESTS, MAX_OLDER_HOST_REQUESTS } from '../trustee/limits.ts'
 import { RequestQueue } from '../web/request-queue.ts'
@@ -35,7 +35,7 @@ export interface RelayDependencies {
   readonly clock: Clock
   readonly transport: Transport
   readonly validatorSets: ValidatorSets
-  readonly sync: Pick<BlockSync, 'nodes'>
+  readonly sync: Pick<BlockSync, 'listNodePeers'>
   /** The public address of this node's pages. */
   readonly pageAddress: string | undefined
   /** Returns the peers of the settings. */
@@ -43,13 +43,13 @@ export interface RelayDependencies {
 }
 
 /** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
-export function createAroundHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
+export function createNeighbourRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
 
   return async function* (from, request, signal) {
     const question = requireWellFormed(decodeAroundRequest(request))
     const hops = Math.min(question.hops, MAX_RELAY_HOPS)
-    const relaying = linkAbort(signal)
+    const relaying = createLinkedAbortController(signal)
     const timer = clock.setTimer(hops * RELAY_HOP_MS, relaying.abort)
 
     const fetchChunks = async (
@@ -75,7 +75,7 @@ export function createAroundHandler({ clock, transport, sync }: RelayDependencie
         : []
     }
 
-    const nodes = sync.nodes().filter((peer) => peer !== from)
+    const nodes = sync.listNodePeers().filter((peer) => peer !== from)
     const strangers = nodes.filter((peer) => !isPersistent(peer)).slice(0, MAX_RELAY_STRANGERS)
     try {
       const asking = [...nodes.filter(isPersistent), ...strangers].map((peer) =>
@@ -97,7 +97,7 @@ function ignoreNetworkError(error: unknown): readonly Uint8Array[] {
 }
 
 /** Lets a sentry pass `envelopes` on to its validator. Every other node calls `answerLocally`. */
-export function createEnvelopesHandler(
+export function createEnvelopeRelayHandler(
   dependencies: RelayDependencies,
   answerLocally: RequestHandler,
 ): RequestHandler {
@@ -114,7 +114,7 @@ export function createEnvelopesHandler(
     if (validator === undefined || validator === from)
       return yield* answerLocally(from, request, signal, host)
 
-    const leave = await queue.enter(host, signal)
+    const leave = await queue.acquireSlot(host, signal)
     if (leave === undefined) throw new NetworkError('refused', 'busy: try again later', undefined, 'busy')
 
     const chunks: Uint8Array[] = []
@@ -136,12 +136,14 @@ function findValidatorBehindSentry({
   sync,
   peers,
 }: RelayDependencies): PeerName | undefined {
-  const page = pageAddress && webAddress(pageAddress)
+  const page = pageAddress && normaliseWebAddress(pageAddress)
   if (!page || validatorSets.signer !== undefined) return undefined
 
   const publishers = validatorSets
-    .genesis()
-    .validators.filter(({ addresses }) => addresses.map(pageAt).includes(page))
-  const nodes = sync.nodes().filter((peer) => publishers.some((validator) => isPeerOf(validator, peer)))
-  return nodes.find((peer) => peers().map(peerAt).includes(peer)) ?? nodes[0]
+    .currentAmendedGenesis()
+    .validators.filter(({ addresses }) => addresses.map(multiaddrToPageUrl).includes(page))
+  const nodes = sync
+    .listNodePeers()
+    .filter((peer) => publishers.some((validator) => isPeerOfValidator(validator, peer)))
+  return nodes.find((peer) => peers().map(requirePeerIdInAddress).includes(peer)) ?? nodes[0]
 }

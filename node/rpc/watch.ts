@@ -29,7 +29,11 @@ export interface WatchDependencies {
   ) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
 }
 
-export function createWatchHandler({ chain, clock, loadVoterProofs }: WatchDependencies): RequestHandler {
+export function createElectionWatchHandler({
+  chain,
+  clock,
+  loadVoterProofs,
+}: WatchDependencies): RequestHandler {
   let state = chain.state()
   const scopes = {
     course: new RecentChanges(state.head.height),
@@ -46,7 +50,7 @@ export function createWatchHandler({ chain, clock, loadVoterProofs }: WatchDepen
       if (!isCourseChanged) continue
       for (const waiter of scopes.course.recordChange(uuid, state.head.height)) due.add(waiter)
     }
-    wakeVotersFirst([...due], clock)
+    wakeVoterWatchesFirst([...due], clock)
   })
 
   return async function* (from, bytes, signal, host = from) {
@@ -77,18 +81,18 @@ interface Waiter {
 }
 
 /** Wakes the requests with a voter first. In a hall, the others are the same telephones' second requests. */
-function wakeVotersFirst(waiters: readonly Waiter[], clock: Clock): void {
+function wakeVoterWatchesFirst(waiters: readonly Waiter[], clock: Clock): void {
   const voters = waiters.filter(({ hasVoter }) => hasVoter)
   const others = waiters.filter(({ hasVoter }) => !hasVoter)
   const isHall = voters.length > PROOFS_AT_ONCE
-  wakeGradually(isHall ? voters : [...voters, ...others], clock)
-  if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeGradually(others, clock))
+  wakeWatchesInBatches(isHall ? voters : [...voters, ...others], clock)
+  if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeWatchesInBatches(others, clock))
 }
 
 /** Wakes `PROOFS_AT_ONCE` requests at a time, so that the thread stays free for consensus. */
-function wakeGradually(waiters: Waiter[], clock: Clock): void {
+function wakeWatchesInBatches(waiters: Waiter[], clock: Clock): void {
   for (const { wake } of waiters.splice(0, PROOFS_AT_ONCE)) wake()
-  if (waiters.length > 0) clock.setTimer(0, () => wakeGradually(waiters, clock))
+  if (waiters.length > 0) clock.setTimer(0, () => wakeWatchesInBatches(waiters, clock))
 }
 
 /** The latest changes in one scope, and the requests that wait for the next one. */

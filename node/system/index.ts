@@ -2,17 +2,17 @@
 
 export { NodeError } from '../error.ts'
 export {
-  createDirectory,
-  createFile,
+  createChunkWriter,
+  createDirectoryAtomically,
+  createFileAtomically,
   moveDurably,
-  moveOver,
   type PendingFile,
-  replaceFile,
+  renameWithRetries,
+  replaceFileAtomically,
   syncDirectory,
   TEMPORARY_NAME,
   writeAtomically,
-  writeDirectly,
-  writerOf,
+  writeNewFileInPlace,
 } from './files/durable-writes.ts'
 export { JobLanes } from './job-lanes.ts'
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
@@ -24,20 +24,20 @@ export {
   type RootLogger,
   SILENT,
 } from './log/logger.ts'
-export { collectGarbageFor, keepHeapSmall } from './process/garbage-collection.ts'
+export { collectGarbageIfCountLarge, keepHeapSmall } from './process/garbage-collection.ts'
 export { delayJit, scheduleEndOfJitDelay } from './process/jit-delay.ts'
 export {
   createLifetime,
-  nodeError,
   type ServiceLifetime,
   stopOnAbort,
   throwNodeError,
+  toNodeErrorWithAdvice,
 } from './process/lifetime.ts'
-export { hashNatively } from './process/native-hasher.ts'
+export { tryEnableNativeHasher } from './process/native-hasher.ts'
 export { listRuntimeWarnings } from './process/runtime-warnings.ts'
 export { systemRandom } from './random.ts'
 export { startThread } from './threads/start-thread.ts'
 export { runOnThreads } from './threads/thread-pool.ts'
 export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'
 export { fetchNtpState, hasSystemd, type NtpState } from './time/machine-time.ts'
-export { builtInOffsetAt, zoneData } from './time/time-zones.ts'
+export { computeIntlZoneOffset, loadTimeZoneDataOnce } from './time/time-zones.ts'

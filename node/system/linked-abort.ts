@@ -1,6 +1,6 @@
 /**
  * Combines abort signals. In Node.js 20, `AbortSignal.any` leaks memory on every call if a parent signal
- * lives as long as the node. `linkAbort` does not leak, as long as the caller calls `letGo` when it is done.
+ * lives as long as the node. `createLinkedAbortController` does not leak, as long as the caller calls `letGo` when it is done.
  * That call removes the listeners from the parent signals.
  */
 
@@ -14,7 +14,9 @@ export interface LinkedAbortController {
  * Creates an abort controller that aborts as soon as any parent signal aborts. If a parent is already
  * aborted, the controller aborts immediately.
  */
-export function linkAbort(...parents: readonly (AbortSignal | undefined)[]): LinkedAbortController {
+export function createLinkedAbortController(
+  ...parents: readonly (AbortSignal | undefined)[]
+): LinkedAbortController {
   const controller = new AbortController()
   const abort = (): void => controller.abort()
   const letGo = (): void => {

@@ -27,7 +27,7 @@ import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { CountReviewer } from '../chain/count-reviewer.ts'
-import { unlessDamaged } from '../chain/damaged-block.ts'
+import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 
 /**
@@ -92,7 +92,7 @@ export interface TrusteeBoard {
  * so the tally is known to be correct as soon as the proofs of all ballots are verified. If blocks do not
  * verify the shuffles, the trustee also waits for the daemon's reviewer.
  */
-export function createChainBoard({
+export function createLocalTrusteeBoard({
   chain,
   mempool,
   ballots,
@@ -102,7 +102,7 @@ export function createChainBoard({
   readonly mempool: Mempool
   readonly ballots: BallotArchive
   /** Without it, the trustee takes no part in a count that validators review. */
-  readonly reviewer?: Pick<CountReviewer, 'findVerifiedRows'>
+  readonly reviewer?: Pick<CountReviewer, 'findVerifiedCiphertexts'>
 }): TrusteeBoard {
   const areProofsVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const listByStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
@@ -114,7 +114,8 @@ export function createChainBoard({
     isExecuted: true,
     elections: async () =>
       listByStatus(areProofsVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
-        ({ record }) => record.review === undefined || reviewer?.findVerifiedRows(record) !== undefined,
+        ({ record }) =>
+          record.review === undefined || reviewer?.findVerifiedCiphertexts(record) !== undefined,
       ),
     live: () => liveElections(chain.state()),
     decrypting: () => listByStatus(['decrypting']),
@@ -151,12 +152,12 @@ export function createChainBoard({
       if (hasEnded(electionRecord(state, uuid))) return refuse('later', 'the count has ended')
 
       const rows = record.review
-        ? reviewer?.findVerifiedRows(record)
+        ? reviewer?.findVerifiedCiphertexts(record)
         : flatRows(rowsToShuffle(state, uuid) ?? [])
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },
     transaction: async (id) => {
-      const bytes = await unlessDamaged(ballots.loadTransaction(id))
+      const bytes = await catchDamagedBlock(ballots.loadTransaction(id))
       const decoded = bytes && decodeTransaction(bytes)
       return decoded?.ok === true ? decoded.value : undefined
     },

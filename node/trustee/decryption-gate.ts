@@ -121,11 +121,11 @@ export class DecryptionGate {
    * Starts a new list of the decryptions in this administrator's elections that need the operator's
    * permission.
    */
-  beginPass(administrator: string): void {
+  beginWaitingList(administrator: string): void {
     this.#waitingInPass.set(administrator, [])
   }
 
-  async endPass(administrator: string): Promise<void> {
+  async finishAndSaveWaitingList(administrator: string): Promise<void> {
     this.#waiting.set(administrator, this.#waitingInPass.get(administrator) ?? [])
     this.#waitingInPass.delete(administrator)
     await this.#waitingLock.runExclusive(() => this.#saveWaitingList())
@@ -144,24 +144,25 @@ export class DecryptionGate {
   }
 
   /** Lists the coming counts that this home's mark will hold up. Reads the mark only every few seconds. */
-  async listEarlyRequests(): Promise<void> {
+  async refreshEarlyApprovalRequests(): Promise<void> {
     const { board, clock, decryptions } = this.#dependencies
     if (clock.monotonic() - this.#earlyListedAt < TRUSTEE_RETRY_MS) return
     this.#earlyListedAt = clock.monotonic()
 
     const coming = (board.live?.() ?? []).filter(
-      (record) => awaitsTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
+      (record) =>
+        isAwaitingTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
     )
     // A count reports an unreadable record.
-    const mark = await this.#loadMark().catch(() => undefined)
+    const mark = await this.#loadRestoreMark().catch(() => undefined)
 
     const early: WaitingDecryption[] = []
     for (const record of coming) {
-      if (mark === undefined || !(await this.#isHeldBy(mark, record).catch(() => true))) continue
+      if (mark === undefined || !(await this.#isHeldByRestoreMark(mark, record).catch(() => true))) continue
       const { uuid, name } = record.draft
-      const request = { hash: markHash(mark), voters: 0, name, closedAt: '', cause: mark.cause }
+      const request = { hash: hashRestoreMark(mark), voters: 0, name, closedAt: '', cause: mark.cause }
       early.push({
-        ...this.#identifyDecryption(uuid, 'tally'),
+        ...this.#buildDecryptionSubject(uuid, 'tally'),
         ...request,
         reason: 'restored',
         isEarly: true,
@@ -176,23 +177,23 @@ export class DecryptionGate {
   }
 
   /** Only a node checks its clock, so a trustee that runs alone keeps the time of its restore. */
-  #loadMark(): Promise<TrusteeMark | undefined> {
+  #loadRestoreMark(): Promise<TrusteeMark | undefined> {
     const { decryptions, clock, board } = this.#dependencies
-    if (!board.isExecuted) return decryptions.loadMark()
-    return decryptions.loadDatedMark(Math.max(clock.wall?.() ?? 0, clock.now()))
+    if (!board.isExecuted) return decryptions.loadRestoreMark()
+    return decryptions.dateAndLoadRestoreMark(Math.max(clock.wall?.() ?? 0, clock.now()))
   }
 
   /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
-  async #isHeldBy(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
+  async #isHeldByRestoreMark(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
     // Without the companion, the earliest closing is unknown.
-    if (!lacksCompanion(record) && earliestClosing(record) > mark.at) return false
+    if (!lacksCompanion(record) && earliestClosingTimeOf(record) > mark.at) return false
     return !(await this.#dependencies.decryptions.isAllowed(
-      this.#identifyDecryption(record.draft.uuid, 'tally'),
-      markHash(mark),
+      this.#buildDecryptionSubject(record.draft.uuid, 'tally'),
+      hashRestoreMark(mark),
     ))
   }
 
-  #identifyDecryption(election: string, kind: DecryptionOf['kind']): DecryptionOf {
+  #buildDecryptionSubject(election: string, kind: DecryptionOf['kind']): DecryptionOf {
     const { networkId, publicKey } = this.#options
     return { network: toHex(networkId), election, trustee: toHex(publicKey), kind }
   }
@@ -205,7 +206,7 @@ export class DecryptionGate {
     if (text === this.#savedWaitingJson) return
 
     try {
-      await this.#dependencies.decryptions.saveWaiting(waiting)
+      await this.#dependencies.decryptions.saveAwaitingPermission(waiting)
       this.#savedWaitingJson = text
     } catch (error) {
       const reason = reasonOf(error)
@@ -229,7 +230,7 @@ export class DecryptionGate {
     const { clock, board, decryptions, onChange } = this.#dependencies
     const { uuid } = election.record.draft
 
-    const closesAt = Math.max(closingOf(election.record), earliestClosing(election.record))
+    const closesAt = Math.max(closingOf(election.record), earliestClosingTimeOf(election.record))
     const remainingMs = closesAt - clock.now()
     if (remainingMs > 0) {
       // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
@@ -246,21 +247,22 @@ export class DecryptionGate {
       return undefined
     }
 
-    const shuffledRows = election.record.mixing === undefined ? [] : this.checks.pollCheckedRows(election)
+    const shuffledRows =
+      election.record.mixing === undefined ? [] : this.checks.pollVerifiedCiphertexts(election)
     if (shuffledRows === undefined) return undefined
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
-    if (board.isExecuted) this.checks.pollCheckedRows(election)
+    if (board.isExecuted) this.checks.pollVerifiedCiphertexts(election)
 
     const decryption = this.#buildDecryptionRecord(election, shuffledRows)
     try {
       const known = await decryptions.loadDecryption(decryption)
       if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
       if (
-        this.checks.pollCheckedRows(election) === undefined ||
-        !(await this.#allowsTally(election, decryption))
+        this.checks.pollVerifiedCiphertexts(election) === undefined ||
+        !(await this.#mayDecryptTally(election, decryption))
       )
         return undefined
-      await decryptions.record(decryption)
+      await decryptions.recordDecryption(decryption)
       return shuffledRows
     } catch (error) {
       const fields = { reason: reasonOf(error) }
@@ -279,21 +281,23 @@ export class DecryptionGate {
    * permission if its home was restored from a backup after the exchange closed, and if it has only the
    * validators' word that a registrar has a successor, or if a live copy lacks the batch.
    */
-  async allowsTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
+  async mayDecryptTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
     const { draft } = election
     const { decryptions, board } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
 
-    const mark = await this.#loadMark()
+    const mark = await this.#loadRestoreMark()
     const isRestored = mark !== undefined && closesAt <= mark.at
-    const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
-      name,
-      publicKey: toHex(joining),
-    }))
+    const successors = (board.isExecuted ? [] : listRegistrarSuccessions(election)).map(
+      ({ name, joining }) => ({
+        name,
+        publicKey: toHex(joining),
+      }),
+    )
     const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
     if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
 
-    const subject = this.#identifyDecryption(draft.uuid, 'tickets')
+    const subject = this.#buildDecryptionSubject(draft.uuid, 'tickets')
     // The hash does not name the batch, so that one permission covers all batches until the next mark.
     const keys = successors.map(({ publicKey }) => publicKey)
     const markTimes = isRestored ? [mark.at] : []
@@ -319,10 +323,10 @@ export class DecryptionGate {
    * Whether the operator allows the trustee to use secrets from an older release when it answers a step of a
    * key ceremony. `hash` is the hash of the step's data (`view-hashes.ts`).
    */
-  async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
+  async mayUseLegacySecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const subject = this.#identifyDecryption(draft.uuid, 'ceremony')
+    const subject = this.#buildDecryptionSubject(draft.uuid, 'ceremony')
     if (await decryptions.isAllowed(subject, hash)) return true
 
     this.#addWaiting(record, {
@@ -346,7 +350,7 @@ export class DecryptionGate {
 
     const isMixed = record.mixing !== undefined
     return {
-      ...this.#identifyDecryption(draft.uuid, 'tally'),
+      ...this.#buildDecryptionSubject(draft.uuid, 'tally'),
       hash: toHex(isMixed ? sha256(concat(encoded, ...shuffledRows)) : payloadHash(tallyJson(tally.value))),
       voters: voted,
       at: new Date(this.#dependencies.clock.now()).toISOString(),
@@ -360,7 +364,7 @@ export class DecryptionGate {
     return false
   }
 
-  async #allowsTally({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
+  async #mayDecryptTally({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
 
@@ -368,8 +372,8 @@ export class DecryptionGate {
     const { at: _, ...undated } = decryption
     const { election, hash, voters } = decryption
 
-    const mark = await this.#loadMark()
-    const isRestored = mark !== undefined && (await this.#isHeldBy(mark, record))
+    const mark = await this.#loadRestoreMark()
+    const isRestored = mark !== undefined && (await this.#isHeldByRestoreMark(mark, record))
     const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
     if (copied === 'soon') return false
 
@@ -408,22 +412,22 @@ export class DecryptionGate {
 }
 
 /** Returns the successions in the registrars' seats of an election. */
-export function successorsOf(record: ElectionRecord): readonly Succession[] {
+export function listRegistrarSuccessions(record: ElectionRecord): readonly Succession[] {
   return successionsOf(record).filter(({ office }) => office === 'registrar')
 }
 
 /** Returns the earliest closing that the draft allows. No change in the record can affect it. */
-function earliestClosing(record: ElectionRecord): number {
+function earliestClosingTimeOf(record: ElectionRecord): number {
   return provisionsOf(record).closing?.earliest ?? record.draft.closesAt
 }
 
 /** Whether the election has its key, and the data to be decrypted is not fixed yet. */
-function awaitsTally(record: ElectionRecord): boolean {
+function isAwaitingTally(record: ElectionRecord): boolean {
   if (isDraft(record) || hasEnded(record)) return false
   return statusOf(record) !== 'decrypting' || (record.mixing?.turn ?? 0) !== 0
 }
 
-function markHash({ at }: TrusteeMark): string {
+function hashRestoreMark({ at }: TrusteeMark): string {
   return toHex(sha256(`mark ${at}`))
 }
 

@@ -18,22 +18,22 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
-import { deriveRecordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveCeremonyFileNumber, deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
-import { deriveAttemptSecrets } from './dkg-secrets.ts'
+import { deriveCeremonySecrets } from './dkg-secrets.ts'
 import type { TrusteeDuty } from './duty.ts'
 import { MAX_SETTLED_ELECTIONS, MAX_TRUSTEE_LANES } from './limits.ts'
 import type { DutyRejection, DutyResult, TrusteeIdentity } from './transactions.ts'
-import { draftHash, hashStepView } from './view-hashes.ts'
+import { hashCeremonyStepInputs, hashDraft } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly board: Pick<TrusteeBoard, 'isExecuted'>
   readonly decryptions: DecryptionRecords
-  readonly gate: Pick<DecryptionGate, 'allowsEarlierSecrets'>
+  readonly gate: Pick<DecryptionGate, 'mayUseLegacySecrets'>
 }
 
 type Verdict = Result<void, DutyRejection>
@@ -52,7 +52,7 @@ export class DkgGuard {
   constructor(actor: TrusteeIdentity, dependencies: Dependencies) {
     this.#actor = actor
     this.#dependencies = dependencies
-    this.#publicKey = trusteePublicKey(actor.seed)
+    this.#publicKey = deriveTrusteePublicKey(actor.seed)
   }
 
   /**
@@ -60,21 +60,23 @@ export class DkgGuard {
    * recorded for the election.
    */
   async recordDraft(record: ElectionRecord): Promise<Verdict> {
-    if (isDraft(record)) return await this.#updateRecord(record, ok)
+    if (isDraft(record)) return await this.#updateCeremonyRecord(record, ok)
 
-    const hash = toHex(draftHash(this.#actor.networkId, record))
+    const hash = toHex(hashDraft(this.#actor.networkId, record))
     if (this.#endedDrafts.has(hash)) return ok(undefined)
-    const recorded = await this.#updateRecord(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
+    const recorded = await this.#updateCeremonyRecord(record, (known) =>
+      ok({ ...known, isEnded: true, steps: {} }),
+    )
     if (recorded.ok) this.#endedDrafts.set(hash, true)
     return recorded
   }
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
   async checkKeyAndDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
-    const view = hashStepView(this.#actor.networkId, 'decryption', election)
+    const view = hashCeremonyStepInputs(this.#actor.networkId, 'decryption', election)
     const secrets = this.#ownCeremonies.has(view)
       ? undefined
-      : deriveAttemptSecrets(this.#actor, index, election)
+      : deriveCeremonySecrets(this.#actor, index, election)
     if (secrets?.ok === false) return secrets
 
     this.#ownCeremonies.set(view, true)
@@ -85,7 +87,7 @@ export class DkgGuard {
    * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
    * sent. Returns undefined if the trustee needs the operator's permission first.
    */
-  async recordAnswer(
+  async recordCeremonyTransaction(
     duty: TrusteeDuty,
     election: ElectionWithCeremony,
     answer: Transaction,
@@ -95,20 +97,20 @@ export class DkgGuard {
     if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
       return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
 
-    const view = hashStepView(this.#actor.networkId, duty.kind, election)
+    const view = hashCeremonyStepInputs(this.#actor.networkId, duty.kind, election)
     const mayReveal = isComplaint || answer.kind === 'ceremonyDealing'
-    const secrets = mayReveal ? deriveAttemptSecrets(this.#actor, duty.index, election) : undefined
+    const secrets = mayReveal ? deriveCeremonySecrets(this.#actor, duty.index, election) : undefined
     const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
 
-    const recorded = await this.#updateRecord(record, async (known) => {
-      const next = addAnsweredStep(known, ceremony.attempt, duty.kind, view)
-      return next.ok && isEarlier ? await this.#checkEarlierSecrets(record, view, next.value) : next
+    const recorded = await this.#updateCeremonyRecord(record, async (known) => {
+      const next = addStepToCeremonyRecord(known, ceremony.attempt, duty.kind, view)
+      return next.ok && isEarlier ? await this.#checkLegacySecretsAllowed(record, view, next.value) : next
     })
     if (recorded.ok) return ok(answer)
     return recorded === WAITS ? undefined : recorded
   }
 
-  async #checkEarlierSecrets(
+  async #checkLegacySecretsAllowed(
     record: ElectionRecord,
     view: string,
     next: CeremonyRecord,
@@ -116,14 +118,14 @@ export class DkgGuard {
     const { board, decryptions, gate } = this.#dependencies
     if ((await decryptions.loadDecryption({ ...next, kind: 'tally' })) !== undefined) return ENDED
     const isOwnChain = board.isExecuted === true && (await decryptions.loadRestoredAt()) === undefined
-    return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
+    return isOwnChain || (await gate.mayUseLegacySecrets(record, view)) ? ok(next) : WAITS
   }
 
   /**
    * Updates the stored record of this trustee's answers in an election's ceremony. Refuses if a different
    * draft is recorded for the election.
    */
-  async #updateRecord(
+  async #updateCeremonyRecord(
     record: ElectionRecord,
     change: (
       known: CeremonyRecord,
@@ -133,7 +135,7 @@ export class DkgGuard {
     const { networkId, seed } = this.#actor
     const { uuid } = record.draft
     const subject = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
-    const [file, draft] = [deriveRecordNumber(seed, uuid), toHex(draftHash(networkId, record))]
+    const [file, draft] = [deriveCeremonyFileNumber(seed, uuid), toHex(hashDraft(networkId, record))]
 
     try {
       return await this.#files.run(String(file), async () => {
@@ -160,7 +162,7 @@ export class DkgGuard {
   }
 }
 
-function addAnsweredStep(
+function addStepToCeremonyRecord(
   known: CeremonyRecord,
   attempt: number,
   step: TrusteeDuty['kind'],

@@ -13,16 +13,16 @@ import {
   coefficientPoints,
 } from '../../core/election/index.ts'
 import { commitmentTo } from '../../core/ledger/index.ts'
-import { deriveMonthKey, monthOf, monthText, type TrusteeKeys } from '../keys/trustee-months.ts'
+import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
   type DealingKeyContext,
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
-  trusteePublicKey,
+  deriveTrusteePublicKey,
 } from '../keys/trustee-secrets.ts'
-import { draftHash } from './view-hashes.ts'
+import { hashDraft } from './view-hashes.ts'
 
 export interface AttemptSecrets {
   /** The key from which both `keys` and `secret` follow. */
@@ -49,22 +49,25 @@ export interface SecretHolder extends TrusteeKeys {
  */
 export type NoSecrets = CodedError<'forgotten' | 'too-far' | 'other-seed'>
 
-export function ceremonyKeyContext(
+export function buildCeremonyKeyContext(
   networkId: Uint8Array,
   { record, ceremony }: ElectionWithCeremony,
 ): CeremonyKeyContext {
-  return { draftHash: draftHash(networkId, record), members: ceremony.members.map(({ place }) => place) }
+  return { draftHash: hashDraft(networkId, record), members: ceremony.members.map(({ place }) => place) }
 }
 
-export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithCeremony): DealingKeyContext {
+export function buildDealingKeyContext(
+  networkId: Uint8Array,
+  election: ElectionWithCeremony,
+): DealingKeyContext {
   const memberKeys = election.ceremony.members.flatMap(
     ({ certificate }) => certificate?.subarray(0, 2 * POINT_BYTES) ?? [],
   )
-  return { ...ceremonyKeyContext(networkId, election), memberKeys }
+  return { ...buildCeremonyKeyContext(networkId, election), memberKeys }
 }
 
 /** Whether the trustee with this `index` has a certificate, commitment or key in the current attempt. */
-export function hasPublished({ ceremony }: ElectionWithCeremony, index: number): boolean {
+export function hasTrusteePublishedInCeremony({ ceremony }: ElectionWithCeremony, index: number): boolean {
   const mandatory = ceremony.mandatory[index]
   const member = ceremony.members.find(({ place }) => place === index)
   return (mandatory?.commitment ?? mandatory?.key ?? member?.certificate) !== undefined
@@ -76,28 +79,30 @@ export function hasPublished({ ceremony }: ElectionWithCeremony, index: number):
  * could still open the share after the month is forgotten. A trustee with a month key that is backed up
  * begins each attempt with that key, and never falls back to the seed.
  */
-export function deriveAttemptSecrets(
+export function deriveCeremonySecrets(
   holder: SecretHolder,
   index: number,
   election: ElectionWithCeremony,
 ): Result<AttemptSecrets, NoSecrets> {
   const { seed, months } = holder
   // Use the drafted closing, which never changes. The registrars can move the real one.
-  const month = monthOf(election.record.draft.closesAt)
+  const month = timeToMonthNumber(election.record.draft.closesAt)
   const roots = { seed, month: months && deriveMonthKey(months, month) }
 
   const firstSource = months?.isBackedUp ? 'month' : 'seed'
-  const sources = hasPublished(election, index) ? (['month', 'seed'] as const) : ([firstSource] as const)
+  const sources = hasTrusteePublishedInCeremony(election, index)
+    ? (['month', 'seed'] as const)
+    : ([firstSource] as const)
   for (const source of sources) {
     const root = roots[source]
-    const secrets = root && deriveSecretsFrom(holder, { source, root }, index, election)
+    const secrets = root && deriveCeremonySecretsFromRoot(holder, { source, root }, index, election)
     if (secrets !== undefined) return ok(secrets)
   }
 
   if (months === undefined) return refuse('other-seed', `${OTHER_KEYS}. ${OLD_BACKUP}`)
   if (roots.month !== undefined) return refuse('other-seed', OTHER_KEYS)
   return month < months.month
-    ? refuse('forgotten', `it has forgotten the elections that close before ${monthText(months.month)}`)
+    ? refuse('forgotten', `it has forgotten the elections that close before ${formatMonth(months.month)}`)
     : refuse('too-far', 'the election closes too far in the future for its month keys')
 }
 
@@ -114,7 +119,7 @@ const OLD_BACKUP =
  * public key or commitment that is already final. Only an older release can have published such a value, so
  * new elections never use the old derivation.
  */
-function deriveSecretsFrom(
+function deriveCeremonySecretsFromRoot(
   holder: SecretHolder,
   { source, root }: { readonly source: AttemptSecrets['source']; readonly root: Uint8Array },
   index: number,
@@ -127,11 +132,11 @@ function deriveSecretsFrom(
   const mandatory = ceremony.mandatory[index]
   const member = ceremony.members.find(({ place }) => place === index)
   const commitment = (mandatory ?? member)?.commitment
-  const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
+  const [bound, earlier] = [buildCeremonyKeyContext(networkId, election), { networkId, uuid }]
 
-  const keys = deriveMatchingSecret(
+  const keys = deriveCurrentOrLegacySecret(
     (isEarlier) => ceremonyKeys(deriveCeremonySeed(root, isEarlier ? earlier : bound, attempt)),
-    ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
+    ({ signing, decryption }) => beginsWithPublicKeysOf(member?.certificate, [signing, decryption]),
   )
   if (keys === undefined) return undefined
 
@@ -139,16 +144,17 @@ function deriveSecretsFrom(
     mandatory === undefined
       ? derivePolynomial(
           root,
-          isEarlier ? earlier : dealingKeyContext(networkId, election),
+          isEarlier ? earlier : buildDealingKeyContext(networkId, election),
           attempt,
           trusteeThreshold,
         )
       : [deriveMandatoryKey(root, isEarlier ? earlier : bound, attempt)]
-  const secret = deriveMatchingSecret(
+  const secret = deriveCurrentOrLegacySecret(
     deriveSecret,
     (candidate) =>
-      beginsWithKeys(mandatory?.key, candidate) &&
-      (commitment === undefined || equalBytes(commitment, computeCommitment(holder, election, candidate))),
+      beginsWithPublicKeysOf(mandatory?.key, candidate) &&
+      (commitment === undefined ||
+        equalBytes(commitment, computeTrusteeKeyCommitment(holder, election, candidate))),
   )
   if (secret === undefined) return undefined
 
@@ -163,12 +169,12 @@ function deriveSecretsFrom(
 /**
  * Returns the hash with which a trustee commits to its public key or public polynomial before revealing it.
  */
-export function computeCommitment(
+export function computeTrusteeKeyCommitment(
   { networkId, seed }: SecretHolder,
   { record, ceremony: { attempt } }: ElectionWithCeremony,
   secret: readonly bigint[],
 ): Uint8Array {
-  const step = { networkId, uuid: record.draft.uuid, attempt, trustee: trusteePublicKey(seed) }
+  const step = { networkId, uuid: record.draft.uuid, attempt, trustee: deriveTrusteePublicKey(seed) }
   return commitmentTo(step, coefficientBytes(coefficientPoints(secret)))
 }
 
@@ -176,7 +182,7 @@ export function computeCommitment(
  * Derives a secret in the current way. If `matches` rejects it, derives it as older releases did.
  * Returns undefined if `matches` rejects both secrets.
  */
-function deriveMatchingSecret<T>(
+function deriveCurrentOrLegacySecret<T>(
   derive: (isEarlier: boolean) => T,
   matches: (value: T) => boolean,
 ): { readonly value: T; readonly isEarlier: boolean } | undefined {
@@ -188,7 +194,7 @@ function deriveMatchingSecret<T>(
 }
 
 /** Whether `bytes` begin with the public keys of these private keys. True if `bytes` is undefined. */
-function beginsWithKeys(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
+function beginsWithPublicKeysOf(bytes: Uint8Array | undefined, privateKeys: readonly bigint[]): boolean {
   if (bytes === undefined) return true
   const keys = concat(...privateKeys.map((key) => encodePoint(multiplySecret(GENERATOR, key))))
   return equalBytes(bytes.subarray(0, keys.length), keys)

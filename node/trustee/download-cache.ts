@@ -22,7 +22,7 @@ export class DownloadCache {
    * Runs `work` for a duty. If a transaction is unavailable, the transactions that `work` did download are
    * kept for the next attempt.
    */
-  runAttempt<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
+  runWithCachedTransactions<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
     const downloaded = this.#interrupted.get(key) ?? new Map<string, Transaction>()
     this.#interrupted.delete(key)
 

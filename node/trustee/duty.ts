@@ -39,8 +39,11 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind'
 }
 
 /** Returns the current duty of the trustee with this key, or undefined if it has none. */
-export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): TrusteeDuty | undefined {
-  const duty = findOwedDuty(election, publicKey)
+export function findDueTrusteeDuty(
+  election: ElectionWithCeremony,
+  publicKey: Uint8Array,
+): TrusteeDuty | undefined {
+  const duty = findDueOrUpcomingDuty(election, publicKey)
   if (duty?.mixing === undefined) return duty
 
   const { record, ceremony } = election
@@ -51,10 +54,10 @@ export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): T
 }
 
 /**
- * Returns the trustee's duty like {@link dutyOf}, but also returns a shuffle duty if it is not yet this
+ * Returns the trustee's duty like {@link findDueTrusteeDuty}, but also returns a shuffle duty if it is not yet this
  * trustee's turn to shuffle, and any duty that waits for the validators' findings.
  */
-export function findOwedDuty(
+export function findDueOrUpcomingDuty(
   { record, ceremony }: ElectionWithCeremony,
   publicKey: Uint8Array,
 ): TrusteeDuty | undefined {
@@ -87,7 +90,7 @@ export function findOwedDuty(
 }
 
 /** Whether the duty is a decryption without shuffles. It has no step or turn that a trustee could miss. */
-export function isPlainDecryption({ kind, mixing }: TrusteeDuty): boolean {
+export function isDecryptionWithoutShuffles({ kind, mixing }: TrusteeDuty): boolean {
   return kind === 'decryption' && mixing === undefined
 }
 
@@ -95,14 +98,17 @@ export function isPlainDecryption({ kind, mixing }: TrusteeDuty): boolean {
  * Whether the duty is a decryption that is only needed if another trustee fails. Each election picks a
  * threshold of its members by its hash, and the others stand by.
  */
-export function isStandby({ record, ceremony }: ElectionWithCeremony, duty: TrusteeDuty): boolean {
+export function isStandbyDecryption({ record, ceremony }: ElectionWithCeremony, duty: TrusteeDuty): boolean {
   const member = memberNumber(ceremony, duty.index)
-  if (!isPlainDecryption(duty) || member === undefined) return false
+  if (!isDecryptionWithoutShuffles(duty) || member === undefined) return false
   return (member + (record.electionHash?.[0] ?? 0)) % ceremony.members.length >= record.draft.trusteeThreshold
 }
 
 /** Whether the work for this duty is final, and waits for the validators' findings. */
-export function isSentForReview({ record, ceremony }: ElectionWithCeremony, { index }: TrusteeDuty): boolean {
+export function isMixWorkAwaitingReview(
+  { record, ceremony }: ElectionWithCeremony,
+  { index }: TrusteeDuty,
+): boolean {
   const owner = ownerOf(record.draft, ceremony, index)
   return record.review?.waiting.some((work) => work.owner === owner) === true
 }

@@ -21,13 +21,13 @@ import type { Random } from '../../core/crypto/index.ts'
 import { encodeAnyBallot } from '../../core/election/index.ts'
 import { openReturnShare, proveShare } from '../../core/election/return-codes/index.ts'
 import {
+  areElectionListsEvicted,
   ballotThatCounts,
   beleniosElection,
   type ElectionRecord,
   electionCeremony,
   electionRecord,
-  isEvicted,
-  isVoid,
+  hasEndedWithoutResult,
   memberNumber,
   trusteePlace,
 } from '../../core/ledger/index.ts'
@@ -35,11 +35,11 @@ import { type EnvelopesRequest, NetworkError } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { MonthKey } from '../keys/trustee-months.ts'
-import { trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { RequestQueue } from '../web/request-queue.ts'
-import { deriveAttemptSecrets } from './dkg-secrets.ts'
+import { deriveCeremonySecrets } from './dkg-secrets.ts'
 import * as limits from './limits.ts'
 import type { Sealer } from './sealer.ts'
 
@@ -51,7 +51,7 @@ interface Options {
 }
 
 export interface EnvelopesDependencies {
-  readonly chain: Pick<Chain, 'state' | 'loadSnapshot'>
+  readonly chain: Pick<Chain, 'state' | 'loadStateWithElection'>
   readonly ballots: Pick<BallotArchive, 'loadBallot'>
   readonly sealer: Sealer
   readonly random: Random
@@ -121,12 +121,12 @@ export class EnvelopeHandler {
     }
   }
 
-  queue(): QueueFill {
+  sealingQueueFill(): QueueFill {
     return { queue: 'envelopes', length: this.#sealing.length, limit: limits.MAX_LATEST_REQUESTS }
   }
 
   /** Returns the answer to a request from `host`. Throws a `NetworkError` with the reason for a refusal. */
-  async answer(
+  async answerRequest(
     { uuid, credential }: EnvelopesRequest,
     host: string,
     signal: AbortSignal,
@@ -136,14 +136,14 @@ export class EnvelopeHandler {
     const record = electionRecord(state, uuid)
     if (record?.returnKey === undefined)
       throw createRefusalError('this node knows no key of return codes for it')
-    if (isVoid(record)) throw createRefusalError('the election is cancelled or abandoned')
+    if (hasEndedWithoutResult(record)) throw createRefusalError('the election is cancelled or abandoned')
 
-    const member = this.#members.get(uuid) ?? this.#openMemberShare(record) ?? 'none'
+    const member = this.#members.get(uuid) ?? this.#decryptReturnCodeShare(record) ?? 'none'
     this.#members.set(uuid, member)
     if (member === 'none') throw createRefusalError('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
 
-    if (isEvicted(state, uuid)) state = (await chain.loadSnapshot(uuid, host)).state()
+    if (areElectionListsEvicted(state, uuid)) state = (await chain.loadStateWithElection(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
     if (id === undefined) throw createRefusalError('no ballot of this credential counts')
 
@@ -157,18 +157,18 @@ export class EnvelopeHandler {
 
     const administrator = toHex(record.administrator)
     const latest = this.#latest.get(administrator)?.get(toHex(id))
-    if (latest === undefined) return this.#sealOlder(seal, host, signal)
-    return latest.answer ?? this.#sealLatest(seal, latest, administrator, signal)
+    if (latest === undefined) return this.#sealForOlderBallot(seal, host, signal)
+    return latest.answer ?? this.#sealForLatestBallot(seal, latest, administrator, signal)
   }
 
   /** Queues each request, also a second one for the same ballot, because each holds a slot of a port. */
-  async #sealLatest(
+  async #sealForLatestBallot(
     seal: Seal,
     latest: LatestBallot,
     administrator: string,
     signal: AbortSignal,
   ): Promise<Uint8Array> {
-    const leave = await this.#sealing.enter(administrator, signal)
+    const leave = await this.#sealing.acquireSlot(administrator, signal)
     if (leave === undefined) throw createBusyError()
 
     try {
@@ -182,7 +182,7 @@ export class EnvelopeHandler {
     }
   }
 
-  async #sealOlder(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
+  async #sealForOlderBallot(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
     const hosts = this.#olderHosts
     const waitingOfHost = hosts.filter((other) => other === host).length
     if (hosts.length >= limits.MAX_OLDER_REQUESTS || waitingOfHost >= limits.MAX_OLDER_HOST_REQUESTS)
@@ -199,7 +199,7 @@ export class EnvelopeHandler {
   }
 
   /** Decrypts this trustee's share. Returns undefined if it is no member, or has no valid share. */
-  #openMemberShare(record: ElectionRecord): Member | undefined {
+  #decryptReturnCodeShare(record: ElectionRecord): Member | undefined {
     const { networkId, seed, months } = this.#options
     const { chain, random, logger } = this.#dependencies
     const { uuid } = record.draft
@@ -207,12 +207,12 @@ export class EnvelopeHandler {
     const { returnKey } = record
     assert(ceremony !== undefined && returnKey !== undefined, 'the election has a ceremony and a return key')
 
-    const index = seed && trusteePlace(record.draft, trusteePublicKey(seed))
+    const index = seed && trusteePlace(record.draft, deriveTrusteePublicKey(seed))
     const number = index === undefined ? undefined : memberNumber(ceremony, index)
     if (seed === undefined || index === undefined || number === undefined) return undefined
 
     const context = { networkId, uuid, index: number + 1 }
-    const secrets = deriveAttemptSecrets({ networkId, seed, months }, index, { record, ceremony })
+    const secrets = deriveCeremonySecrets({ networkId, seed, months }, index, { record, ceremony })
     const share = secrets.ok ? openReturnShare(returnKey, context, secrets.value.keys.decryption) : secrets
     if (share.ok)
       return { index: context.index, share: share.value, proof: proveShare(context, share.value, random) }

@@ -1,7 +1,7 @@
 /** Exports the trustee, which also runs without a validator. */
 
 export type { OpenBatch, TrusteeBoard } from './board.ts'
-export { deriveAttemptSecrets, hasPublished, type SecretHolder } from './dkg-secrets.ts'
+export { deriveCeremonySecrets, hasTrusteePublishedInCeremony, type SecretHolder } from './dkg-secrets.ts'
 export {
   LIGHT_SYNC_MS,
   MAX_KNOWN_EXCHANGES,
@@ -13,6 +13,6 @@ export {
   TRUSTEE_READ_WAIT_MS,
   WHOLE_LIST_PASSES,
 } from './limits.ts'
-export { createShuffleVerifier, mixOnThread } from './mixer.ts'
+export { createShuffleVerifier, runMixJobOnThread } from './mixer.ts'
 export { interleaveByGroup } from './round-robin.ts'
 export { Trustee } from './trustee.ts'

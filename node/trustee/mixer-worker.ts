@@ -3,7 +3,7 @@ import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
-import { restoreScratch } from '../system/files/scratch.ts'
+import { reviveScratchBytesInWorker } from '../system/files/scratch.ts'
 import { systemRandom } from '../system/random.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
 
@@ -24,7 +24,10 @@ if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NI
 
 const { job, generators } = workerData as MixerInput
 adoptGenerators(generators)
-const made = mix(job.kind === 'review' ? { ...job, input: restoreScratch(job.input) } : job, systemRandom)
+const made = mix(
+  job.kind === 'review' ? { ...job, input: reviveScratchBytesInWorker(job.input) } : job,
+  systemRandom,
+)
 
 const output: MixerOutput = { made, generators: knownGenerators() }
 const buffers = [made, output.generators].map(({ buffer }) => buffer)

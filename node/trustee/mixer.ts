@@ -7,7 +7,7 @@ import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
 import type { ShuffleVerifier } from '../../client/index.ts'
 import { CIPHERTEXT_BYTES, flatRows, type MixJob } from '../../core/ledger/index.ts'
-import { collectGarbageBefore } from '../system/process/garbage-collection.ts'
+import { collectGarbageIfMemoryTight } from '../system/process/garbage-collection.ts'
 import { startThread } from '../system/threads/start-thread.ts'
 import { MIXER_YOUNG_MIB } from './limits.ts'
 import type { MixerInput, MixerOutput } from './mixer-worker.ts'
@@ -21,9 +21,9 @@ export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
  */
 let generators: Uint8Array = new Uint8Array()
 
-export const mixOnThread: Mixer = async (job, signal) => {
+export const runMixJobOnThread: Mixer = async (job, signal) => {
   const bytes = flatRows(job.rows).reduce((sum, { length }) => sum + length, 0)
-  await collectGarbageBefore(bytes / CIPHERTEXT_BYTES)
+  await collectGarbageIfMemoryTight(bytes / CIPHERTEXT_BYTES)
   signal.throwIfAborted()
 
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {

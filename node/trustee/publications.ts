@@ -82,7 +82,7 @@ export class MixnetPublications {
    * Whether the shuffle or decryption with this key is running, is done, or has failed and must wait before a
    * retry. In all three cases the caller must not start it again.
    */
-  has(key: string): boolean {
+  hasJob(key: string): boolean {
     const work = this.#works.get(key)
     return (
       work !== undefined && this.#dependencies.clock.monotonic() < (work.retryAt ?? Number.POSITIVE_INFINITY)
@@ -125,7 +125,7 @@ export class MixnetPublications {
   }
 
   /** Returns the next part of a shuffle or decryption to publish, or undefined while it is being computed. */
-  nextPart(key: string, before: Publication | undefined): Part | undefined {
+  findNextPartToPublish(key: string, before: Publication | undefined): Part | undefined {
     const parts = this.#works.get(key)?.parts
     const isContinued =
       before !== undefined && parts?.[0] !== undefined && equalBytes(before.hash, parts[0].hash)
@@ -133,7 +133,7 @@ export class MixnetPublications {
   }
 
   /** Returns the part that announces work for review, or undefined while the work is being computed. */
-  announceWork(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
+  buildReviewAnnouncement(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
     const work = this.#works.get(key)
     if (work?.output === undefined) return undefined
     work.announced = announcementOf(record, ceremony, this.#publicKey, work.output)
@@ -141,7 +141,7 @@ export class MixnetPublications {
   }
 
   /** Returns the next pieces to publish, or undefined if the record lacks the announcement of this work. */
-  nextPieces(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
+  findNextPiecesToPublish(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
     const announced = this.#works.get(key)?.announced
     const isAnnouncedWork = ({ pieces, owner }: ReviewedWork): boolean =>
       owner === announced?.pieces[0]?.owner && equalBytes(concatAll(pieces), announced.part.content)

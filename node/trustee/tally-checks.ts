@@ -11,7 +11,7 @@ import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import { MAX_TRUSTEE_LANES, RECOUNT_PROGRESS_MS, TRUSTEE_RETRY_MS } from './limits.ts'
-import { hashTallyView } from './view-hashes.ts'
+import { hashTallyCheckInputs } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Clock
@@ -57,7 +57,7 @@ export class TallyChecks {
 
   /** Stops and forgets all checks except those of the given elections' current tallies. */
   retainOnly(elections: readonly ElectionWithCeremony[]): void {
-    const views = new Set(elections.map((election) => hashTallyView(this.#networkId, election)))
+    const views = new Set(elections.map((election) => hashTallyCheckInputs(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {
       if (views.has(view)) continue
       abort.abort()
@@ -69,11 +69,11 @@ export class TallyChecks {
    * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
    * starts the verification in the background, and returns undefined.
    */
-  pollCheckedRows(election: ElectionWithCeremony): FlatRows | undefined {
+  pollVerifiedCiphertexts(election: ElectionWithCeremony): FlatRows | undefined {
     if (this.#isStopped) return undefined
 
     const { uuid } = election.record.draft
-    const view = hashTallyView(this.#networkId, election)
+    const view = hashTallyCheckInputs(this.#networkId, election)
     const known = this.#checks.get(uuid)
     const now = this.#dependencies.clock.monotonic()
     if (known?.view === view && now < (known.retryAt ?? Number.POSITIVE_INFINITY)) return known.rows

@@ -9,17 +9,17 @@ import type { OpenBatch, TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import {
-  dutyOf,
-  findOwedDuty,
-  isPlainDecryption,
-  isSentForReview,
-  isStandby,
+  findDueOrUpcomingDuty,
+  findDueTrusteeDuty,
+  isDecryptionWithoutShuffles,
+  isMixWorkAwaitingReview,
+  isStandbyDecryption,
   type TrusteeDuty,
 } from './duty.ts'
 import { createMixJob, type MixnetPublications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
-import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
-import { hashOf, hashWorkView, memoizeByElection } from './view-hashes.ts'
+import { createDutyTransaction, type DutyResult, type TrusteeIdentity } from './transactions.ts'
+import { hashDutyInputs, hashValuesToHex, memoizeByElection } from './view-hashes.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface TrusteeTask {
@@ -72,7 +72,7 @@ export class TrusteeTasks {
     this.#cancelNeedlessWork([...elections, ...(board.decrypting?.() ?? [])])
 
     return [
-      ...elections.flatMap((election) => this.#listTasks(election)),
+      ...elections.flatMap((election) => this.#listElectionTasks(election)),
       ...batches.flatMap((openBatch) => this.#createTicketTask(openBatch) ?? []),
     ]
   }
@@ -90,40 +90,41 @@ export class TrusteeTasks {
 
   /** Lists the shuffle or decryption that the trustee owes, if any. */
   readonly #owedWork = memoizeByElection((election) => {
-    const duty = statusOf(election.record) === 'decrypting' && findOwedDuty(election, this.#publicKey)
+    const duty =
+      statusOf(election.record) === 'decrypting' && findDueOrUpcomingDuty(election, this.#publicKey)
     if (!duty) return []
 
-    const work = hashWorkView(this.#actor.networkId, duty, election)
-    return [{ election, work, isSent: isSentForReview(election, duty) }]
+    const work = hashDutyInputs(this.#actor.networkId, duty, election)
+    return [{ election, work, isSent: isMixWorkAwaitingReview(election, duty) }]
   })
 
   /** Returns the current duty with its task and the hash of its work, or false if there is none. */
   readonly #currentWork = memoizeByElection((election) => {
-    const duty = dutyOf(election, this.#publicKey)
+    const duty = findDueTrusteeDuty(election, this.#publicKey)
     if (duty === undefined) return false
 
     const { kind, mixing, index } = duty
-    const work = hashWorkView(this.#actor.networkId, duty, election)
+    const work = hashDutyInputs(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
     // step counter. So the key includes that counter, and the digest of the parts that are already final.
     const step = mixing && (election.record.safeguards?.mixingSteps[index] ?? 0)
     const { record, ceremony } = election
     const isCeremony = isDraft(record)
     const task: TrusteeTask = {
-      key: hashOf(work, mixing?.before?.digest, step),
+      key: hashValuesToHex(work, mixing?.before?.digest, step),
       administrator: toHex(record.administrator),
-      canWait: isPlainDecryption(duty),
-      isStandby: isStandby(election, duty),
+      canWait: isDecryptionWithoutShuffles(duty),
+      isStandby: isStandbyDecryption(election, duty),
       fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
       create: (actor, logger) =>
         isCeremony
-          ? this.#answerCeremonyStep(actor, duty, election)
+          ? this.#createCeremonyTransaction(actor, duty, election)
           : this.#shuffleOrDecrypt(actor, work, duty, election, logger),
     }
     return { duty, work, task }
   })
 
-  #listTasks(election: ElectionWithCeremony): readonly TrusteeTask[] {
+  #listElectionTasks(election: ElectionWithCeremony): readonly TrusteeTask[] {
     const current = this.#currentWork(election)
     if (!current) return []
 
@@ -131,7 +132,7 @@ export class TrusteeTasks {
     const { record, ceremony } = election
     const { mixing } = duty
 
-    const pieces = this.#publications.nextPieces(work, record)
+    const pieces = this.#publications.findNextPiecesToPublish(work, record)
     if (pieces === undefined) {
       if (mixing === undefined) return [task]
       // A pause forbids only a new announcement. The pieces of the latest one are still due.
@@ -142,30 +143,32 @@ export class TrusteeTasks {
 
     return pieces.map((piece) => ({
       ...task,
-      key: hashOf(task.key, piece.index),
+      key: hashValuesToHex(task.key, piece.index),
       create: async () => ok(piece),
     }))
   }
 
   #createTicketTask(openBatch: OpenBatch): TrusteeTask | undefined {
-    const duty = this.#tickets.dutyOf(openBatch)
+    const duty = this.#tickets.findDutyForBatch(openBatch)
     if (duty === undefined) return undefined
     return {
       key: duty.key,
       administrator: toHex(openBatch.election.administrator),
       fields: { election: openBatch.election.draft.uuid, duty: duty.kind, batch: openBatch.batch.number },
-      create: (actor) => this.#tickets.performDuty(actor, duty, openBatch),
+      create: (actor) => this.#tickets.createDutyTransaction(actor, duty, openBatch),
     }
   }
 
   /** Creates the transaction for a step of a key ceremony. Returns undefined if the trustee has to wait. */
-  async #answerCeremonyStep(
+  async #createCeremonyTransaction(
     actor: TrusteeIdentity,
     duty: TrusteeDuty,
     election: ElectionWithCeremony,
   ): Promise<DutyResult | undefined> {
-    const created = await performDuty(actor, duty, election)
-    return created.ok ? await this.#dkgGuard.recordAnswer(duty, election, created.value) : created
+    const created = await createDutyTransaction(actor, duty, election)
+    return created.ok
+      ? await this.#dkgGuard.recordCeremonyTransaction(duty, election, created.value)
+      : created
   }
 
   /**
@@ -186,13 +189,13 @@ export class TrusteeTasks {
     const gate = this.#gate
     const rows =
       duty.kind === 'shuffle'
-        ? gate.checks.pollCheckedRows(election)
+        ? gate.checks.pollVerifiedCiphertexts(election)
         : await gate.authoriseDecryption(election)
     if (rows === undefined) return undefined
-    if (duty.mixing === undefined) return await performDuty(actor, duty, election)
+    if (duty.mixing === undefined) return await createDutyTransaction(actor, duty, election)
 
     const isReviewed = election.record.review !== undefined
-    if (!this.#publications.has(work)) {
+    if (!this.#publications.hasJob(work)) {
       const job = await createMixJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
@@ -205,8 +208,8 @@ export class TrusteeTasks {
     }
 
     const part = isReviewed
-      ? this.#publications.announceWork(work, election)
-      : this.#publications.nextPart(work, duty.mixing.before)
+      ? this.#publications.buildReviewAnnouncement(work, election)
+      : this.#publications.findNextPartToPublish(work, duty.mixing.before)
     if (part === undefined) return undefined
 
     const { networkId, seed } = this.#actor

@@ -47,7 +47,7 @@ import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import { deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { OpenBatch } from './board.ts'
-import { type DecryptionGate, successorsOf } from './decryption-gate.ts'
+import { type DecryptionGate, listRegistrarSuccessions } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import type { Mixer } from './mixer.ts'
 import {
@@ -56,12 +56,12 @@ import {
   deriveDecryptionKey,
   type TrusteeIdentity,
 } from './transactions.ts'
-import { draftHash, hashOf, hashStepView } from './view-hashes.ts'
+import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
-  readonly gate: Pick<DecryptionGate, 'allowsTickets'>
-  readonly decryptions: Pick<DecryptionRecords, 'recordTickets'>
+  readonly gate: Pick<DecryptionGate, 'mayDecryptTickets'>
+  readonly decryptions: Pick<DecryptionRecords, 'recordTicketDecryption'>
   readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndDraft' | 'recordDraft'>
   readonly mixer: Mixer
 }
@@ -92,7 +92,7 @@ export class TicketOpener {
   }
 
   /** Returns this trustee's current duty for a batch, or undefined if it has none. */
-  dutyOf({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
+  findDutyForBatch({ election, batch, exchange, isCounting }: OpenBatch): TicketDuty | undefined {
     const { record, ceremony } = exchange
     const index = trusteePlace(record.draft, this.#publicKey)
     const owner = index === undefined ? undefined : ownerOf(record.draft, ceremony, index)
@@ -100,9 +100,13 @@ export class TicketOpener {
     if (index === undefined || owner === undefined || !owners.includes(owner)) return undefined
 
     const { networkId } = this.#actor
-    const key = hashOf(
-      [draftHash(networkId, election), hashStepView(networkId, 'decryption', exchange), record.electionHash],
-      successorsOf(election).map(({ joining }) => joining),
+    const key = hashValuesToHex(
+      [
+        hashDraft(networkId, election),
+        hashCeremonyStepInputs(networkId, 'decryption', exchange),
+        record.electionHash,
+      ],
+      listRegistrarSuccessions(election).map(({ joining }) => joining),
       [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
       batch.shuffles.map(({ transaction }) => transaction),
       batch.decryptions.map((decryption) => [decryption.owner, decryption.factors]),
@@ -114,7 +118,7 @@ export class TicketOpener {
    * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
    * operator's permission.
    */
-  async performDuty(
+  async createDutyTransaction(
     actor: TrusteeIdentity,
     duty: TicketDuty,
     open: OpenBatch,
@@ -130,7 +134,7 @@ export class TicketOpener {
       if (!recorded.ok) return recorded
 
       if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffleTickets(open))
-      if (!(await this.#dependencies.gate.allowsTickets(open))) return undefined
+      if (!(await this.#dependencies.gate.mayDecryptTickets(open))) return undefined
       const proven = await this.#verifyAndRecordBatch(actor, open)
       return proven.ok ? await this.#decryptTickets(actor, duty, open) : proven
     } catch (error) {
@@ -142,11 +146,17 @@ export class TicketOpener {
     const { batch } = open
     const step = batch.shuffles.length
     const shuffle = await this.#dependencies.mixer(
-      { kind: 'ticket-shuffle', ...mixerInputOf(open) },
+      { kind: 'ticket-shuffle', ...buildTicketMixerInput(open) },
       this.#stopped.signal,
     )
     const tickets = step === 0 ? batch.tickets : []
-    return this.#sign({ kind: 'ticketShuffle', ...this.#batchFields(open), step, tickets, shuffle })
+    return this.#sign({
+      kind: 'ticketShuffle',
+      ...this.#buildBatchTransactionFields(open),
+      step,
+      tickets,
+      shuffle,
+    })
   }
 
   /** Checks a batch against the signed transactions of registrars, voters and trustees, and records it. */
@@ -191,7 +201,7 @@ export class TicketOpener {
   /** Rejects if a ticket was decrypted in another batch, or if the disk fails. */
   async #recordBatch({ election, batch }: OpenBatch): Promise<void> {
     const { decryptions, clock } = this.#dependencies
-    await decryptions.recordTickets({
+    await decryptions.recordTicketDecryption({
       network: toHex(this.#actor.networkId),
       election: election.draft.uuid,
       trustee: toHex(this.#publicKey),
@@ -213,7 +223,7 @@ export class TicketOpener {
     if (!key.ok) return key
 
     const decryption = await this.#dependencies.mixer(
-      { kind: 'ticket-decryption', ...mixerInputOf(open), key: toBigEndian(key.value, 32) },
+      { kind: 'ticket-decryption', ...buildTicketMixerInput(open), key: toBigEndian(key.value, 32) },
       this.#stopped.signal,
     )
 
@@ -222,11 +232,21 @@ export class TicketOpener {
       openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
     const step = batch.decryptions.length
     return ok(
-      this.#sign({ kind: 'ticketDecryption', ...this.#batchFields(open), step, decryption, credentials }),
+      this.#sign({
+        kind: 'ticketDecryption',
+        ...this.#buildBatchTransactionFields(open),
+        step,
+        decryption,
+        credentials,
+      }),
     )
   }
 
-  #batchFields({ election, batch }: OpenBatch): { uuid: string; trustee: Uint8Array; batch: number } {
+  #buildBatchTransactionFields({ election, batch }: OpenBatch): {
+    uuid: string
+    trustee: Uint8Array
+    batch: number
+  } {
     return { uuid: election.draft.uuid, trustee: this.#publicKey, batch: batch.number }
   }
 
@@ -235,7 +255,7 @@ export class TicketOpener {
   }
 }
 
-function mixerInputOf({ batch, exchange }: OpenBatch): {
+function buildTicketMixerInput({ batch, exchange }: OpenBatch): {
   readonly election: string
   readonly rows: readonly ReturnType<typeof ticketRow>[]
 } {

@@ -46,11 +46,11 @@ import {
   type Unsigned,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
-import { deriveTrusteeSigningKey, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 import {
   type AttemptSecrets,
-  computeCommitment,
-  deriveAttemptSecrets,
+  computeTrusteeKeyCommitment,
+  deriveCeremonySecrets,
   type NoSecrets,
   type SecretHolder,
 } from './dkg-secrets.ts'
@@ -71,19 +71,19 @@ export interface TrusteeIdentity extends SecretHolder {
 export type DutyResult = Result<Transaction, DutyRejection>
 export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
 
-export async function performDuty(
+export async function createDutyTransaction(
   actor: TrusteeIdentity,
   duty: TrusteeDuty,
   election: ElectionWithCeremony,
 ): Promise<DutyResult> {
   assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
-  const secrets = deriveAttemptSecrets(actor, duty.index, election)
+  const secrets = deriveCeremonySecrets(actor, duty.index, election)
   if (!secrets.ok) return secrets
 
   const transactions = new DutyTransactions(actor, duty, election, secrets.value)
   switch (duty.kind) {
     case 'key':
-      return ok(transactions.createKeyTransaction())
+      return ok(transactions.createMandatoryKeyTransaction())
     case 'certificate':
       return ok(transactions.createCertificateTransaction())
     case 'commitment':
@@ -102,7 +102,7 @@ export async function deriveDecryptionKey(
   duty: TrusteeDuty,
   election: ElectionWithCeremony,
 ): Promise<Result<bigint, DutyRejection>> {
-  const secrets = deriveAttemptSecrets(actor, duty.index, election)
+  const secrets = deriveCeremonySecrets(actor, duty.index, election)
   return secrets.ok
     ? await new DutyTransactions(actor, duty, election, secrets.value).deriveDecryptionKey()
     : secrets
@@ -143,13 +143,17 @@ class DutyTransactions {
     this.#trusteeIndex = index
     this.#record = record
     this.#ceremony = ceremony
-    this.#step = { uuid: record.draft.uuid, trustee: trusteePublicKey(actor.seed), attempt: ceremony.attempt }
+    this.#step = {
+      uuid: record.draft.uuid,
+      trustee: deriveTrusteePublicKey(actor.seed),
+      attempt: ceremony.attempt,
+    }
     this.#keys = secrets.keys
     this.#mandatoryKey = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
     this.#secret = secrets.secret
   }
 
-  createKeyTransaction(): Transaction {
+  createMandatoryKeyTransaction(): Transaction {
     assert(this.#mandatoryKey !== undefined, 'only mandatory trustees publish a key of their own')
     const key = encodeTrusteeKey(createTrusteeKey(this.#mandatoryKey, this.#actor.random))
     return this.#sign({ kind: 'trusteeKey', ...this.#step, key })
@@ -163,7 +167,7 @@ class DutyTransactions {
   }
 
   createCommitmentTransaction(): Transaction {
-    const commitment = computeCommitment(
+    const commitment = computeTrusteeKeyCommitment(
       this.#actor,
       { record: this.#record, ceremony: this.#ceremony },
       this.#secret,

@@ -19,7 +19,7 @@ import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { TrusteeKeys } from '../keys/trustee-months.ts'
-import { trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
@@ -28,7 +28,7 @@ import { DecryptionGate } from './decryption-gate.ts'
 import { DkgGuard } from './dkg-guard.ts'
 import { DownloadCache } from './download-cache.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from './limits.ts'
-import { type Mixer, mixOnThread } from './mixer.ts'
+import { type Mixer, runMixJobOnThread } from './mixer.ts'
 import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'
@@ -90,8 +90,8 @@ export class Trustee {
   #isStopped = false
 
   constructor({ networkId, seed, months, minVoters = 0 }: Options, dependencies: TrusteeDependencies) {
-    const { random, clock, board, mixer = mixOnThread } = dependencies
-    const publicKey = trusteePublicKey(seed)
+    const { random, clock, board, mixer = runMixJobOnThread } = dependencies
+    const publicKey = deriveTrusteePublicKey(seed)
     this.#dependencies = dependencies
 
     const transaction: TrusteeIdentity['transaction'] = (id) => board.transaction(id)
@@ -149,7 +149,7 @@ export class Trustee {
     void this.#refreshLock.runExclusive(async () => {
       this.#isRefreshQueued = false
       try {
-        await this.#assignTasks()
+        await this.#readTasksAndStartPasses()
       } catch (error) {
         this.#fail(error)
       }
@@ -180,7 +180,7 @@ export class Trustee {
    * Reads the duties, forgets the finished ones, and starts a pass through each administrator's tasks. Does
    * not wait for these passes.
    */
-  async #assignTasks(): Promise<void> {
+  async #readTasksAndStartPasses(): Promise<void> {
     if (!this.#isActive()) return
     const tasks = await this.#tasks.readTasks()
 
@@ -199,7 +199,7 @@ export class Trustee {
     for (const administrator of administrators)
       if (!this.#passes.has(administrator)) this.#startPass(administrator)
 
-    await this.#gate.listEarlyRequests()
+    await this.#gate.refreshEarlyApprovalRequests()
     await this.#gate.retainOnly(new Set(tasks.map(({ fields }) => fields.election)), administrators)
   }
 
@@ -235,7 +235,7 @@ export class Trustee {
 
     const batch: (readonly [TrusteeTask, Submission])[] = []
     let acts = 0
-    this.#gate.beginPass(administrator)
+    this.#gate.beginWaitingList(administrator)
     for (const task of tasks.sort(byUrgency)) {
       if (!this.#isActive()) return
       if (acts === MAX_ACTS_PER_ADMINISTRATOR) {
@@ -253,7 +253,7 @@ export class Trustee {
 
     for (const [task, submission] of batch)
       await this.#lanes.run(administrator, async () => this.#isDue(task) && this.#submit(task, submission))
-    await this.#gate.endPass(administrator)
+    await this.#gate.finishAndSaveWaitingList(administrator)
   }
 
   #isDue({ key }: TrusteeTask): boolean {
@@ -282,7 +282,7 @@ export class Trustee {
 
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
     // A peer can give any reason, so ask the board whether this one is true.
-    else if (code === 'unknown-trustee' && (await board.hasLeft(trusteePublicKey(this.#actor.seed)))) {
+    else if (code === 'unknown-trustee' && (await board.hasLeft(deriveTrusteePublicKey(this.#actor.seed)))) {
       this.#submissions.delete(key)
       this.#retryAt.set(key, Number.POSITIVE_INFINITY)
       logger.warn('trustee: the validators have removed its key, so it takes no part in this key ceremony')
@@ -297,7 +297,7 @@ export class Trustee {
     const { clock } = this.#dependencies
     if (clock.monotonic() < (this.#retryAt.get(key) ?? 0)) return undefined
 
-    const attempt = this.#downloads.runAttempt(key, (actor) => create(actor, logger))
+    const attempt = this.#downloads.runWithCachedTransactions(key, (actor) => create(actor, logger))
     const created = await attempt.catch((error: unknown) => {
       // A faulty quorum can certify an impossible state for one election. The resulting error must not stop
       // the trustee's work in other elections.

@@ -28,7 +28,7 @@ const hashCacheOf = memoize((_: ElectionDraft) => new Map<string, Uint8Array>())
  * Returns the SHA-256 of the network id and of the transaction that submitted the draft. The transaction's
  * signature is replaced by zeros, because an election's record does not contain the signature.
  */
-export function draftHash(
+export function hashDraft(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
 ): Uint8Array {
@@ -62,7 +62,7 @@ export function memoizeByElection<V>(
 type Value = Uint8Array | string | number | bigint | boolean | undefined | readonly Value[]
 
 /** Hashes values, which may be nested lists, and returns the hash in hexadecimal. */
-export function hashOf(...values: readonly Value[]): string {
+export function hashValuesToHex(...values: readonly Value[]): string {
   return toHex(sha256(JSON.stringify(toJsonValue(values))))
 }
 
@@ -79,20 +79,20 @@ function toJsonValue(value: Value): unknown {
  */
 const hashPrecedingSteps = memoize(
   ({ attempt, members, mandatory }: Ceremony): Record<TrusteeDuty['kind'], string> => {
-    const certificate = hashOf(
+    const certificate = hashValuesToHex(
       attempt,
       mandatory.length,
       members.map(({ place }) => place),
     )
-    const commitment = hashOf(
+    const commitment = hashValuesToHex(
       certificate,
       members.map((member) => member.certificate),
     )
-    const dealing = hashOf(
+    const dealing = hashValuesToHex(
       commitment,
       [...mandatory, ...members].map((trustee) => trustee.commitment),
     )
-    const share = hashOf(
+    const share = hashValuesToHex(
       dealing,
       mandatory.map(({ key }) => key),
       members.map(({ dealing }) => [dealing?.polynomial, dealing?.sharesRoot]),
@@ -102,32 +102,32 @@ const hashPrecedingSteps = memoize(
 )
 
 /** Hashes the draft and all steps of the ceremony that come before a duty. */
-export function hashStepView(
+export function hashCeremonyStepInputs(
   networkId: Uint8Array,
   kind: TrusteeDuty['kind'],
   { record, ceremony }: ElectionWithCeremony,
 ): string {
-  return hashOf(draftHash(networkId, record), hashPrecedingSteps(ceremony)[kind])
+  return hashValuesToHex(hashDraft(networkId, record), hashPrecedingSteps(ceremony)[kind])
 }
 
 /**
  * Hashes everything that the check of a tally depends on. Omits the hash of the bulletin board's last entry,
  * because each partial decryption adds an entry.
  */
-export function hashTallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+export function hashTallyCheckInputs(networkId: Uint8Array, election: ElectionWithCeremony): string {
   return tallyViews(networkId)(election)
 }
 
 const tallyViews = memoize((networkId: Uint8Array) =>
-  memoizeByElection((election) => computeTallyView(networkId, election)),
+  memoizeByElection((election) => hashTallyCheckInputsUncached(networkId, election)),
 )
 
-function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+function hashTallyCheckInputsUncached(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
     election.record
-  return hashOf(
-    hashStepView(networkId, 'decryption', election),
+  return hashValuesToHex(
+    hashCeremonyStepInputs(networkId, 'decryption', election),
     [electionKey, electionHash, roll?.hash],
     [ballots, ballotsRoot, voted, votedWeight, tally && tallyHash(tally)],
     // Omit step numbers that are 0. The upgrade to protocol version 4 assigns step 0 to existing shuffles,
@@ -144,13 +144,13 @@ function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony)
  * Hashes the inputs of a duty's work. Omits whose turn it is to shuffle and the trustee's step counter, so
  * that finished work stays usable when these values change.
  */
-export function hashWorkView(
+export function hashDutyInputs(
   networkId: Uint8Array,
   { kind, index }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): string {
   const { record, ceremony } = election
-  if (isDraft(record)) return hashOf(kind, hashStepView(networkId, kind, election))
+  if (isDraft(record)) return hashValuesToHex(kind, hashCeremonyStepInputs(networkId, kind, election))
 
   // Include how often the ledger has rejected this work as false, so that the trustee makes it anew after
   // each rejection.
@@ -160,7 +160,7 @@ export function hashWorkView(
   // If the upgrade to protocol version 4 adds `safeguards`, an unfinished decryption must be redone, because
   // version 4 requires a proof for the decryption factors.
   const needsProof = kind === 'decryption' && applies('factorProofs', record)
-  return hashOf(kind, hashTallyView(networkId, election), fault?.times, needsProof)
+  return hashValuesToHex(kind, hashTallyCheckInputs(networkId, election), fault?.times, needsProof)
 }
 
 const tallyHash = memoize((tally: Uint8Array) => sha256(tally))

@@ -35,7 +35,7 @@ export class VerifierElectionCache<V> {
 
   /** Adds a new election. If the cache exceeds its capacity, evicts the least recently used elections. */
   add(hash: string, election: AnyElection, value: V): void {
-    const bytes = estimateMemoryBytes(election)
+    const bytes = estimateElectionMemoryBytes(election)
     this.#entries.set(hash, { value, bytes })
     this.#bytes += bytes
 
@@ -47,7 +47,7 @@ export class VerifierElectionCache<V> {
   }
 }
 
-function estimateMemoryBytes(election: AnyElection): number {
+function estimateElectionMemoryBytes(election: AnyElection): number {
   const answers = isHomomorphic(election)
     ? election.questions.reduce((sum, question) => sum + question.answers.length, 0)
     : 0

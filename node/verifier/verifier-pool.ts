@@ -177,7 +177,7 @@ class VerifierPool implements BallotVerifier {
     const ballots = [...this.#pending.values()]
     for (const queue of Object.values(this.#queues)) queue.length = 0
     this.#pending.clear()
-    for (const ballot of ballots) deliverResult(ballot, 'busy')
+    for (const ballot of ballots) deliverBallotResult(ballot, 'busy')
     this.#wakeRoomWaiters()
   }
 
@@ -260,7 +260,7 @@ class VerifierPool implements BallotVerifier {
 
       const ballots = this.#takeNextBatch(thread.batches.size > 0)
       if (ballots.length === 0) break
-      this.#sendBatch(thread, groupByElection(ballots))
+      this.#sendBatch(thread, groupBallotsByElection(ballots))
     }
 
     this.#wakeRoomWaiters()
@@ -343,9 +343,9 @@ class VerifierPool implements BallotVerifier {
 
     for (const [index, ballot] of ballots.entries()) {
       this.#pending.delete(ballot.job.id)
-      deliverResult(
+      deliverBallotResult(
         ballot,
-        buildOutcome(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
+        buildBallotOutcome(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
       )
     }
 
@@ -395,7 +395,7 @@ class VerifierPool implements BallotVerifier {
         toRetry.push(ballot)
       } else {
         this.#pending.delete(ballot.job.id)
-        deliverResult(ballot, 'busy')
+        deliverBallotResult(ballot, 'busy')
       }
     }
     this.#queues[urgency].unshift(...toRetry)
@@ -403,7 +403,7 @@ class VerifierPool implements BallotVerifier {
 }
 
 /** Gives a ballot's result to all calls that asked for it. */
-function deliverResult(ballot: PendingBallot, result: BallotResult): void {
+function deliverBallotResult(ballot: PendingBallot, result: BallotResult): void {
   for (let caller: Caller | undefined = ballot.lastCaller; caller !== undefined; caller = caller.earlier) {
     const { call, index, isAcceleratorChecked } = caller
     if (result === 'busy') call.isBusy = true
@@ -437,7 +437,7 @@ function chooseBatchSize(
   return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }
 }
 
-function buildOutcome(
+function buildBallotOutcome(
   fault: BallotRefusal | null,
   accelerator: BallotOutcome['accelerator'],
   made: Uint8Array | null,
@@ -447,7 +447,7 @@ function buildOutcome(
 }
 
 /** Groups ballots by election, because a batch names each election only once. */
-function groupByElection(
+function groupBallotsByElection(
   ballots: readonly PendingBallot[],
 ): ReadonlyMap<AnyElection, readonly PendingBallot[]> {
   const groups = new Map<AnyElection, PendingBallot[]>()

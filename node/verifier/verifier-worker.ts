@@ -70,7 +70,7 @@ const TOOLS = { withBatch: arithmetic().withBatch, random: systemRandom }
 const electionCache = new VerifierElectionCache<AnyElection>()
 
 parentPort?.on('message', (batch: VerifierBatch) => {
-  parentPort?.postMessage(verifyBatch(batch))
+  parentPort?.postMessage(verifyBallotBatch(batch))
 })
 
 function getOrParseElection({ hash, json }: BatchElection): AnyElection {
@@ -83,7 +83,7 @@ function getOrParseElection({ hash, json }: BatchElection): AnyElection {
   return parsed
 }
 
-function verifyBatch(batch: VerifierBatch): BatchResults {
+function verifyBallotBatch(batch: VerifierBatch): BatchResults {
   const ballots = unpackBallots(batch)
   const outcomes = verifyBallots(ballots)
 

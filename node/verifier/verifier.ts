@@ -24,7 +24,7 @@ export interface BallotJob {
   readonly wantsAccelerator?: boolean
 }
 
-export function createBallotJob(
+export function createBallotVerifyJob(
   election: AnyElection,
   { transaction, bytes, id }: Decoded,
   accelerator?: Uint8Array,

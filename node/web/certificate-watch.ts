@@ -7,7 +7,7 @@ import {
   type CertificateError,
   type CertificateSettings,
   type DatedCertificate,
-  readCertificate,
+  readAndCheckTlsCertificate,
 } from './tls-certificate.ts'
 
 const DAY_MS = 24 * 3_600_000
@@ -37,13 +37,13 @@ export interface CertificateLog {
  * Reads the certificate, and reads it again when its files change. The result is undefined if the settings
  * name no certificate.
  */
-export async function watchCertificate(
+export async function watchTlsCertificateFiles(
   directory: string,
   settings: CertificateSettings,
   log: CertificateLog,
   everyMs: number = CERTIFICATE_CHECK_MS,
 ): Promise<Result<WatchedCertificate | undefined, CertificateError>> {
-  const first = await readCertificate(directory, settings)
+  const first = await readAndCheckTlsCertificate(directory, settings)
   if (!first.ok) return first
   if (first.value === undefined) return ok(undefined)
   let current = first.value
@@ -70,7 +70,7 @@ export async function watchCertificate(
     seenTimes = times
     if (times === usedTimes || !isSettled) return
 
-    const next = await readCertificate(directory, settings)
+    const next = await readAndCheckTlsCertificate(directory, settings)
     if (!next.ok) {
       // The next check tries again, because the files may become readable or valid without being modified.
       if (times !== refusedTimes) log.refused(next.error)

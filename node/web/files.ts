@@ -8,7 +8,7 @@ import { existsSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { checkpointFile, NO_CHANGES } from '../../client/index.ts'
+import { encodeCheckpointFile, NO_CHANGES } from '../../client/index.ts'
 import { CHECKPOINT_FILE, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 import { equalBytes, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
@@ -60,9 +60,9 @@ export async function loadSiteFiles(options: SiteOptions): Promise<ReadonlyMap<s
   const built = await readAllFiles(directory)
   const contents = new Map([
     ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
-    [SITE_FILE, encodeSiteFile(options)] as const,
+    [SITE_FILE, encodeSiteSettingsJson(options)] as const,
     [GENESIS_FILE, genesis] as const,
-    [CHECKPOINT_FILE, checkpoint ?? checkpointFile(networkIdOf(genesis), NO_CHANGES)] as const,
+    [CHECKPOINT_FILE, checkpoint ?? encodeCheckpointFile(networkIdOf(genesis), NO_CHANGES)] as const,
   ])
 
   // The headers allow only the policies and style sheets that the pages have.
@@ -89,7 +89,7 @@ export function computeEtag(content: Uint8Array): string {
 }
 
 /** Returns `site.json`, with the genesis file if it fits, and if its text gives the same bytes again. */
-function encodeSiteFile({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
+function encodeSiteSettingsJson({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
   const settings: SiteSettings = { ...site, hasCheckpoint: checkpoint && true }
   const genesisText = fromUtf8(genesis) ?? ''
   const withGenesis = utf8(JSON.stringify({ ...settings, genesis: genesisText }))
@@ -121,18 +121,18 @@ async function readAllFiles(directory: string): Promise<ReadonlyMap<string, Uint
 
 /** Returns SHA-256 hashes in Base64. */
 function hashInlineStyles(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  const styles = searchFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
+  const styles = findRegexMatchesInFiles(files, '.html', /<style[^>]*>(.*?)<\/style>/gs)
   return styles.map((style) => createHash('sha256').update(style).digest('base64'))
 }
 
 /** Returns the names of the policies that the scripts create. */
 function findTrustedTypesPolicies(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
-  const names = searchFiles(files, '.js', /\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)
+  const names = findRegexMatchesInFiles(files, '.js', /\.createPolicy\(["'`]([\w#=/@.%-]+)["'`]/g)
   return [...new Set(names)].sort()
 }
 
 /** Returns the first group of each match in the files that have this extension. */
-function searchFiles(
+function findRegexMatchesInFiles(
   files: ReadonlyMap<string, Uint8Array>,
   extension: string,
   pattern: RegExp,

@@ -1,21 +1,21 @@
 /** Chooses the other nodes that a node's pages ask. */
-import { validatorPages } from '../../client/index.ts'
+import { listValidatorPageUrls } from '../../client/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { webAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/index.ts'
 import { MAX_HOSTS } from './limits.ts'
 import type { PagesSettings } from './settings.ts'
 
 /** Returns the setting `hosts`, or by default the web addresses on the other validators' cards. */
-export function chooseOtherHosts(
+export function chooseOtherNodeWebAddresses(
   { hosts, address = '' }: Pick<PagesSettings, 'hosts' | 'address'>,
   { validators }: { readonly validators: readonly Pick<GenesisValidator, 'addresses'>[] },
 ): readonly string[] {
   if (hosts !== undefined) return hosts
 
-  const ownPage = webAddress(address)
+  const ownPage = normaliseWebAddress(address)
   // Browsers do not ask a host without TLS from a page with TLS.
   const isUsable = (page: string): boolean => page.startsWith('https:') || !ownPage?.startsWith('https:')
-  return validatorPages(validators)
+  return listValidatorPageUrls(validators)
     .filter((page) => page !== ownPage && isUsable(page))
     .slice(0, MAX_HOSTS)
 }

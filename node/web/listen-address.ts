@@ -10,7 +10,7 @@ export interface HttpAddress extends SocketAddress {
 }
 
 /** Parses `HOST:PORT`. An IPv6 host must be in brackets. Returns undefined if the text has any other form. */
-export function parseHttpListen(text: string): HttpAddress | undefined {
+export function parseListenAddress(text: string): HttpAddress | undefined {
   const [, v6, nameOrV4, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text) ?? []
   const host = v6 ?? nameOrV4
   const port = Number(digits)
@@ -24,8 +24,8 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
 }
 
 /** Splits a `HOST:PORT` that the schema of the settings has already accepted. */
-export function splitListenAddress(text: string): HttpAddress {
-  const address = parseHttpListen(text)
+export function parseListenAddressOrThrow(text: string): HttpAddress {
+  const address = parseListenAddress(text)
   assert(address !== undefined, 'an address in the settings has the form HOST:PORT')
   return address
 }
@@ -34,13 +34,13 @@ export function splitListenAddress(text: string): HttpAddress {
  * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
  * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function listHttpSockets(listenAddress: string | undefined): readonly SocketAddress[] {
-  const address = listenAddress === undefined ? undefined : parseHttpListen(listenAddress)
+export function listBoundSocketAddresses(listenAddress: string | undefined): readonly SocketAddress[] {
+  const address = listenAddress === undefined ? undefined : parseListenAddress(listenAddress)
   if (address === undefined) return []
-  return expandHost(address.host).map((host) => ({ host, port: address.port }))
+  return expandHostToBoundAddresses(address.host).map((host) => ({ host, port: address.port }))
 }
 
-function expandHost(host: string): readonly string[] {
+function expandHostToBoundAddresses(host: string): readonly string[] {
   // Unlike libp2p, an HTTP server that listens on `::` also listens on all IPv4 addresses.
   if (host === '::') return ['::', '0.0.0.0']
   return host === 'localhost' ? ['127.0.0.1', '::1'] : [host]

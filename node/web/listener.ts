@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { assert } from '../../core/base/index.ts'
-import { guardRequests } from '../../network/index.ts'
+import { limitHttpRequests } from '../../network/index.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -19,8 +19,8 @@ import {
   PLAIN_CHUNK_BYTES,
   TLS_CHUNK_BYTES,
 } from './limits.ts'
-import { splitListenAddress } from './listen-address.ts'
-import { refuseBusy } from './rpc.ts'
+import { parseListenAddressOrThrow } from './listen-address.ts'
+import { sendBusyResponse } from './rpc.ts'
 import { acceptedSocketOf, ServerCloser } from './server-closer.ts'
 import type { TlsCertificate } from './tls-certificate.ts'
 import { createTlsServer } from './tls-server.ts'
@@ -40,14 +40,14 @@ export interface WebListener {
  * Listens at `address` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`,
  * all handshakes fail. Rejects with the system's error if it cannot listen.
  */
-export async function listen(
+export async function startHttpListener(
   address: string,
   certificate: TlsCertificate | 'awaited' | undefined,
   handler: CallHandler,
   overrides: Partial<ConnectionLimits> = {},
 ): Promise<WebListener> {
   const limits = { ...CONNECTION_LIMITS, ...overrides }
-  const { host, port } = splitListenAddress(address)
+  const { host, port } = parseListenAddressOrThrow(address)
   const options = {
     maxHeaderSize: MAX_HEADER_BYTES,
     headersTimeout: Math.min(limits.headersMs, limits.requestMs),
@@ -76,11 +76,11 @@ export async function listen(
     connections.set(socket, table.accept(socket, tls ? TLS_CHUNK_BYTES : PLAIN_CHUNK_BYTES)),
   )
   server.on('request', (request, response) =>
-    table.serve(connectionOf(request.socket), createHttp1Wire(request, response)),
+    table.dispatchRequest(connectionOf(request.socket), createHttp1CallAdapter(request, response)),
   )
-  guardRequests(server)
+  limitHttpRequests(server)
 
-  const closer = new ServerCloser(server, () => table.listCalls().forEach(refuseBusy))
+  const closer = new ServerCloser(server, () => table.listCalls().forEach(sendBusyResponse))
   if (tls !== undefined)
     divertHttp2(tls.server, (socket) => {
       const connection = connectionOf(socket)
@@ -104,7 +104,7 @@ export async function listen(
     close: async (graceMs) => {
       clearInterval(checks)
       const closed = closer.close(graceMs)
-      for (const call of table.listCalls()) if (call.isWatch) refuseBusy(call)
+      for (const call of table.listCalls()) if (call.isWatch) sendBusyResponse(call)
       await closed
     },
   }
@@ -136,7 +136,7 @@ function divertHttp2(server: Server, serve: (socket: TLSSocket) => void): void {
   })
 }
 
-function createHttp1Wire(request: IncomingMessage, response: ServerResponse): CallWire {
+function createHttp1CallAdapter(request: IncomingMessage, response: ServerResponse): CallWire {
   return {
     method: request.method ?? '',
     url: request.url ?? '',

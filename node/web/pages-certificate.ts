@@ -3,10 +3,10 @@
  * certificate closes the pages, but never stops the node. The home's note `certificate` tells the operator.
  */
 import { assert, Mutex, reasonOf } from '../../core/base/index.ts'
-import { saveNote } from '../home/notes.ts'
+import { saveHomeNote } from '../home/notes.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { CertificateRenewal } from './acme/renewal.ts'
-import { type CertificateLog, watchCertificate } from './certificate-watch.ts'
+import { type CertificateLog, watchTlsCertificateFiles } from './certificate-watch.ts'
 import { CERTIFICATE_CHECK_MS } from './limits.ts'
 import type { PagesSettings } from './settings.ts'
 import type { ThreadLog, WebThreadOptions } from './thread-messages.ts'
@@ -38,7 +38,7 @@ type ReportState = (state: CertificateState) => void
  * Calls `use` with each certificate, until the signal aborts. Resolves after the first look at the disk, with
  * a function that returns the latest state. The settings must have `certificate` or `acme`.
  */
-export function maintainCertificate(
+export function keepTlsCertificateCurrent(
   options: CertificateOptions,
   dependencies: Dependencies,
 ): Promise<() => CertificateState> {
@@ -55,13 +55,13 @@ export function maintainCertificate(
 
       const served = current && { beginsAt: current.beginsAt, expiresAt: current.expiresAt }
       void saves
-        .runExclusive(() => saveNote(home, 'certificate', { served, problem }))
+        .runExclusive(() => saveHomeNote(home, 'certificate', { served, problem }))
         .catch((error) => log('warn', "cannot save the certificate's state", { reason: reasonOf(error) }))
         .then(() => resolve(() => latest))
     }
 
     const { acme, address } = settings
-    if (acme === undefined) return void followCertificateFiles(options, dependencies, reportState)
+    if (acme === undefined) return void awaitAndWatchTlsFiles(options, dependencies, reportState)
 
     assert(address !== undefined, 'settings with acme have an address')
     const renewal = new CertificateRenewal({ ...settings, home, address, acme, socketShare }, dependencies)
@@ -70,7 +70,7 @@ export function maintainCertificate(
 }
 
 /** Waits until the operator's files are usable, and then watches them. */
-async function followCertificateFiles(
+async function awaitAndWatchTlsFiles(
   { home, settings, everyMs = CERTIFICATE_CHECK_MS }: CertificateOptions,
   { clock, log, signal }: Dependencies,
   reportState: ReportState,
@@ -96,7 +96,7 @@ async function followCertificateFiles(
 
   let lastRefusal: string | undefined
   while (signal?.aborted !== true) {
-    const result = await watchCertificate(home, settings, events, everyMs)
+    const result = await watchTlsCertificateFiles(home, settings, events, everyMs)
     if (result.ok) {
       const watched = result.value
       assert(watched !== undefined, 'settings without acme name a certificate, its key and an address')

@@ -3,7 +3,7 @@ import { reasonOf } from '../../core/base/index.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { type ClosedPort, describeClosedPort } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
-import { splitListenAddress } from './listen-address.ts'
+import { parseListenAddressOrThrow } from './listen-address.ts'
 import type { ThreadLog } from './thread-messages.ts'
 
 type Setting = ClosedPort['setting']
@@ -28,7 +28,7 @@ export class PortOpener {
   /** Calls `listen` until it succeeds at `address` (HOST:PORT). Resolves after the first attempt. */
   async open(setting: Setting, address: string, listen: () => Promise<void>): Promise<void> {
     const { signal } = this.#stopping
-    const { port } = splitListenAddress(address)
+    const { port } = parseListenAddressOrThrow(address)
     const tryListen = async (): Promise<void> => {
       try {
         await listen()

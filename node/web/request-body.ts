@@ -9,13 +9,13 @@ type Received = Uint8Array | 'too-long' | 'no-room'
 type ReserveMemory = (bytes: number) => boolean
 
 /** Returns a request of at most `maxBytes`. Rejects if the client leaves. */
-export async function receiveRequest(
+export async function readAndDecodeRpcBody(
   call: HttpCall,
   maxBytes: number,
   reserve: ReserveMemory,
 ): Promise<Received | 'malformed'> {
   const isForm = isFormType(call.headers['content-type'])
-  const body = await receiveBody(call, isForm ? maxFormBytes(maxBytes) : maxBytes, reserve)
+  const body = await readHttpBody(call, isForm ? maxFormBytes(maxBytes) : maxBytes, reserve)
   if (!isForm || typeof body === 'string') return body
 
   const request = decodeForm(body)
@@ -23,7 +23,7 @@ export async function receiveRequest(
   return request.length > maxBytes ? 'too-long' : request
 }
 
-function receiveBody(call: HttpCall, maxBytes: number, reserve: ReserveMemory): Promise<Received> {
+function readHttpBody(call: HttpCall, maxBytes: number, reserve: ReserveMemory): Promise<Received> {
   return new Promise((resolve, reject) => {
     if (Number(call.headers['content-length'] ?? 0) > maxBytes) return resolve('too-long')
 

@@ -47,12 +47,12 @@ export class RequestQueue {
   }
 
   /**
-   * Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not
+   * Like {@link acquireSlot}, if a slot is free or can be made free. Otherwise returns undefined, and does not
    * wait.
    */
-  enterNow(host: string, cancel?: () => void): ReleaseSlot | undefined {
+  tryAcquireSlot(host: string, cancel?: () => void): ReleaseSlot | undefined {
     if (!this.#isBelowHostLimit(host)) return undefined
-    const hasSlot = this.#hasFreeSlot() || this.#cancellable.displace(host) !== undefined
+    const hasSlot = this.#hasFreeSlot() || this.#cancellable.evictRequestOfBusiestHost(host) !== undefined
     return hasSlot ? this.#occupySlot(host, cancel) : undefined
   }
 
@@ -64,15 +64,16 @@ export class RequestQueue {
    * Pass `cancel` if the client controls how long the response takes. The queue may then call it, and give
    * the query's slot to another host.
    */
-  enter(host: string, signal?: AbortSignal, cancel?: () => void): Promise<ReleaseSlot | undefined> {
+  acquireSlot(host: string, signal?: AbortSignal, cancel?: () => void): Promise<ReleaseSlot | undefined> {
     const { waiting, waitingPerHost } = this.#limits
     const waiters = this.#waitersByHost.get(host) ?? new Set<Waiter>()
     if (signal?.aborted) return Promise.resolve(undefined)
-    const release = this.enterNow(host, cancel)
+    const release = this.tryAcquireSlot(host, cancel)
     if (release !== undefined) return Promise.resolve(release)
 
     if (waiters.size >= waitingPerHost) return Promise.resolve(undefined)
-    if (this.length >= waiting && !this.#waiting.displace(host)) return Promise.resolve(undefined)
+    if (this.length >= waiting && !this.#waiting.evictRequestOfBusiestHost(host))
+      return Promise.resolve(undefined)
 
     return new Promise((resolve) => {
       const giveUp = (): void => waiter(false)
@@ -102,13 +103,13 @@ export class RequestQueue {
   }
 
   #occupySlot(host: string, cancel: (() => void) | undefined): ReleaseSlot {
-    this.#addRunning(host, 1)
+    this.#adjustRunningCount(host, 1)
 
     let isFreed = false
     const freeSlot = (): void => {
       isFreed = true
       this.#cancellable.delete(holder)
-      this.#addRunning(host, -1)
+      this.#adjustRunningCount(host, -1)
     }
     const loseSlot = (): void => {
       freeSlot()
@@ -124,7 +125,7 @@ export class RequestQueue {
     }
   }
 
-  #addRunning(host: string, change: number): void {
+  #adjustRunningCount(host: string, change: number): void {
     this.#running += change
     const count = (this.#runningByHost.get(host) ?? 0) + change
     if (count === 0) this.#runningByHost.delete(host)

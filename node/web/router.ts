@@ -4,12 +4,12 @@
  */
 import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
-import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
-import { sendArchive } from './api/download.ts'
+import { buildProtocolUrlPath, hostOfIp, WEB_PROTOCOLS } from '../../network/index.ts'
+import { sendGzippedElectionArchive } from './api/download.ts'
 import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
-import { type RpcOutcome, refuseBusy, refuseIfLate, type WebRpc } from './rpc.ts'
+import { awaitOrSendBusyOnTimeout, type RpcOutcome, sendBusyResponse, type WebRpc } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { loadTranslationFile } from './translations.ts'
 
@@ -47,7 +47,9 @@ export interface ServedSite {
 /** Returns the function that answers all requests. */
 export function createRouter(site: ServedSite): CallHandler {
   const { networkId, address, countRequest } = site
-  const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
+  const protocols = new Map(
+    WEB_PROTOCOLS.map((protocol) => [buildProtocolUrlPath(networkId, protocol), protocol]),
+  )
   const basePath = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
   const siteName = address && new URL(address).hostname
 
@@ -70,11 +72,15 @@ export function createRouter(site: ServedSite): CallHandler {
     const path = toRelativePath(basePath, call.url)
     const protocol = protocols.get(path)
     if (protocol !== undefined)
-      return countWhenDone('question', call, site.rpc.serve(protocol, derivePseudonym(site, call), call))
+      return countWhenDone(
+        'question',
+        call,
+        site.rpc.serve(protocol, deriveClientIpPseudonym(site, call), call),
+      )
 
     if (path.startsWith(API_PREFIX)) {
       if (!isPreflight(call))
-        return countWhenDone('api', call, refuseIfLate(call, serveApi(site, path, call)))
+        return countWhenDone('api', call, awaitOrSendBusyOnTimeout(call, serveApi(site, path, call)))
       call.send(204, PREFLIGHT_HEADERS)
       return countRequest('api', 'done')
     }
@@ -117,12 +123,12 @@ function toRelativePath(basePath: string, url: string): string {
 
 async function serveApi(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
   const { api, rpc } = site
-  const host = derivePseudonym(site, call)
+  const host = deriveClientIpPseudonym(site, call)
   const response = await api(path.slice(API_PREFIX.length), isGetOrHead(call), host)
-  if ('archive' in response) return sendArchive(response.archive, host, call, rpc)
+  if ('archive' in response) return sendGzippedElectionArchive(response.archive, host, call, rpc)
 
   const { file, status } = response
-  if (!rpc.unread.admit(host, file.content.length, call)) return refuseBusy(call)
+  if (!rpc.unread.tryReserveMemory(host, file.content.length, call)) return sendBusyResponse(call)
   sendFile(file, call, status)
   if (status === 200) return 'done'
   return status === 503 ? 'busy' : 'invalid'
@@ -141,7 +147,8 @@ async function serveFile(site: ServedSite, path: string, call: HttpCall): Promis
 
   // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
   const unreadBytes = file === siteFile ? 0 : file.content.length
-  if (!rpc.unread.admit(derivePseudonym(site, call), unreadBytes, call)) return refuseBusy(call)
+  if (!rpc.unread.tryReserveMemory(deriveClientIpPseudonym(site, call), unreadBytes, call))
+    return sendBusyResponse(call)
   sendFile(file, call)
   return 'done'
 }
@@ -150,7 +157,7 @@ async function serveFile(site: ServedSite, path: string, call: HttpCall): Promis
 const pseudonyms = new WeakMap<CallConnection, { readonly host: string; readonly pseudonym: string }>()
 
 /** Returns a name for the client's IP address that does not reveal the address. */
-function derivePseudonym({ secret, isProxied }: ServedSite, call: HttpCall): string {
+function deriveClientIpPseudonym({ secret, isProxied }: ServedSite, call: HttpCall): string {
   const host = (isProxied ? findForwardedHost(call) : undefined) ?? call.connection.host
   const cached = pseudonyms.get(call.connection)
   if (cached?.host === host) return cached.pseudonym

@@ -6,16 +6,16 @@
 
 import { toHex } from '../../core/base/index.ts'
 import {
+  encodeBufferedHttpBody,
   encodeIds,
+  encodeStreamedHttpBody,
   type HttpResponder,
   MAX_HOLD_MS,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
   RESPONSE_TYPE,
-  responseBody,
   type WholeResponse,
-  wholeBody,
 } from '../../network/index.ts'
 import type { HttpCall } from './connections/call.ts'
 import { DATA_HEADERS } from './headers.ts'
@@ -28,7 +28,7 @@ import {
   RPC_QUEUES,
   SHARED_MS,
 } from './limits.ts'
-import { receiveRequest } from './request-body.ts'
+import { readAndDecodeRpcBody } from './request-body.ts'
 import { MemoryQuota, type ReleaseSlot, RequestQueue } from './request-queue.ts'
 import { ResponseCache } from './response-cache.ts'
 import type { BridgeClient } from './thread-bridge.ts'
@@ -99,7 +99,7 @@ export class WebRpc {
   }
 
   /** Number of queries that are waiting in the queues. */
-  get waiting(): number {
+  get waitingQueryCount(): number {
     return Object.values(this.#queues).reduce((sum, queue) => sum + queue.length, 0)
   }
 
@@ -120,16 +120,16 @@ export class WebRpc {
     const reserve = (bytes: number): boolean => !isDisplaced && this.#requestMemory.reserve(held, bytes)
 
     try {
-      const body = await receiveRequest(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
+      const body = await readAndDecodeRpcBody(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
       if (body === 'too-long' || body === 'malformed') {
         call.send(body === 'too-long' ? 413 : 400, HEADERS)
         return 'invalid'
       }
-      if (body === 'no-room') return refuseBusy(call)
+      if (body === 'no-room') return sendBusyResponse(call)
 
       const outcome = this.#answerQuery({ protocol, host, body, call })
       // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
-      return await (call.isWatch ? outcome : refuseIfLate(call, outcome))
+      return await (call.isWatch ? outcome : awaitOrSendBusyOnTimeout(call, outcome))
     } catch (error) {
       if (isDisplaced) return 'busy'
       throw error
@@ -139,10 +139,10 @@ export class WebRpc {
   }
 
   /** Sends a query to the node on the server's own behalf, for `api/`. These queries have their own queue. */
-  async *askForApi(
+  async *queryNodeForApi(
     ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
-    const releaseSlot = await this.#queues.own.enter(from, signal)
+    const releaseSlot = await this.#queues.own.acquireSlot(from, signal)
     if (releaseSlot === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
 
     try {
@@ -155,10 +155,11 @@ export class WebRpc {
   /** Sends the response, or refuses if the queue is too long or clients have left too many bytes unread. */
   async #answerQuery(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, host, call } = query
-    if (LONG_PROTOCOLS.has(protocol) && !isForOneTransaction(query)) return this.#streamResponse(query)
+    if (LONG_PROTOCOLS.has(protocol) && !isSingleTransactionQuery(query)) return this.#streamResponse(query)
 
     const response = await this.#fetchWholeResponse(query)
-    if (response === undefined || !this.unread.admit(host, response.length, call)) return refuseBusy(call)
+    if (response === undefined || !this.unread.tryReserveMemory(host, response.length, call))
+      return sendBusyResponse(call)
     call.send(200, HEADERS, response)
     return 'done'
   }
@@ -167,7 +168,7 @@ export class WebRpc {
     const { protocol, call } = query
     // Ignore failures here, because the node's thread logs them.
     return this.serveLongResponse(query, (ask, signal) =>
-      call.stream(HEADERS, responseBody(protocol, ask, { signal, onFailure: () => undefined })),
+      call.stream(HEADERS, encodeStreamedHttpBody(protocol, ask, { signal, onFailure: () => undefined })),
     )
   }
 
@@ -180,8 +181,8 @@ export class WebRpc {
     send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
   ): Promise<RpcOutcome> {
     const closeSignal = createCloseSignal(call)
-    const releaseSlot = await this.#queues.long.enter(host, closeSignal, call.abort)
-    if (releaseSlot === undefined) return refuseBusy(call)
+    const releaseSlot = await this.#queues.long.acquireSlot(host, closeSignal, call.abort)
+    if (releaseSlot === undefined) return sendBusyResponse(call)
 
     // Archives get no time limit here, because the node itself enforces a minimum download speed for them
     // (`../rpc/archive.ts`).
@@ -198,7 +199,7 @@ export class WebRpc {
   /** Returns the response in frames, ready to send, or undefined if the queue is too long. */
   async #fetchWholeResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, host, body, call } = query
-    const isShared = SHARED_PROTOCOLS.has(protocol) || isForOneTransaction(query)
+    const isShared = SHARED_PROTOCOLS.has(protocol) || isSingleTransactionQuery(query)
     const cacheKey = isShared ? `${protocol} ${toHex(body)}` : undefined
     const cached = cacheKey === undefined ? undefined : this.#sharedResponses.get(cacheKey)
     if (cached !== undefined) return cached
@@ -230,7 +231,7 @@ export class WebRpc {
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
     const cancel = name === 'ballots' || name === 'watch' ? call.abort : undefined
     // Signals are costly, so only waiting queries have one.
-    return queue.enterNow(host, cancel) ?? queue.enter(host, createCloseSignal(call), cancel)
+    return queue.tryAcquireSlot(host, cancel) ?? queue.acquireSlot(host, createCloseSignal(call), cancel)
   }
 
   /**
@@ -240,7 +241,7 @@ export class WebRpc {
   async #fetchSharedResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, body } = query
     const response = await this.#bridge.askWhole(protocol, EVERYBODY, body).answer
-    const isMissing = isForOneTransaction(query) && response.chunks.length === 0
+    const isMissing = isSingleTransactionQuery(query) && response.chunks.length === 0
     return response.error === undefined && !isMissing ? encodeResponseBody(protocol, response) : undefined
   }
 }
@@ -253,12 +254,12 @@ interface RpcRequest {
 }
 
 /** Whether a query names one transaction. Its response is shared, because all voters load the same files. */
-function isForOneTransaction({ protocol, body }: RpcRequest): boolean {
+function isSingleTransactionQuery({ protocol, body }: RpcRequest): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
 
 function encodeResponseBody(protocol: Protocol, response: WholeResponse): Uint8Array {
-  return Buffer.concat(wholeBody(protocol, response))
+  return Buffer.concat(encodeBufferedHttpBody(protocol, response))
 }
 
 function createCloseSignal(call: HttpCall): AbortSignal {
@@ -268,17 +269,20 @@ function createCloseSignal(call: HttpCall): AbortSignal {
 }
 
 /** Tells a client to try again later. The client library of psephos then asks another node. */
-export function refuseBusy(call: HttpCall): RpcOutcome {
+export function sendBusyResponse(call: HttpCall): RpcOutcome {
   call.send(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) })
   return 'busy'
 }
 
 /** Waits for the work on a call, but refuses the call as busy if its response has not begun in time. */
-export async function refuseIfLate(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
+export async function awaitOrSendBusyOnTimeout(
+  call: HttpCall,
+  work: Promise<RpcOutcome>,
+): Promise<RpcOutcome> {
   let isLate = false
   const timer = setTimeout(() => {
-    isLate = !call.hasAnswer
-    refuseBusy(call)
+    isLate = !call.hasResponseBegun
+    sendBusyResponse(call)
   }, MAX_HOLD_MS)
 
   try {

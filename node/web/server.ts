@@ -18,7 +18,7 @@ import {
   THREAD_OLD_MIB,
   THREAD_YOUNG_MIB,
 } from './limits.ts'
-import { splitListenAddress } from './listen-address.ts'
+import { parseListenAddressOrThrow } from './listen-address.ts'
 import { createBridgeServer } from './thread-bridge.ts'
 import type {
   SiteValidators,
@@ -62,7 +62,7 @@ export interface RunningWeb {
 }
 
 /** Starts the server. Resolves after the first attempt, and keeps trying if that has failed. */
-export async function startWeb(options: WebOptions): Promise<RunningWeb> {
+export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
   const { settings, logger, registry } = options
   // Load the metrics on demand, because commands import this module only to read the pages' settings.
   const updateMetrics = registry && (await import('./metrics.ts')).createWebMetrics(registry)
@@ -91,7 +91,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   }
   let thread = await tryStartThread(settings.listen)
 
-  const { port } = thread ?? splitListenAddress(settings.listen)
+  const { port } = thread ?? parseListenAddressOrThrow(settings.listen)
   // Pin the port, so that a restarted thread listens on the same one even if the settings say 0 (any port).
   const listen = settings.listen.replace(/\d+$/, String(port))
   const url = settings.address ?? `http://${listen}/`
@@ -133,7 +133,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
     countRefusedConnections: () => refusedCount,
     countCertificateFailures: () => latest?.certificateFailures,
     setValidators: (next) => {
-      if (!isSameValidators(next, validators)) thread?.send({ kind: 'validators', ...next })
+      if (!hasSameHostsAndCheckpoint(next, validators)) thread?.send({ kind: 'validators', ...next })
       validators = next
     },
     afterCommit: () => thread?.send({ kind: 'block' }),
@@ -145,7 +145,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
   }
 }
 
-function isSameValidators(a: SiteValidators, b: SiteValidators): boolean {
+function hasSameHostsAndCheckpoint(a: SiteValidators, b: SiteValidators): boolean {
   return a.hosts.join() === b.hosts.join() && a.checkpoint?.join() === b.checkpoint?.join()
 }
 

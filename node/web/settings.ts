@@ -2,9 +2,9 @@
 import { isIP } from 'node:net'
 import * as z from 'zod'
 import type { SiteOffice } from '../../client/site.ts'
-import { webAddress } from '../../network/index.ts'
+import { normaliseWebAddress } from '../../network/index.ts'
 import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
-import { parseHttpListen } from './listen-address.ts'
+import { parseListenAddress } from './listen-address.ts'
 
 /** The ACME directory of Let's Encrypt. It is no default: a node asks only the authority in its settings. */
 export const LETS_ENCRYPT = 'https://acme-v02.api.letsencrypt.org/directory'
@@ -32,11 +32,11 @@ export interface PagesSettings {
 
 const TEXT = z.string().trim().min(1).max(MAX_TEXT_LENGTH)
 const WEB_ADDRESS = TEXT.refine(
-  (text) => webAddress(text) !== undefined && !/[?#@]/.test(text),
+  (text) => normaliseWebAddress(text) !== undefined && !/[?#@]/.test(text),
   'expected a web address like https://vote.town.example/',
 )
 const LISTEN_ADDRESS = TEXT.refine(
-  (text) => parseHttpListen(text) !== undefined,
+  (text) => parseListenAddress(text) !== undefined,
   'expected HOST:PORT, like 127.0.0.1:8080',
 )
 const EMAIL = TEXT.regex(/^[^\s@]+@[^\s@]+$/, 'expected an e-mail address')
@@ -100,7 +100,7 @@ export function hostOf(address: string): string {
 }
 
 /** Returns where the node answers ACME challenges, as HOST:PORT, or undefined without `acme`. */
-export function challengeAddressOf({ listen, acme }: PagesSettings): string | undefined {
+export function acmeListenAddressOf({ listen, acme }: PagesSettings): string | undefined {
   return acme && (acme.listen ?? listen.replace(/\d+$/, '80'))
 }
 
@@ -132,7 +132,7 @@ export function* findPagesSettingErrors({
       `${address} has no TLS, so others could change the page on its way to the voter: use https, ` +
         'with a certificate here or at a proxy',
     ]
-  else if (address === undefined && parseHttpListen(listen)?.isLoopback === false)
+  else if (address === undefined && parseListenAddress(listen)?.isLoopback === false)
     yield [
       ['listen'],
       `${listen} can be reached from other machines, which needs TLS: set certificate, key and ` +
@@ -142,7 +142,7 @@ export function* findPagesSettingErrors({
   for (const [i, host] of hosts.entries()) {
     if (hasTls && !/^https:/i.test(host))
       yield [['hosts', i], `${host} has no TLS, so browsers do not ask it from a page with TLS: use https`]
-    if (address !== undefined && webAddress(host) === webAddress(address))
+    if (address !== undefined && normaliseWebAddress(host) === normaliseWebAddress(address))
       yield [['hosts', i], 'is the address of these pages: name only nodes of other institutions']
   }
 
@@ -153,5 +153,5 @@ export function* findPagesSettingErrors({
 
 function isLoopbackHttpUrl(url: string): boolean {
   const { protocol, hostname, port } = new URL(url)
-  return protocol === 'http:' && parseHttpListen(`${hostname}:${port || 80}`)?.isLoopback === true
+  return protocol === 'http:' && parseListenAddress(`${hostname}:${port || 80}`)?.isLoopback === true
 }

@@ -17,11 +17,13 @@ export interface ReadyFile extends SiteFile {
 }
 
 /** Gives each file a `gzip` content, which is made when a client first needs it. */
-export function prepareFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
-  return new Map([...files].map(([name, file]) => [name, prepareFile(file)]))
+export function addLazyGzipAndCorsToFiles(
+  files: ReadonlyMap<string, SiteFile>,
+): ReadonlyMap<string, ReadyFile> {
+  return new Map([...files].map(([name, file]) => [name, addLazyGzipAndCors(file)]))
 }
 
-function prepareFile(file: SiteFile): ReadyFile {
+function addLazyGzipAndCors(file: SiteFile): ReadyFile {
   const isOpenToOtherSites = OPEN_FILES.includes(file.name)
   const headers = isOpenToOtherSites ? { ...file.headers, 'access-control-allow-origin': '*' } : file.headers
 

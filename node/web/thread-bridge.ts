@@ -107,7 +107,7 @@ export function createBridgeServer(
     if (request.kind === 'ask') {
       const { protocol, from, body } = request
       const controller = new AbortController()
-      const chunks = answerLazily(answer, protocol, from, body, controller.signal)
+      const chunks = callResponderInGenerator(answer, protocol, from, body, controller.signal)
       running.set(id, { protocol, chunks, controller })
     }
     void sendNextPiece(id)
@@ -122,7 +122,7 @@ export function createBridgeServer(
 }
 
 /** Calls `answer` inside a generator, so that a synchronous exception becomes a rejected promise. */
-async function* answerLazily(
+async function* callResponderInGenerator(
   answer: HttpResponder,
   ...query: Parameters<HttpResponder>
 ): AsyncGenerator<Uint8Array> {
@@ -190,7 +190,7 @@ export function createBridgeClient(
       for (;;) {
         const piece = await new Promise<BridgeResponse | undefined>((resolve) => receivers.set(id, resolve))
         if (piece === undefined) throw signal.reason
-        yield* splitIntoChunks(piece)
+        yield* splitBridgeResponseChunks(piece)
         if (piece.end === 'done') return
         if (piece.end !== undefined) throw createResponseError(piece.end)
 
@@ -212,7 +212,7 @@ export function createBridgeClient(
     const answer = new Promise<WholeResponse>((resolve) =>
       receivers.set(id, (piece) => {
         if (piece === undefined) return resolve({ chunks, error: CANCELLED })
-        chunks.push(...splitIntoChunks(piece))
+        chunks.push(...splitBridgeResponseChunks(piece))
         length += piece.bytes.length
         if (piece.end === 'done') return resolve({ chunks })
         if (piece.end !== undefined) return resolve({ chunks, error: createResponseError(piece.end) })
@@ -236,7 +236,7 @@ export function createBridgeClient(
   return { ask, askWhole, handlePiece }
 }
 
-function splitIntoChunks({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
+function splitBridgeResponseChunks({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
   let offset = 0
   const chunks = lengths.map((length) => {
     offset += length

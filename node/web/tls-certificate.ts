@@ -44,7 +44,7 @@ export type CertificateError = CodedError<'certificate' | 'key'>
  * `directory`. The result is undefined if the settings specify no certificate, in which case a proxy provides
  * TLS.
  */
-export async function readCertificate(
+export async function readAndCheckTlsCertificate(
   directory: string,
   { certificate, key, address }: CertificateSettings,
   now: number = Date.now(),
@@ -101,7 +101,7 @@ export async function readCertificate(
 }
 
 /** Loads the root certificates in `acme.trust`. The result is undefined without that setting. */
-export async function loadRoots(
+export async function loadAcmeRootCertificates(
   directory: string,
   { trust }: AcmeSettings,
 ): Promise<Result<Buffer | undefined, CodedError<'trust'>>> {

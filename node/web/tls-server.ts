@@ -24,11 +24,11 @@ export function createTlsServer(
   certificate: TlsCertificate | undefined,
   options: ServerOptions = {},
 ): TlsServer {
-  const server = createServer({ ...options, ...contextOptionsOf(certificate) })
+  const server = createServer({ ...options, ...buildTlsContextOptions(certificate) })
   // `setSecureContext` resets each option that it is not given.
-  return { server, setCertificate: (next) => server.setSecureContext(contextOptionsOf(next)) }
+  return { server, setCertificate: (next) => server.setSecureContext(buildTlsContextOptions(next)) }
 }
 
-function contextOptionsOf(certificate: TlsCertificate | undefined): SecureContextOptions {
+function buildTlsContextOptions(certificate: TlsCertificate | undefined): SecureContextOptions {
   return { cert: certificate?.cert, key: certificate?.key, ciphers: CIPHERS, minVersion: 'TLSv1.2' }
 }

@@ -30,7 +30,9 @@ export async function loadTranslationFile(
   const [, name] = /^translations\/([0-9a-f]{64}\.json)$/.exec(urlPath) ?? []
   if (name === undefined) return undefined
 
-  const content = await readVerifiedFile(join(home, TRANSLATIONS, name), name).catch(() => undefined)
+  const content = await readHashCheckedTranslation(join(home, TRANSLATIONS, name), name).catch(
+    () => undefined,
+  )
   if (content === undefined) return undefined
 
   const headers = {
@@ -41,7 +43,7 @@ export async function loadTranslationFile(
   return { name: urlPath, content, headers, etag: `W/"${name.slice(0, 22)}"` }
 }
 
-async function readVerifiedFile(path: string, name: string): Promise<Uint8Array | undefined> {
+async function readHashCheckedTranslation(path: string, name: string): Promise<Uint8Array | undefined> {
   if ((await stat(path)).size > TRANSLATIONS_BYTES_MAX) return undefined
 
   const content = verifiedFiles.get(path) ?? new Uint8Array(await readFile(path))

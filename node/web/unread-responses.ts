@@ -11,7 +11,7 @@ export class UnreadResponses {
    * response if the client reads too slowly. Returns false if the response must not be sent, because it would
    * exceed the limits or the client has disconnected.
    */
-  admit(host: string, bytes: number, call: HttpCall): boolean {
+  tryReserveMemory(host: string, bytes: number, call: HttpCall): boolean {
     if (call.isClosed) return false
     if (bytes <= SMALL_RESPONSE_BYTES) return true
 

@@ -10,18 +10,18 @@ import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
 import { assert, present, reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../system/time/clock.ts'
 import { openApiReader } from './api/chain-reader.ts'
-import { createApi } from './api/routes.ts'
+import { createPublicApiHandler } from './api/routes.ts'
 import type { CallHandler } from './connections/call.ts'
 import { loadSiteFiles } from './files.ts'
 import { buildSiteHeaders } from './headers.ts'
 import { MAX_CONNECTIONS, MEASUREMENTS_MS, THREAD_NICENESS } from './limits.ts'
-import { splitListenAddress } from './listen-address.ts'
-import { listen, type WebListener } from './listener.ts'
-import { maintainCertificate } from './pages-certificate.ts'
+import { parseListenAddressOrThrow } from './listen-address.ts'
+import { startHttpListener, type WebListener } from './listener.ts'
+import { keepTlsCertificateCurrent } from './pages-certificate.ts'
 import { PortOpener } from './port-opener.ts'
 import { createRouter, type ServedSite } from './router.ts'
 import { WebRpc } from './rpc.ts'
-import { prepareFiles } from './static.ts'
+import { addLazyGzipAndCorsToFiles } from './static.ts'
 import { createBridgeClient } from './thread-bridge.ts'
 import type {
   SiteValidators,
@@ -49,7 +49,7 @@ let listener: WebListener | undefined
 /** Handles the node's messages other than `stop`. None come before the thread is ready. */
 let handleMessage = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
 
-async function startServing(options: WebThreadOptions): Promise<void> {
+async function startServingPages(options: WebThreadOptions): Promise<void> {
   const { directory, settings, networkId, genesis, checkpoint } = options
   const bridge = createBridgeClient(outbox)
   const rpc = new WebRpc(bridge)
@@ -57,12 +57,14 @@ async function startServing(options: WebThreadOptions): Promise<void> {
   const isProxied = settings.certificate === undefined && settings.acme === undefined
   const site: ServedSite = {
     networkId,
-    ...(await loadPages(options, { hosts: settings.hosts ?? [], checkpoint })),
+    ...(await loadSiteFilesAndHeaders(options, { hosts: settings.hosts ?? [], checkpoint })),
     address: settings.address,
     isProxied,
     rpc,
     home: directory,
-    api: createApi(await openApiReader({ genesis, networkId }, (...query) => rpc.askForApi(...query))),
+    api: createPublicApiHandler(
+      await openApiReader({ genesis, networkId }, (...query) => rpc.queryNodeForApi(...query)),
+    ),
     secret: randomBytes(32).toString('hex'),
     countRequest: (kind, outcome) => {
       const key = `${kind} ${outcome}`
@@ -74,7 +76,7 @@ async function startServing(options: WebThreadOptions): Promise<void> {
   let lastReload = Promise.resolve()
   const reloadPages = (validators: SiteValidators): void => {
     lastReload = lastReload.then(async () => {
-      route = createRouter({ ...site, ...(await loadPages(options, validators)) })
+      route = createRouter({ ...site, ...(await loadSiteFilesAndHeaders(options, validators)) })
     })
   }
   handleMessage = (message) => {
@@ -83,10 +85,14 @@ async function startServing(options: WebThreadOptions): Promise<void> {
     else reloadPages(message)
   }
 
-  const ports = await openPorts(options, isProxied, (call) => route(call))
+  const ports = await openWebPorts(options, isProxied, (call) => route(call))
 
   const reportMeasurements = (): void => {
-    const measurements = { requests: [...requestCounts], waiting: rpc.waiting, ...ports.takeMeasurements() }
+    const measurements = {
+      requests: [...requestCounts],
+      waiting: rpc.waitingQueryCount,
+      ...ports.takeMeasurements(),
+    }
     requestCounts.clear()
     outbox.send({ kind: 'measurements', measurements })
   }
@@ -104,7 +110,7 @@ async function closePortsAndExit(graceMs: number): Promise<void> {
   process.exit()
 }
 
-async function loadPages(
+async function loadSiteFilesAndHeaders(
   { settings, networkId, genesis, pages }: WebThreadOptions,
   { hosts, checkpoint }: SiteValidators,
 ): Promise<Pick<ServedSite, 'files' | 'headers'>> {
@@ -116,7 +122,7 @@ async function loadPages(
   }
 
   const files = await loadSiteFiles({ site, genesis, checkpoint, address, directory: pages })
-  return { files: prepareFiles(files), headers: buildSiteHeaders({ site, address }) }
+  return { files: addLazyGzipAndCorsToFiles(files), headers: buildSiteHeaders({ site, address }) }
 }
 
 interface OpenedPorts {
@@ -126,7 +132,7 @@ interface OpenedPorts {
 }
 
 /** Opens the ports and maintains the certificate. Resolves after the first attempt at each. */
-async function openPorts(
+async function openWebPorts(
   { directory: home, settings, socketShare = 1 }: WebThreadOptions,
   isProxied: boolean,
   handler: CallHandler,
@@ -143,15 +149,20 @@ async function openPorts(
   }
   await opener.open('pages.listen', settings.listen, async () => {
     const maxConnections = Math.ceil(socketShare * MAX_CONNECTIONS)
-    listener = await listen(settings.listen, isProxied ? undefined : 'awaited', handler, { maxConnections })
+    listener = await startHttpListener(settings.listen, isProxied ? undefined : 'awaited', handler, {
+      maxConnections,
+    })
     if (certificate !== undefined) use(certificate)
   })
   const getCertificateState = isProxied
     ? undefined
-    : await maintainCertificate({ home, settings, socketShare }, { clock: systemClock, log, use, signal })
+    : await keepTlsCertificateCurrent(
+        { home, settings, socketShare },
+        { clock: systemClock, log, use, signal },
+      )
 
   return {
-    port: (listener ?? splitListenAddress(settings.listen)).port,
+    port: (listener ?? parseListenAddressOrThrow(settings.listen)).port,
     takeMeasurements: () => {
       const state = getCertificateState?.()
       return {
@@ -173,4 +184,4 @@ nodePort.on('message', (messages: readonly ToThread[]) => {
 })
 // Without a listener, an error would end the thread while its connections are open.
 process.on('uncaughtException', reportFailure)
-startServing(data).catch(reportFailure)
+startServingPages(data).catch(reportFailure)

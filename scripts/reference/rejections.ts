@@ -14,7 +14,7 @@ import { rejectionSites } from './rejection-sites.ts'
 
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
-  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#readDraftFields$/,
+  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#parseDraftFields$/,
   /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$/,
 ]
 
@@ -43,22 +43,22 @@ const BY_ACT = 'change-invalid roll-invalid totals-invalid wrong-phase'
 /** The codes that callers give to the sentences of a rule. */
 const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/-ssz#|^state\/measure|#decodePiles|^blocks\/block#/, 'malformed'],
-  [/#checkNotRemoved/, 'unknown-administrator unknown-registrar unknown-trustee'],
+  [/#checkKeyNotRemovedFromOffice/, 'unknown-administrator unknown-registrar unknown-trustee'],
   [/#findCopyError$/, 'draft-invalid roll-invalid'],
   [/#findCompanionVersionError$/, 'wrong-version'],
   [/^drafts\/|^record\/(companion|series)|^changes\/copy/, 'draft-invalid'],
   [/#findMandatoryKeyError/, 'key-invalid'],
-  [/#defineProofs/, 'ceremony-invalid key-invalid'],
+  [/#createCeremonyProofVerifier/, 'ceremony-invalid key-invalid'],
   [/^dkg\//, 'ceremony-invalid'],
   [/^roll\//, 'roll-invalid'],
   [/#INCOMPLETE_POLL/, `draft-invalid ${BY_ACT}`],
-  [/#(STATUS_ERRORS|findActError|checkActIsPossible)$/, BY_ACT],
+  [/#(STATUS_ERRORS|findRegistrarActError|checkActIsPossible)$/, BY_ACT],
   [/#findSignatureLimitError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
   [/#findNewTotalsError|paper-totals|paper-details|piles#/, 'totals-invalid'],
-  [/^(requests|changes)\/|#findUnstruck\w*Error/, 'change-invalid'],
+  [/^(requests|changes)\/|#find\w+UnstrikeError/, 'change-invalid'],
   [/#NO_FACTOR_PROOF/, 'decryption-invalid'],
-  [/#verifyTicketWork/, 'shuffle-invalid decryption-invalid'],
+  [/#verifyTicketShuffleOrDecryption/, 'shuffle-invalid decryption-invalid'],
   [/^governance\//, 'measure-invalid'],
   [/^genesis#/, 'genesis-invalid'],
 ]

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { fetchEnrolmentStatus } from '../../client/enrolment/requests.ts'
 import { letterLink } from '../../client/index.ts'
-import { post, webPath } from '../../network/index.ts'
+import { buildPostOptions, buildProtocolUrlPath } from '../../network/index.ts'
 import { WATCH_MS } from '../../network/limits.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
@@ -139,7 +139,10 @@ describe('voters behind Apache with ModSecurity', () => {
   it('can send large ballots with any bytes, and read the API', async () => {
     const lines = Buffer.from('--x\r\n--psephos--\r\n\n---\n<script>\0\r')
     for (const request of [lines, Buffer.alloc(400_000, lines)]) {
-      const answer = await fetch(at.plain + webPath(town.trust.networkId, 'cast'), post(request))
+      const answer = await fetch(
+        at.plain + buildProtocolUrlPath(town.trust.networkId, 'cast'),
+        buildPostOptions(request),
+      )
       assert.match(await answer.text(), /malformed request/)
     }
     for (const path of ['results.html', 'api/elections.json', `api/elections/${open.uuid}.json`])
@@ -163,7 +166,10 @@ describe('voters behind Apache with ModSecurity', () => {
         'ada',
       )
       const entry = withToken(hash.replace('#log-in=', ''))
-      assert.equal((await fetch(`${at.desk}entries`, post(Buffer.from(JSON.stringify(entry))))).status, 200)
+      assert.equal(
+        (await fetch(`${at.desk}entries`, buildPostOptions(Buffer.from(JSON.stringify(entry))))).status,
+        200,
+      )
       const standing = await fetchEnrolmentStatus({
         desk: at.desk,
         entry: JSON.stringify(entry),

@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core'
 import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
 import { startThread } from '../../node/system/threads/start-thread.ts'
-import { type RunningWeb, startWeb } from '../../node/web/index.ts'
+import { type RunningWeb, startWebServer } from '../../node/web/index.ts'
 import { startChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { requireBuild } from '../support/processes/processes.ts'
@@ -25,7 +25,7 @@ describe('the headers of the pages', () => {
     browser = await startChromium()
     const genesis = genesisFile(aGenesis())
     const silent = (): void => undefined
-    web = await startWeb({
+    web = await startWebServer({
       directory: '.',
       settings: { listen: '127.0.0.1:0' },
       networkId: networkIdOf(genesis),

@@ -6,13 +6,13 @@ import { request } from 'node:https'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { readSettings, settingsPath } from '../../node/home/home.ts'
-import { loadNote } from '../../node/home/notes.ts'
-import { formatSettings } from '../../node/home/settings.ts'
+import { loadHomeNote } from '../../node/home/notes.ts'
+import { formatSettingsYaml } from '../../node/home/settings.ts'
 import { RENEWAL_INFO_MS, RETRY_MS } from '../../node/web/acme/limits.ts'
-import { renewalIdOf } from '../../node/web/acme/renewal-info.ts'
+import { computeAcmeRenewalId } from '../../node/web/acme/renewal-info.ts'
 import { AcmeStore } from '../../node/web/acme/store.ts'
 import type { AcmeSettings } from '../../node/web/index.ts'
-import { maintainCertificate } from '../../node/web/pages-certificate.ts'
+import { keepTlsCertificateCurrent } from '../../node/web/pages-certificate.ts'
 import type { TlsCertificate } from '../../node/web/tls-certificate.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -41,7 +41,7 @@ async function startWith(
   executable: string,
 ): Promise<NodeProcess> {
   const pages = { listen: `127.0.0.1:${port}`, address: `https://${NAME}/`, acme }
-  writeFileSync(settingsPath(home), formatSettings({ ...(await readSettings(home)), pages }))
+  writeFileSync(settingsPath(home), formatSettingsYaml({ ...(await readSettings(home)), pages }))
   return startNode(home, [], executable)
 }
 
@@ -98,7 +98,7 @@ describe('a node with a certificate by ACME', () => {
           await until('the renewal pauses', async () => clock.nextTimer())
         }
         const orders = (): number => new Set(paths.filter((path) => path.startsWith('/finalize'))).size
-        const state = await maintainCertificate(
+        const state = await keepTlsCertificateCurrent(
           { home, settings },
           { clock, log: () => undefined, use: ({ cert }) => used.add(cert), signal: stop.signal },
         )
@@ -118,9 +118,9 @@ describe('a node with a certificate by ACME', () => {
           await afterPause(RENEWAL_INFO_MS)
           assert.deepEqual([used.size, orders()], [2, 2])
           const asked = paths.filter((path) => path.startsWith('/info/'))
-          assert.deepEqual(asked, [`/info/${renewalIdOf([...used][0]!)}`])
+          assert.deepEqual(asked, [`/info/${computeAcmeRenewalId([...used][0]!)}`])
           await until('the note has the new certificate', async () => {
-            const { served, problem } = (await loadNote(home, 'certificate'))!
+            const { served, problem } = (await loadHomeNote(home, 'certificate'))!
             return (served?.expiresAt === state().current?.expiresAt && problem === undefined) || undefined
           })
         } finally {

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { everywhere } from '../../apps/cli/ports.ts'
 import { requireRunnable } from '../../apps/cli/setup/systemd.ts'
 import { readHome, readSettings } from '../../node/home/home.ts'
-import { loadNote } from '../../node/home/notes.ts'
+import { loadHomeNote } from '../../node/home/notes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../support/processes/command-line.ts'
 import { reservePorts } from '../support/processes/ports.ts'
@@ -71,7 +71,7 @@ describe('a home that setup has made', () => {
       const node = await startProcess(home, await containerCommand('CMD', directory), HERE)
       try {
         assert.match(node.log(), /the pages have no usable certificate/)
-        assert.match((await loadNote(home, 'certificate'))?.problem?.reason ?? '', /chain\.pem expired/)
+        assert.match((await loadHomeNote(home, 'certificate'))?.problem?.reason ?? '', /chain\.pem expired/)
         await assert.rejects(fetch(`http://127.0.0.1:${pagesPort}/`))
         await untilBlock(home)
         assert.equal((await psephos(health)).exitCode, 0)

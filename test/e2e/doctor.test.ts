@@ -7,7 +7,7 @@ import { checkClock, checkNtp, publishedAddresses } from '../../apps/cli/doctor/
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
 import { fetchNtpState } from '../../node/system/index.ts'
-import { listen } from '../../node/web/listener.ts'
+import { startHttpListener } from '../../node/web/listener.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aTownWithPages } from '../support/browser/town.ts'
 import { expectFailure, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
@@ -71,7 +71,9 @@ describe('psephos doctor', () => {
       ['awaited', 'certificate fail seen: 127.0.0.1 shows no usable certificate'],
       [undefined, 'pages fail seen: there are no pages of psephos'],
     ] as const) {
-      const { port, close } = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}, 'hi'))
+      const { port, close } = await startHttpListener('127.0.0.1:0', certificate, (call) =>
+        call.send(200, {}, 'hi'),
+      )
       const address = `${certificate ? 'https' : 'http'}://127.0.0.1:${port}/`
       await expectFindings([address], expected, 'health not-checked').finally(close)
     }

@@ -12,13 +12,13 @@ import { fileURLToPath } from 'node:url'
 import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
-import { decodeBackup, openBackup } from '../../node/home/trustee-backup.ts'
+import { decodeTrusteeBackup, decryptTrusteeBackup } from '../../node/home/trustee-backup.ts'
 import {
+  decodeSeedAndMonthKey,
   deriveMonthKey,
-  monthOf,
-  monthText,
-  splitTrusteeKeys,
+  formatMonth,
   type TrusteeKeys,
+  timeToMonthNumber,
 } from '../../node/keys/trustee-months.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -75,7 +75,7 @@ describe('a validator with month keys', () => {
       try {
         const { uuid, closesAt } = await hold(town, skipTo)
         assert.equal(await countShares(uuid, home), 1)
-        const before = monthText(monthOf(closesAt) + 1)
+        const before = formatMonth(timeToMonthNumber(closesAt) + 1)
         skipTo(Date.parse(`${before}-01T01:00:00Z`))
         const forget = ['trustee', 'forget', '--home', home]
         const wish = [...forget, '--before', before, '--out', at('second'), '--yes', ...safe]
@@ -266,7 +266,9 @@ async function killAfter(changes: number, args: readonly string[]): Promise<void
 }
 
 async function keysOfBackup(path: string): Promise<TrusteeKeys> {
-  return splitTrusteeKeys(
-    unwrap(await openBackup(unwrap(decodeBackup(readFileSync(path))), PROTECTION.passphrase)),
+  return decodeSeedAndMonthKey(
+    unwrap(
+      await decryptTrusteeBackup(unwrap(decodeTrusteeBackup(readFileSync(path))), PROTECTION.passphrase),
+    ),
   )
 }

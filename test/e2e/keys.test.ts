@@ -5,7 +5,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
-import { openHome } from '../../node/index.ts'
+import { loadHomeWithKeys } from '../../node/index.ts'
 import {
   expectFailure,
   HERE,
@@ -28,7 +28,7 @@ describe('keys at rest', () => {
   let home: string
   const at = (name: string): string => join(directory, name)
   const secrets = async (): Promise<readonly string[]> => {
-    const { keys } = await openHome(home, async () => PASSPHRASE)
+    const { keys } = await loadHomeWithKeys(home, async () => PASSPHRASE)
     return [PASSPHRASE, ...Object.values(keys).map(toHex)]
   }
 
@@ -59,7 +59,7 @@ describe('keys at rest', () => {
     try {
       const height = async (): Promise<number | undefined> => (await statusOf(home)).height || undefined
       await until('the node finalises', height)
-      const { httpListen } = (await openHome(home, async () => PASSPHRASE)).settings
+      const { httpListen } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).settings
       const metrics = await (await fetch(`http://${httpListen}/metrics`)).text()
       assert.match(metrics, /^psephos_consensus_height [1-9]/m)
       for (const secret of await secrets()) assert.ok(!metrics.includes(secret), 'T38')

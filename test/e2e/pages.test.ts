@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadNote } from '../../node/home/notes.ts'
+import { loadHomeNote } from '../../node/home/notes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { HERE, psephos, requireBuild, startNode } from '../support/processes/processes.ts'
 import { someOffices } from '../support/processes/town.ts'
@@ -30,7 +30,7 @@ describe('the web pages of a node', () => {
       assert.match(checked.stdout, fault)
       const node = await startNode(home, [], HERE)
       try {
-        const { served, problem } = (await loadNote(home, 'certificate')) ?? {}
+        const { served, problem } = (await loadHomeNote(home, 'certificate')) ?? {}
         assert.equal(served, undefined)
         assert.match(problem?.reason ?? '', fault)
       } finally {

@@ -9,7 +9,7 @@ import { type ClientHttp2Session, connect } from 'node:http2'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { Voter } from '../../client/programs.ts'
-import { type Fetch, webPath } from '../../network/index.ts'
+import { buildProtocolUrlPath, type Fetch } from '../../network/index.ts'
 import * as limits from '../../node/web/limits.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
@@ -118,7 +118,7 @@ describe('a node with one client past the limits of HTTP/2', () => {
         const { uuid, credentials } = await openAtPresent(town, skipTo, 3 + 10 * SECONDS)
         const file = largestFile()
         const port = Number(new URL(town.pages[0]!).port)
-        const excesses = excessesAt(port, `/${webPath(town.trust.networkId, 'cast')}`, file)
+        const excesses = excessesAt(port, `/${buildProtocolUrlPath(town.trust.networkId, 'cast')}`, file)
         const end = performance.now() + 1000 * SECONDS
         const rounds: Record<string, number> = {}
         const times: number[] = []

@@ -11,7 +11,7 @@ import { createReader } from '../../client/connection/connect.ts'
 import { prepareBallot } from '../../client/voting/prepare.ts'
 import type { Fetch } from '../../network/http/requests.ts'
 import { createHttpTransport } from '../../network/http/transport.ts'
-import { webPath } from '../../network/index.ts'
+import { buildProtocolUrlPath } from '../../network/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -111,7 +111,7 @@ describe('a busy node that is asked to stop', () => {
         { transport, random, now: Date.now, sleep: wait },
       )
       const visit = (): ReturnType<typeof startVisitors> =>
-        startVisitors(address, webPath(trust.networkId, 'election'))
+        startVisitors(address, buildProtocolUrlPath(trust.networkId, 'election'))
       try {
         const draft = { ...DRAFT, closesAt: '+9h' }
         const { uuid, credentials } = await anElectionOpenAtOnce(town, STOPS * VOTERS_PER_STOP, skipTo, draft)

@@ -5,8 +5,8 @@ import type { DoctorResult } from '../../apps/cli/doctor/check-results.ts'
 import { fetchReport } from '../../apps/cli/operating/report.ts'
 import { type Daemon, startDaemon } from '../../node/daemon.ts'
 import type { OperatorTask } from '../../node/health/operator-tasks.ts'
-import { saveNote } from '../../node/home/notes.ts'
-import { createLogger, openHome } from '../../node/index.ts'
+import { saveHomeNote } from '../../node/home/notes.ts'
+import { createLogger, loadHomeWithKeys } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../support/processes/command-line.ts'
 import { psephos, psephosJson, until } from '../support/processes/processes.ts'
@@ -30,7 +30,7 @@ describe('a task of the operator', () => {
       const printed = /^To do now:\n {2}A backup found damage .*\n(?:.*\n)? {4}psephos repair --home\s/m
       try {
         await untilFiring('PsephosTask backup')
-        await saveNote(home, 'backup', DAMAGE)
+        await saveHomeNote(home, 'backup', DAMAGE)
         await untilFiring('PsephosTaskNow damage')
         for (const command of [['status'], ['top', '--once']])
           assert.match((await psephos([...command, '--home', home])).stdout, printed)
@@ -47,12 +47,12 @@ describe('a task of the operator', () => {
         const found = findings.find(({ advice }) => advice === tasks[0]?.command)
         assert.deepEqual([found?.check, found?.state, doctor.exitCode], ['health', 'fail', 1])
 
-        await saveNote(home, 'backup', { good: { at: Date.now(), height: 1, place: directory } })
+        await saveHomeNote(home, 'backup', { good: { at: Date.now(), height: 1, place: directory } })
         await untilFiring('')
         assert.doesNotMatch((await psephos(['status', '--home', home])).stdout, /To do/)
 
         await town.kill(0)
-        await saveNote(home, 'backup', DAMAGE)
+        await saveHomeNote(home, 'backup', DAMAGE)
         const stopped = await psephos(['status', '--home', home])
         assert.match(stopped.stdout, printed)
         assert.match(stopped.stderr, /^error: no-peer: /m)
@@ -72,7 +72,7 @@ describe('the release of a node', () => {
       let log = ''
       const logger = createLogger('info', { write: (line: string) => (log += line) })
       const start = async (home: string, releaseName: string): Promise<Daemon> =>
-        startDaemon({ home: await openHome(home), logger, releaseName })
+        startDaemon({ home: await loadHomeWithKeys(home), logger, releaseName })
       const daemons = [await start(first, '7.0.0'), await start(second, '7.1.0')]
       const untilHeard = (release: string): Promise<true> =>
         until(`release ${release} is heard`, async () => {

@@ -10,7 +10,7 @@ import { asResult, openLightStore } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees } from '../../core/ledger/index.ts'
-import { openHome, readHome } from '../../node/index.ts'
+import { loadHomeWithKeys, readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -192,7 +192,7 @@ async function compareWithSeeds(town: RunningTown, { homes }: Trustees, uuid: st
   const seeds = new Map<string, Uint8Array>()
   for (const name of names) {
     const home = name in homes ? homes[name as Name].home : town.homes[MANDATORY]!
-    const { trusteeSeed } = (await openHome(home, async () => PASSPHRASE)).keys
+    const { trusteeSeed } = (await loadHomeWithKeys(home, async () => PASSPHRASE)).keys
     seeds.set(name, trusteeSeed!)
   }
   const members = ceremony.members.map(({ place }) => names[place] ?? '')

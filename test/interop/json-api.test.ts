@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
+import { encodeCheckpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
 import { toSentLightBlock } from '../../client/light/light-block.ts'
 import { verifySequential } from '../../client/light/verify-sequential.ts'
 import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
@@ -37,7 +37,7 @@ import type {
   ValidatorList,
 } from '../../node/web/api/chain-types.ts'
 import type { ApiFailure, ElectionDetails } from '../../node/web/api/types.ts'
-import { startWeb } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { flipped } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
@@ -100,7 +100,7 @@ async function holdElection(network: NodeNetwork): Promise<Scene> {
   const peers = network.running.get(0)!.transport.addresses()
   const [changed] = await createClient({ trust: network, peers }, { transport }).checkpoints(() => 0)
   await transport.stop()
-  return { uuid, joinedAt: from, ids, votedAt, checkpoint: checkpointFile(network.networkId, changed!) }
+  return { uuid, joinedAt: from, ids, votedAt, checkpoint: encodeCheckpointFile(network.networkId, changed!) }
 }
 
 describe('the chain as JSON', () => {
@@ -123,7 +123,7 @@ describe('the chain as JSON', () => {
     trust = { genesis: unwrap(parseGenesis(genesis)), networkId: fromHex(hash('sha256', genesis))! }
     const options = { directory, pages, genesis, networkId: network.networkId, checkpoint: scene.checkpoint }
     const settings = { listen: '127.0.0.1:0' }
-    const web = await startWeb({ ...options, answer, startThread, settings, logger: SILENT })
+    const web = await startWebServer({ ...options, answer, startThread, settings, logger: SILENT })
     cleanups.push(() => web.stop())
     url = web.url
   })

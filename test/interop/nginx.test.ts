@@ -10,7 +10,7 @@ import { createHttpTransport } from '../../network/http/transport.ts'
 import { decodeChanges, encodeWatchRequest } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { startThread } from '../../node/system/threads/start-thread.ts'
-import { startWeb } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aWatchedChain } from '../support/client/watching-peers.ts'
@@ -84,7 +84,7 @@ describe('nginx with the configuration of the manual', () => {
       const node = aWatchedChain(chain, clock)
       const [port = 0] = await freePorts(1)
       await writeFile(join(directory, 'index.html'), '<!doctype html>')
-      const web = await startWeb({
+      const web = await startWebServer({
         directory,
         pages: directory,
         settings: { listen: `127.0.0.1:${port}`, address: 'https://vote.athens.example/' },

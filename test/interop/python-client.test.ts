@@ -15,7 +15,7 @@ import { genesisFile } from '../../core/ledger/index.ts'
 import { withHttpResponder } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { startThread } from '../../node/system/threads/start-thread.ts'
-import { startWeb } from '../../node/web/index.ts'
+import { startWebServer } from '../../node/web/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
 import { aChange, aMotionFor } from '../support/ledger/governance-builders.ts'
@@ -89,7 +89,7 @@ describe('the light client in Python', () => {
     await writeFile(join(pages, 'index.html'), '<title>Vote</title>')
     await writeFile(join(directory, 'genesis.json'), genesis)
     const options = { directory, pages, genesis, networkId: network.networkId, answer, startThread }
-    const web = await startWeb({ ...options, settings: { listen: '127.0.0.1:0' }, logger: SILENT })
+    const web = await startWebServer({ ...options, settings: { listen: '127.0.0.1:0' }, logger: SILENT })
     cleanups.push(() => web.stop())
     url = web.url
   })

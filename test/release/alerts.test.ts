@@ -4,7 +4,7 @@ import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { OperatorTaskCode } from '../../node/health/operator-tasks.ts'
-import { saveNote } from '../../node/home/notes.ts'
+import { saveHomeNote } from '../../node/home/notes.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from '../support/processes/ports.ts'
@@ -55,7 +55,7 @@ interface Stage {
 }
 
 const saveGoodBackup = (home: string): Promise<void> =>
-  saveNote(home, 'backup', { good: { at: Date.now(), height: 1, place: home } })
+  saveHomeNote(home, 'backup', { good: { at: Date.now(), height: 1, place: home } })
 
 const proposeUpgrade = (home: string): Promise<unknown> =>
   psephosJson([
@@ -71,18 +71,19 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit'>, Case>> = {
   backup: [
     'PsephosTask',
     'lone',
-    ({ lone }) => saveNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
+    ({ lone }) => saveHomeNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
   ],
   damage: [
     'PsephosTaskNow',
     'lone',
     ({ lone }) =>
-      saveNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
+      saveHomeNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
   ],
   certificate: [
     'PsephosTaskNow',
     'lone',
-    ({ lone }) => saveNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
+    ({ lone }) =>
+      saveHomeNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
   ],
   motion: ['PsephosTask', 'pair', ({ pair }) => proposeUpgrade(pair.homes[1]!)],
   release: ['PsephosTask', 'lone', ({ lone }) => proposeUpgrade(lone.homes[0]!)],

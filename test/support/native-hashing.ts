@@ -3,6 +3,6 @@
  * use the portable hasher. This is no part of `setup.ts`, which must load no code that `npm run mutate`
  * changes.
  */
-import { hashNatively } from '../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../node/system/process/native-hasher.ts'
 
-export const mochaHooks: Mocha.RootHookObject = { beforeAll: hashNatively }
+export const mochaHooks: Mocha.RootHookObject = { beforeAll: tryEnableNativeHasher }

@@ -13,10 +13,10 @@ import { electionRecord } from '../../core/ledger/index.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
 import { Chain } from '../../node/chain/chain.ts'
 import { openStoredChain } from '../../node/chain/migration.ts'
-import { decodeRecord } from '../../node/consensus/wal-record.ts'
-import { dataPaths, openHome, readHome } from '../../node/home/home.ts'
+import { decodeWalRecord } from '../../node/consensus/wal-record.ts'
+import { dataPaths, loadHomeWithKeys, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
-import { openGuards, openLevelDatabase } from '../../storage/index.ts'
+import { openDoubleSignGuards, openLevelDatabase } from '../../storage/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import { runCommand } from '../support/processes/command-line.ts'
@@ -44,7 +44,7 @@ describe('what the released version wrote', () => {
 
   it('is a home whose database, journal, last-signed record and keys hold what they held, its election open', async () => {
     const home = path('town', 'node-1')
-    const { genesis, networkId, keys } = await openHome(home)
+    const { genesis, networkId, keys } = await loadHomeWithKeys(home)
     assert.deepEqual(Object.keys(keys).sort(), ['network', 'trusteeSeed', 'validator'])
     const { height } = await run<{ height: number }>('db check --home ./town/node-1')
 
@@ -58,9 +58,9 @@ describe('what the released version wrote', () => {
     assert.deepEqual([phase, voted], ['open', 1])
     await store.close()
 
-    const { wal, lastSigned } = await openGuards(paths, height)
-    assert.deepEqual([wal.height(), lastSigned.last()?.height], [height + 1, height + 1])
-    const inputs = wal.records().map((record) => unwrap(decodeRecord(record)).input.type)
+    const { wal, lastSigned } = await openDoubleSignGuards(paths, height)
+    assert.deepEqual([wal.height(), lastSigned.lastSlot()?.height], [height + 1, height + 1])
+    const inputs = wal.records().map((record) => unwrap(decodeWalRecord(record)).input.type)
     assert.ok(inputs.includes('work') && inputs.includes('message'), inputs.join())
     await Promise.all([wal.close(), lastSigned.close()])
   })

@@ -15,10 +15,10 @@ import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import {
   type ElectionRecord,
+  hasEndedWithoutResult,
+  isCancelledAfterCount,
+  isOpenOrAwaitingCount,
   isRoster,
-  isUnderWay,
-  isVoid,
-  isVoided,
   madeChanges,
   provisionsOf,
   statusOf,
@@ -115,9 +115,15 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
   const { height, time, record } = certified
   const { phase, board } = record
   const hasPaper = hasPaperBallots(recordFigures(record))
-  const isEarly = problem === undefined && isUnderWay(record) && (record.paper?.withdrawn ?? 0) > 0
+  const isEarly = problem === undefined && isOpenOrAwaitingCount(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  context.say(auditText(audit, isVoid(record) && !isVoided(record) ? 'void' : counted, wordingOf(context)))
+  context.say(
+    auditText(
+      audit,
+      hasEndedWithoutResult(record) && !isCancelledAfterCount(record) ? 'void' : counted,
+      wordingOf(context),
+    ),
+  )
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
   const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)
@@ -176,7 +182,7 @@ function checkedLines(record: ElectionRecord): readonly string[] {
     ...(record.unstrikes ? ['Enough registrars have signed for each strike that was taken back.'] : []),
     ...(record.ending?.declaration ? ['Enough registrars have signed the declaration.'] : []),
   ]
-  if (isVoid(record)) return signed
+  if (hasEndedWithoutResult(record)) return signed
   return [
     ...signed,
     ...(spares ? ['By the certified order of ballots, no spare code voted before it was given out.'] : []),

@@ -7,7 +7,7 @@
 import { type Client, invalidText } from '../../../client/index.ts'
 import { fromHex, shell } from '../../../core/base/index.ts'
 import { credentialSecret, parseCredential, publicCredential } from '../../../core/election/index.ts'
-import { eligibleOf, isVoid } from '../../../core/ledger/index.ts'
+import { eligibleOf, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
@@ -31,7 +31,7 @@ export async function runCheck(
   const point = publicCredential(credentialSecret(uuid, credential.value))
   await withNetwork(options, context, async ({ client }) => {
     const { record } = await client.election(uuid)
-    if (isVoid(record)) throw abandoned(`election ${uuid}`, record.reason)
+    if (hasEndedWithoutResult(record)) throw abandoned(`election ${uuid}`, record.reason)
     if (record.roll === undefined) throw await withoutRoll(client, uuid, enrolled, complaint)
     const { whyInvalid } = await client.status(uuid, point)
     if (whyInvalid) throw new OfficeError('code-invalid', invalidText(whyInvalid))
@@ -103,7 +103,7 @@ async function withoutRoll(
       const { record } = await client.election(election)
       const isOnRoll =
         record.roll !== undefined && (await client.voter(election, fromHex(credential)!)).isOnRoll
-      const isHeld = !isVoid(record)
+      const isHeld = !hasEndedWithoutResult(record)
       return { isOnRoll, isHeld, hasRoll: record.roll !== undefined, ...record.draft, reason: record.reason }
     }),
   )

@@ -1,6 +1,6 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { isKeystore, openKey, readKeyFile } from '../../../node/home/index.ts'
+import { decodeOrDecryptKeyFile, isKeystore, readKeyFile } from '../../../node/home/index.ts'
 import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import type { Prompter } from '../prompter.ts'
@@ -17,7 +17,7 @@ export async function printersKey(
 ): Promise<(SigningKey & { readonly isEncrypted: boolean }) | undefined> {
   if (path === undefined) return undefined
   const file = await readKeyFile(path)
-  const privateKey = await openKey(path, file, 'registrar', prompter.passphrase(path))
+  const privateKey = await decodeOrDecryptKeyFile(path, file, 'registrar', prompter.passphrase(path))
   return { privateKey, publicKey: publicKeyOf(privateKey), isEncrypted: isKeystore(file) }
 }
 

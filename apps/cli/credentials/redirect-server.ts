@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { guardHttp, ServerCloser } from '../../../node/web/index.ts'
+import { limitHttpSocketsAndRequests, ServerCloser } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /**
@@ -87,7 +87,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     answer(response, 200, 'text/plain', '')
     wake()
   })
-  guardHttp(server)
+  limitHttpSocketsAndRequests(server)
   const closer = new ServerCloser(server)
   await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: Error) => {
     throw new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error)

@@ -14,8 +14,8 @@ import {
   type ElectionRecord,
   electionOf,
   faultText,
+  hasEndedWithoutResult,
   isBeforeClosing,
-  isVoid,
   NEWEST_VERSION,
   signTransaction,
 } from '../../../core/ledger/index.ts'
@@ -68,7 +68,7 @@ export async function holdInTime<T>(
       const { record } = await withRetries(stage.context, async () => await client.election(draft.uuid))
       const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
       if (!wasLate || patience >= PATIENCE_MAX) throw error
-      const what = isVoid(record) ? 'its key and roll were ready' : 'all ballots were final'
+      const what = hasEndedWithoutResult(record) ? 'its key and roll were ready' : 'all ballots were final'
       stage.context.warn(`the time ran out before ${what}; starting another election with twice the time`)
     }
   }

@@ -19,7 +19,7 @@ import {
   type ElectionRecord,
   hasResult,
   isBeforeClosing,
-  isSorted,
+  isDecryptingOrTallied,
   isUpcoming,
   MAX_REQUEST_MS,
   releaseFigures,
@@ -104,7 +104,7 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
   const isOver = (record: ElectionRecord): boolean => !isBeforeClosing(record)
   const ended = await connection.client.waitFor(draft.uuid, isOver, leftMs + STEP_TIMEOUT_S * 1000)
   if (awaitsCount(ended.record)) await release(stage, ended)
-  const closed = await connection.client.waitFor(draft.uuid, isSorted, STEP_TIMEOUT_S * 1000)
+  const closed = await connection.client.waitFor(draft.uuid, isDecryptingOrTallied, STEP_TIMEOUT_S * 1000)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
   context.show(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)

@@ -1,8 +1,8 @@
 /** `psephos doctor`: checks a node as voters and other nodes see it, and says what to do about each fault. */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
-import { loadNote, type PublicHome, readHome } from '../../../node/home/index.ts'
+import { requirePeerIdInAddress, selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { loadHomeNote, type PublicHome, readHome } from '../../../node/home/index.ts'
 import { listRuntimeWarnings } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { serverAddress } from '../../office/output/pages/check.ts'
@@ -77,7 +77,7 @@ async function targetOf(
   const typedId = options.network?.replace(/\s/g, '').toLowerCase()
   if (typedId !== undefined && fromHex(typedId, 32) === undefined)
     throw usageError('--network takes the whole network id, which has 64 hexadecimal digits')
-  if (options.peer !== undefined && usableAddresses([options.peer]).length === 0)
+  if (options.peer !== undefined && selectDialableAddresses([options.peer]).length === 0)
     throw usageError('--peer takes a multiaddr, like /dns4/vote.athens.example/tcp/7000/p2p/12D3KooW...')
   const home = options.home === undefined ? undefined : await readHome(options.home)
   const network = home === undefined ? typedId : toHex(home.networkId)
@@ -130,8 +130,8 @@ async function examine(
     )
   const owner = {
     network: trust ? toHex(trust.networkId) : network,
-    peerId: home?.peerId ?? peers.map(peerAt)[0],
-    noted: home && (await loadNote(home.directory, 'backup'))?.good?.place,
+    peerId: home?.peerId ?? peers.map(requirePeerIdInAddress)[0],
+    noted: home && (await loadHomeNote(home.directory, 'backup'))?.good?.place,
   }
   return [...findings, await checkBackup(options.backup, owner, context)]
 }

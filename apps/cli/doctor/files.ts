@@ -4,7 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { durationText, reasonOf, shell } from '../../../core/base/index.ts'
 import { type PublicHome, peerIdPath } from '../../../node/home/index.ts'
-import { type BackupManifest, checkFiles, loadManifest, unpackBackup } from '../../../node/repair/index.ts'
+import {
+  type BackupManifest,
+  copyAndVerifyBackup,
+  inspectHomeFiles,
+  loadBackupManifest,
+} from '../../../node/repair/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { AcmeStore, hostOf } from '../../../node/web/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
@@ -24,7 +29,7 @@ async function fileFindings({ directory }: PublicHome): Promise<readonly DoctorR
   const health = resultMakers('health')
   try {
     const advice = shell`stop the node, and run psephos repair --home ${directory}`
-    const { faults } = await checkFiles(directory)
+    const { faults } = await inspectHomeFiles(directory)
     return faults.map(({ kind, what }) => health[kind === 'missing-key' ? 'warn' : 'fail'](what, advice))
   } catch (error) {
     return [health.notChecked(`its files: ${reasonOf(error)}`, "run this as the node's user")]
@@ -63,7 +68,7 @@ export async function checkBackup(
   if (directory === undefined)
     return BACKUP.notChecked('backups cannot be seen from outside', 'name the newest one with --backup')
   try {
-    const manifest = await loadManifest(directory)
+    const manifest = await loadBackupManifest(directory)
     await requireSound(directory, manifest, context)
     const peerId = (await readFile(peerIdPath(directory), 'utf8').catch(() => undefined))?.trim()
     return backupFinding(manifest, peerId, owner)
@@ -105,7 +110,7 @@ async function requireSound(
   const draft = await mkdtemp(join(tmpdir(), 'psephos-doctor-'))
   try {
     const options = { backup, onProgress: tell('bytes'), onHeight: tell('blocks') }
-    await (await unpackBackup(manifest, draft, options)).chain.close()
+    await (await copyAndVerifyBackup(manifest, draft, options)).chain.close()
   } finally {
     await rm(draft, { recursive: true, force: true })
   }

@@ -1,9 +1,13 @@
 /** Connects to a node as other nodes do, and judges its report, which comes without proofs. */
-import { type TrustRoot, validatorPages } from '../../../client/index.ts'
+import { listValidatorPageUrls, type TrustRoot } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
-import { peerAt, usableAddresses, withoutWebSockets } from '../../../network/multiaddrs.ts'
-import { HIGH_CLOCK_OFFSET_MS, shortDurationText } from '../../../node/health/index.ts'
+import {
+  preferNonWebSocketAddresses,
+  requirePeerIdInAddress,
+  selectDialableAddresses,
+} from '../../../network/multiaddrs.ts'
+import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/health/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
 import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
 import { withClient } from '../../office/network/connection.ts'
@@ -36,11 +40,11 @@ export function publishedAddresses(
 ): readonly string[] {
   const fits = (address: string): boolean => {
     const [, host = ''] = /^\/(?:ip[46]|dns[46]?)\/([^/]+)\/tcp\/\d+\/p2p\/\w+$/.exec(address) ?? []
-    return peerId === undefined ? hosts.includes(host) : peerAt(address) === peerId
+    return peerId === undefined ? hosts.includes(host) : requirePeerIdInAddress(address) === peerId
   }
   const [first = [], ...others] = validators
-    .filter((one) => peerId !== undefined || validatorPages([one]).every((own) => own === page))
-    .map(({ addresses }) => withoutWebSockets(usableAddresses(addresses)).filter(fits))
+    .filter((one) => peerId !== undefined || listValidatorPageUrls([one]).every((own) => own === page))
+    .map(({ addresses }) => preferNonWebSocketAddresses(selectDialableAddresses(addresses)).filter(fits))
     .filter((addresses) => addresses.length > 0)
   return others.length === 0 ? first.slice(0, ADDRESSES_MAX) : []
 }
@@ -101,12 +105,12 @@ export function checkNtp(state: NtpState): DoctorResult {
 export function checkClock(nodeTime: number, askedAt: number, answeredAt: number): DoctorResult {
   const leastMs = Math.max(nodeTime - answeredAt, askedAt - nodeTime)
   const mostMs = Math.max(nodeTime - askedAt, answeredAt - nodeTime)
-  const text = `its clock differs from this machine's by at least ${shortDurationText(leastMs)}`
+  const text = `its clock differs from this machine's by at least ${formatShortDuration(leastMs)}`
   const advice = 'set both clocks by NTP: timedatectl set-ntp true'
   if (leastMs > MAX_CLOCK_LEAD_MS) return CLOCK.fail(text, advice)
   if (leastMs > HIGH_CLOCK_OFFSET_MS) return CLOCK.warn(text, advice)
   if (mostMs > MAX_CLOCK_LEAD_MS) return CLOCK.notChecked('the answer took too long to tell', 'try again')
-  return CLOCK.ok(`its clock is within ${shortDurationText(mostMs)} of this machine's`)
+  return CLOCK.ok(`its clock is within ${formatShortDuration(mostMs)} of this machine's`)
 }
 
 function upgradeFindings({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {

@@ -5,8 +5,8 @@ import {
   agreedTotals,
   type ElectionRecord,
   type PaperTotals,
+  registrarSeatOf,
   registrarsOf,
-  seatOf,
 } from '../../../core/ledger/index.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
 import { count, oneLine } from '../../office/format/text.ts'
@@ -51,7 +51,7 @@ export async function runPaper(
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
     const wording = wordingOf(context)
-    const fate = totalsOutcome(record, { registrar: seatOf(record, key.publicKey), totals })
+    const fate = totalsOutcome(record, { registrar: registrarSeatOf(record, key.publicKey), totals })
     context.say(
       `${by} says of the election "${oneLine(record.draft.name)}": ${wording.count(totals.ballots, 'paper ballot')}.`,
       paperText(record, wording) ?? '',

@@ -21,7 +21,13 @@ import { decide } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionRecord, hasEnded, isRoster, isVoid, statusOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasEnded,
+  hasEndedWithoutResult,
+  isRoster,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
@@ -253,7 +259,7 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
     .flat()
     .map(({ read }) => read)
   if (votes.every(({ record }) => record.result === undefined)) {
-    const awaited = votes.find(({ record }) => !isVoid(record)) ?? votes[0]
+    const awaited = votes.find(({ record }) => !hasEndedWithoutResult(record)) ?? votes[0]
     throw new OfficeError('not-tallied', awaited ? whyNoResult(awaited) : `${group.id} has no motion yet`)
   }
 

@@ -7,9 +7,9 @@ import {
   type KeyProtection,
   type OfficeCard,
   type ProtectedKeys,
-  protectHome,
-  protectKey,
-  readAnyHome,
+  readHomeWithOptionalGenesis,
+  setHomeKeysPassphrase,
+  setKeyFilePassphrase,
 } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files/read-write.ts'
@@ -61,7 +61,7 @@ export async function runKeysProtect(
   const { home, newPassphraseFile } = options
   requireOneStdin(options.passphraseFile, newPassphraseFile)
   // Check the home directory first, so that the user does not type a passphrase only to get an error.
-  if (home !== undefined) await readAnyHome(home)
+  if (home !== undefined) await readHomeWithOptionalGenesis(home)
   const protection = await newPassphrase(newPassphraseFile, name, context, '--new-passphrase-file')
   const { changed, unchanged } = await change(options, protection, context)
   context.say(
@@ -92,8 +92,14 @@ function change(
   context: CommandContext,
 ): Promise<ProtectedKeys> {
   const { home, key, office } = options
-  if (home !== undefined) return protectHome(home, protection, homePassphrase({ ...options, home }, context))
-  return protectKey(key ?? '', office ?? 'registrar', protection, context.passphrase(nameOf(options)))
+  if (home !== undefined)
+    return setHomeKeysPassphrase(home, protection, homePassphrase({ ...options, home }, context))
+  return setKeyFilePassphrase(
+    key ?? '',
+    office ?? 'registrar',
+    protection,
+    context.passphrase(nameOf(options)),
+  )
 }
 
 /** Returns a label for the keys that the options select. Fails if the options are missing or ambiguous. */

@@ -3,11 +3,11 @@ import { join, relative, resolve } from 'node:path'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, NEWEST_VERSION, takesBallots } from '../../../core/ledger/index.ts'
 import {
-  askOnlyOnce,
-  exists,
   genesisPath,
   homeKeyFiles,
   loadKey,
+  memoizePassphraseProvider,
+  pathExists,
   settingsPath,
 } from '../../../node/home/index.ts'
 import { isFailure, OfficeError, usageError } from '../../office/error.ts'
@@ -52,7 +52,7 @@ export async function runTestnet(
   const { start = false, sample = false, passphraseFile = '-' } = options
   if (sample && !start) throw usageError('--sample needs a running network; add --start')
   if (sample && !applies('limits', options.protocol ?? NEWEST_VERSION)) throw usageError(SAMPLE_VERSION)
-  const isThere = await exists(genesisPath(directory))
+  const isThere = await pathExists(genesisPath(directory))
   if (isThere && !start && !context.isJson)
     throw new OfficeError('file-exists', `${directory} already has a network; to run it, add --start`)
   const testnet = await (start && isThere ? reopen : create)(directory, options, context)
@@ -68,7 +68,7 @@ export async function runTestnet(
 async function create(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
   const { passphraseFile, basePort, start = false, pages = start || basePort === undefined } = options
   const wanted = { ...TESTNET_DEFAULTS, ...options, pages }
-  if (await exists(settingsPath(directory)))
+  if (await pathExists(settingsPath(directory)))
     throw new OfficeError('file-exists', `${directory} is the home of a node; choose another directory`)
   // Check before the ports are written into the genesis file.
   for (const port of start && basePort !== undefined ? await portsFor(wanted) : [])
@@ -103,7 +103,7 @@ async function reopen(directory: string, options: CommandOptions, context: Comma
   if (options.pages === true && !first.pages) throw contradiction('serves no pages', '--pages')
   if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
   let passphrase: string | undefined
-  const ask = askOnlyOnce(async () => {
+  const ask = memoizePassphraseProvider(async () => {
     passphrase = await context.passphrase(`the keys in ${directory}`)()
     return passphrase
   })

@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { type Client, unlessUnknown } from '../../../client/index.ts'
 import { MIN_EARLY_VOTERS } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, isUpcoming, statusOf, takesBallots } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
 import { planRequests } from '../../office/plans/changes/requests.ts'
 import { planPublication } from '../../office/plans/drafts/plan.ts'
@@ -42,7 +42,7 @@ export function openSample(
 
   return withNetwork(network, quiet(), async ({ client }) => {
     context.progress('publishing the sample election')
-    if (!(await exists(roll)))
+    if (!(await pathExists(roll)))
       await runGenerate({ voters: join(directory, 'voters.csv'), election: SAMPLE_ID, out: letters }, quiet())
     if ((await unlessUnknown(client.election(SAMPLE_ID))) === undefined)
       await publishFile(

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files/read-write.ts'
 import type { Testnet } from './testnet.ts'
@@ -55,7 +55,7 @@ function sampleFiles(testnet: Testnet): readonly (readonly [path: string, text: 
 /** Writes `election.json` and `voters.csv` into the network's directory, unless they exist. */
 export async function writeSample(testnet: Testnet): Promise<void> {
   for (const [path, text] of sampleFiles(testnet))
-    if (!(await exists(path))) await writeNewFile(path, text, 0o644)
+    if (!(await pathExists(path))) await writeNewFile(path, text, 0o644)
 }
 
 /** Fails if the user has changed a file of the sample, because `--sample` must not publish it unasked. */
@@ -109,7 +109,7 @@ export async function sampleAdvice(
   const generate = shell`psephos credentials generate --voters voters.csv --election ${SAMPLE_ID} --out letters`
   return steps(
     'hold the sample election',
-    ...((await exists(join(directory, 'letters/roll.json'))) ? [] : [generate]),
+    ...((await pathExists(join(directory, 'letters/roll.json'))) ? [] : [generate]),
     `${draft} --yes && \\`,
     shell`  psephos roll publish ${SAMPLE_ID} letters/roll.json --key registrar-1.key --home node-1 ${unlock} --yes`,
     vote,

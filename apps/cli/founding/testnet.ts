@@ -13,10 +13,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   type Card,
-  exists,
   type KeyProtection,
   type NodeSettings,
   type OfficeCard,
+  pathExists,
   readHome,
 } from '../../../node/home/index.ts'
 import type { LogLevel } from '../../../node/system/index.ts'
@@ -76,7 +76,7 @@ export async function loadTestnet(path: string): Promise<Testnet> {
     )
   const homeOf = async (name: string): ReturnType<typeof readHome> => {
     const file = join(name, 'genesis.json')
-    if (!(await exists(join(directory, file)))) throw refusal(`${file} is missing`)
+    if (!(await pathExists(join(directory, file)))) throw refusal(`${file} is missing`)
     return readHome(join(directory, name))
   }
   const { genesis, networkId } = await homeOf('node-1')

@@ -3,10 +3,10 @@
  * ledger checks only that an address consists of allowed characters, so each validator must check for itself
  * that the address is usable.
  */
-import { pageAt } from '../../../client/index.ts'
+import { multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
-import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddresses } from '../../../network/multiaddrs.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /** Returns one line for each address in a measure. */
@@ -19,9 +19,9 @@ export function addressLines(measure: Measure): readonly string[] {
 
 /** Finds an address that nodes cannot use. Any address but the first may be that of the web pages. */
 export function unusableOf(addresses: readonly string[]): string | undefined {
-  const usable = usableAddresses(addresses)
+  const usable = selectDialableAddresses(addresses)
   return addresses.find(
-    (address, i) => !usable.includes(address) && (i === 0 || pageAt(address) === undefined),
+    (address, i) => !usable.includes(address) && (i === 0 || multiaddrToPageUrl(address) === undefined),
   )
 }
 
@@ -40,10 +40,12 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
         `nodes cannot use the address ${unusable} of "${joining.name}": ` +
           'each address needs a host, a TCP port and the same valid peer id; ask for a new card',
       )
-    const peers = usableAddresses(joining.addresses).map(peerAt)
+    const peers = selectDialableAddresses(joining.addresses).map(requirePeerIdInAddress)
     const owner = validators
       .filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
-      .find(({ addresses }) => usableAddresses(addresses).some((one) => peers.includes(peerAt(one))))
+      .find(({ addresses }) =>
+        selectDialableAddresses(addresses).some((one) => peers.includes(requirePeerIdInAddress(one))),
+      )
     if (owner !== undefined)
       throw new OfficeError(
         'measure-invalid',

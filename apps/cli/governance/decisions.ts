@@ -22,9 +22,9 @@ import {
   APPROVAL_NOTICES,
   applies,
   type Conviction,
+  canMeasureTakeEffectEarly,
   changesValidators,
   findOvertakenAmendments,
-  isMovable,
   isSame,
   lastChance,
   type Measure,
@@ -133,7 +133,7 @@ function measureView(measure: Measure, state: GovernanceState) {
     what,
     measure: measureText(measure, state),
     from,
-    ...(isMovable(measure) && { isLatest: true }),
+    ...(canMeasureTakeEffectEarly(measure) && { isLatest: true }),
   }
   if (measure.kind !== 'offices') return view
   return { ...view, changes: measure.changes.map((change) => changeView(change, state)) }
@@ -211,7 +211,7 @@ export function amendmentOf(
   { measure, height }: SentMotion,
   read: CertifiedGovernance,
 ): Amendment | undefined {
-  const isExact = measure.kind !== 'addresses' && !isMovable(measure)
+  const isExact = measure.kind !== 'addresses' && !canMeasureTakeEffectEarly(measure)
   return read.amendments.find((one) =>
     isExact ? isSame(one.measure, measure) : one.decided >= height && isSameChange(one.measure, measure),
   )

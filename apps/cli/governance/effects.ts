@@ -3,9 +3,9 @@
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   applies,
-  checkNotTooFarAhead,
+  checkMeasureNotTooFarAhead,
   type ElectionRecord,
-  findVacantSeatsAt,
+  findVacantRegistrarSeatsAt,
   hasEnded,
   type Measure,
   statusOf,
@@ -45,7 +45,7 @@ async function officesLines(
   state: GovernanceState,
   isPlanned: boolean,
 ): Promise<readonly string[]> {
-  orFail(checkNotTooFarAhead(state.network, measure, state.read.height + 1))
+  orFail(checkMeasureNotTooFarAhead(state.network, measure, state.read.height + 1))
   const lines = [...overtakenLines(measure, state)]
   const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
   if (blocked !== '') {
@@ -84,7 +84,7 @@ async function blockedBy(
     if (hasEnded(record) && exchangeIn(questions) !== undefined) continue
     const needed = Math.max(1, Math.min(registrarThreshold, registrars.length - 1))
     const areEnough = (decided: typeof network): boolean =>
-      registrars.length - findVacantSeatsAt(decided, record, Infinity).length >= needed
+      registrars.length - findVacantRegistrarSeatsAt(decided, record, Infinity).length >= needed
     if (areEnough(network) && !areEnough({ ...network, inside: { amendments } })) blocked.push(record)
   }
   return blocked

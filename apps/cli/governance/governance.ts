@@ -14,7 +14,7 @@ import {
   signTransaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
-import { type Home, openHome } from '../../../node/home/index.ts'
+import { type Home, loadHomeWithKeys } from '../../../node/home/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { POLL_INTERVAL_MS } from '../../office/limits.ts'
@@ -150,7 +150,7 @@ export async function withValidator(
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')
-  const opened = await withHomePassphrase({ ...options, home }, context, (ask) => openHome(home, ask))
+  const opened = await withHomePassphrase({ ...options, home }, context, (ask) => loadHomeWithKeys(home, ask))
   const reason = `${home} is not the home of a validator of this network`
   const stranger = new OfficeError('unknown-validator', reason)
   const { validator: privateKey } = opened.keys

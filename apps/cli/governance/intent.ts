@@ -21,12 +21,12 @@ import {
 import {
   type Amendment,
   APPROVAL_NOTICES,
+  canMeasureTakeEffectEarly,
   changesValidators,
   encodeMeasure,
   type Genesis,
   type GenesisValidator,
   holdersOf,
-  isMovable,
   isSame,
   MAX_MEASURE_BYTES,
   type Measure,
@@ -211,7 +211,7 @@ export function isSameChange(one: MeasureIntent | Measure, other: MeasureIntent 
 
 /** Says when a measure takes effect: `from height 9 on`, or `by height 9` if it may do so earlier. */
 export function heightText(measure: Measure): string {
-  return isMovable(measure) ? `by height ${measure.from}` : `from height ${measure.from} on`
+  return canMeasureTakeEffectEarly(measure) ? `by height ${measure.from}` : `from height ${measure.from} on`
 }
 
 /**

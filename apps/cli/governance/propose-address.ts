@@ -1,5 +1,5 @@
 /** Implements `psephos governance propose address`, with which a validator publishes where its node is. */
-import { pageAt, validatorPages } from '../../../client/index.ts'
+import { listValidatorPageUrls, multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   applies,
@@ -67,7 +67,7 @@ function newAddresses(given: readonly string[], home: Home, own: GenesisValidato
       `nodes cannot use the address ${unusable}; the first needs a host and a TCP port, ` +
         'such as /dns4/vote.example.org/tcp/7000',
     )
-  return named.some(pageAt) ? named : [...named, ...own.addresses.filter(pageAt)]
+  return named.some(multiaddrToPageUrl) ? named : [...named, ...own.addresses.filter(multiaddrToPageUrl)]
 }
 
 function labelled(label: string, addresses: readonly string[]): readonly string[] {
@@ -80,8 +80,8 @@ async function pageLines(
   addresses: readonly string[],
   { client }: NetworkConnection,
 ): Promise<readonly string[]> {
-  const [before] = validatorPages([own])
-  if (before === undefined || before === validatorPages([{ addresses }])[0]) return []
+  const [before] = listValidatorPageUrls([own])
+  if (before === undefined || before === listValidatorPageUrls([{ addresses }])[0]) return []
   const unfinished = (await client.currentElections()).elections.filter(isBeforeCount)
   return [
     `The pages leave ${before}. When the node restarts, letters and e-mails that lead there stop working,`,

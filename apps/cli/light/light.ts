@@ -23,7 +23,7 @@ import {
 } from '../../../client/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
-import { type BlockDetails, describeBlock } from '../../../node/web/index.ts'
+import { type BlockDetails, buildBlockJson } from '../../../node/web/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files/read-write.ts'
@@ -129,7 +129,7 @@ export async function runLightBlock(
           `there is no block ${height} yet: the peers' newest is ${head.height}; name a lower height`,
         )
       const block = await client.block(height)
-      const [view, genesis] = [await describeBlock(block), await client.genesis()]
+      const [view, genesis] = [await buildBlockJson(block), await client.genesis()]
       const { network, validators } = genesis.at(height)
       const signers = block.head.certificate.signatures.map(({ validator }) => validators[validator]?.name)
       context.say(

@@ -3,7 +3,7 @@
 import { setFlagsFromString } from 'node:v8'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
-import { type Clock, hashNatively, systemClock } from '../../../node/system/index.ts'
+import { type Clock, systemClock, tryEnableNativeHasher } from '../../../node/system/index.ts'
 import { OfficeError, ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
@@ -158,7 +158,7 @@ function report(uuid: string, options: LoadRunOptions, outcome: LoadOutcome, con
 /** Leaves as much processor time as possible to daemons on this machine. Call it once, before the load. */
 export async function spareProcessors(): Promise<void> {
   // The client checks the roots of all blocks.
-  await hashNatively()
+  await tryEnableNativeHasher()
   // V8 counts sent buffers as growth of the small heap, and would collect all of it twice a second. At 2,000
   // ballots a second, that is about a third of the client's work.
   setFlagsFromString('--heap-growing-percent=400')

@@ -12,6 +12,7 @@ import {
   longestHeartbeatMs,
 } from '../../../core/ledger/index.ts'
 import {
+  buildProtocolUrlPath,
   type CastRequest,
   decodeOutcomes,
   encodeCastRequest,
@@ -22,7 +23,6 @@ import {
   FORM_TYPE,
   isBusyStatus,
   type Protocol,
-  webPath,
 } from '../../../network/index.ts'
 import type { SimulatedBrowser } from './device.ts'
 import type { DeviceResponse } from './http.ts'
@@ -54,7 +54,7 @@ export class PageSession {
   }
 
   ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<DeviceResponse> {
-    const path = webPath(this.#site.networkId, protocol)
+    const path = buildProtocolUrlPath(this.#site.networkId, protocol)
     if (this.#site.olderNodes?.includes(node.href)) return this.#device.send(node, path, request)
     return this.#device.send(node, path, encodeForm(request), FORM_TYPE)
   }

@@ -2,7 +2,7 @@
 
 import { shell } from '../../../core/base/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
-import { encodeVoterRequest, webAddress } from '../../../network/index.ts'
+import { encodeVoterRequest, normaliseWebAddress } from '../../../network/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, pairs } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
@@ -77,7 +77,7 @@ export async function runLoadCrowd(
 }
 
 function nodeAt(text: string): URL {
-  const address = webAddress(text.trim())
+  const address = normaliseWebAddress(text.trim())
   if (address !== undefined) return new URL(address)
   throw new OfficeError(
     'no-peer',

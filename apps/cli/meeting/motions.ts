@@ -14,8 +14,8 @@ import { decide } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import {
   companionOf,
+  hasEndedWithoutResult,
   hasResult,
-  isVoid,
   openRequests,
   supportersOf,
   type WithCompanion,
@@ -186,7 +186,7 @@ function standingLines({ record, time, number, stage }: MeetingMotion, wording: 
 function report({ id, roster, motions }: MeetingProceedings, context: CommandContext): void {
   const { draft } = roster.record
   const current = currentMotion(motions)
-  const isOver = isVoid(roster.record)
+  const isOver = hasEndedWithoutResult(roster.record)
   const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
   context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over.'] : []), '')
   if (current === undefined) context.say('No motion has been worded.')

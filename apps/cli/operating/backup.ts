@@ -5,11 +5,11 @@
 
 import { join, resolve } from 'node:path'
 import { megabytes, shell } from '../../../core/base/index.ts'
-import { exists, type NodeSettings, type PassphraseProvider } from '../../../node/home/index.ts'
+import { type NodeSettings, type PassphraseProvider, pathExists } from '../../../node/home/index.ts'
 import {
   type Backup,
   backupHome,
-  formatDatedName,
+  formatDatedBackupName,
   listFilesInSettings,
   restoreHome,
   STOP_THE_OLD,
@@ -48,7 +48,7 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
 async function makeBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { home, into, keep, passphraseFile: file } = options
   const now = systemClock.now()
-  const out = options.out ?? join(into!, formatDatedName(now))
+  const out = options.out ?? join(into!, formatDatedBackupName(now))
   const backUp = (ask?: PassphraseProvider): Promise<Backup> =>
     backupHome({
       home,
@@ -137,7 +137,7 @@ async function missingFiles(home: string, settings: NodeSettings): Promise<reado
       file === settings.httpTokenFile
         ? shell`make a new token with (umask 077; openssl rand -hex 16 > ${path})`
         : 'copy it there'
-    if (!(await exists(path))) warnings.push(`node.yaml names ${path}, which is missing here: ${advice}`)
+    if (!(await pathExists(path))) warnings.push(`node.yaml names ${path}, which is missing here: ${advice}`)
   }
   return warnings
 }

@@ -1,19 +1,19 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
 import { present } from '../../../core/base/index.ts'
 import {
+  applyDefaultSettings,
   type CheckedSettings,
   checkSettings,
   describeSetting,
+  formatSettingError,
   MAX_SETTINGS_CHARACTERS,
   readHttpToken,
   SETTING_NAMES,
   type SettingError,
-  settingErrorText,
   settingsPath,
-  withDefaults,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { loadRoots, readCertificate } from '../../../node/web/index.ts'
+import { loadAcmeRootCertificates, readAndCheckTlsCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { indent } from '../../office/format/text.ts'
@@ -32,7 +32,7 @@ export async function runConfigCheck(
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   const faults =
     home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
-  for (const fault of faults) context.say(settingErrorText(fault, file))
+  for (const fault of faults) context.say(formatSettingError(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
   if (faults.length > 0) {
     const found = faults.length === 1 ? 'one fault' : `${faults.length} faults`
@@ -57,10 +57,10 @@ async function faultsOfFiles(
     present({ setting: path.join('.'), line: lineOf(path), reason })
   if (settings === undefined) return []
   const { pages } = settings
-  const certificate = pages === undefined ? undefined : await readCertificate(directory, pages)
+  const certificate = pages === undefined ? undefined : await readAndCheckTlsCertificate(directory, pages)
   const faults =
     certificate?.ok === false ? [faultAt(['pages', certificate.error.code], certificate.error.detail)] : []
-  const roots = pages?.acme && (await loadRoots(directory, pages.acme))
+  const roots = pages?.acme && (await loadAcmeRootCertificates(directory, pages.acme))
   if (roots?.ok === false) faults.push(faultAt(['pages', 'acme', 'trust'], roots.error.detail))
   try {
     await readHttpToken({ directory, settings })
@@ -84,9 +84,9 @@ export async function runConfigShow(
   if (settings === undefined)
     throw new OfficeError(
       'settings-invalid',
-      `${faults.map((fault) => settingErrorText(fault, file)).join('; ')}: correct the file`,
+      `${faults.map((fault) => formatSettingError(fault, file)).join('; ')}: correct the file`,
     )
-  const values = withDefaults(settings)
+  const values = applyDefaultSettings(settings)
   const shown = SETTING_NAMES.map((name) => ({
     name,
     value: values[name] ?? null,

@@ -1,5 +1,5 @@
 /** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
-import { readHome, saveNote } from '../../../node/home/index.ts'
+import { readHome, saveHomeNote } from '../../../node/home/index.ts'
 import { clockTime, machineTimeZone } from '../../office/format/local-time.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
@@ -18,7 +18,7 @@ export async function runConfirmClock(
   )
 
   const now = Date.now()
-  if (done) await saveNote(directory, 'clock', { at: now })
+  if (done) await saveHomeNote(directory, 'clock', { at: now })
   context.say(
     done
       ? '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.'

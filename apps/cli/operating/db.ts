@@ -2,12 +2,12 @@
 import { megabytes, shell } from '../../../core/base/index.ts'
 import { dataPaths, readHome } from '../../../node/home/index.ts'
 import {
-  areSound,
+  areSigningGuardsSound,
   type CheckedHome,
   checkHome,
   compactDatabase,
   type DatabaseFigures,
-  finalHeight,
+  inferFinalHeightFromGuards,
   isNewHome,
   measureDatabase,
 } from '../../../node/repair/index.ts'
@@ -51,8 +51,9 @@ export async function runDbCheck({ home }: DbOptions, context: CommandContext): 
 function guardFaults({ findings, members }: CheckedHome): readonly string[] {
   const { database, guards, isRestored } = findings
   if (guards === undefined || isRestored || isNewHome(database, guards)) return []
-  if (!areSound(database, guards)) return ['the journal or the last-signed record is missing or damaged']
-  const final = finalHeight(database, guards) ?? 0
+  if (!areSigningGuardsSound(database, guards))
+    return ['the journal or the last-signed record is missing or damaged']
+  const final = inferFinalHeightFromGuards(database, guards) ?? 0
   // LevelDB drops the rest of a damaged log without a word. Other validators would have those blocks.
   const isShort = members.isLone && database.is === 'sound' && final > database.height
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []

@@ -6,12 +6,12 @@ import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import {
   createObserverHome,
-  exists,
   genesisPath,
   type Home,
+  loadHomeWithKeys,
   MAX_PEER_ADDRESSES,
-  openHome,
   type PassphraseProvider,
+  pathExists,
   settingsPath,
 } from '../../../node/home/index.ts'
 import { NodeError, systemRandom } from '../../../node/system/index.ts'
@@ -54,7 +54,7 @@ export async function openObserver(
 ): Promise<Home> {
   const { peer = [] } = options
   const file = options.genesis === undefined ? undefined : await readInput(options.genesis, GENESIS_BYTES_MAX)
-  if ((await exists(genesisPath(options.home))) || (await exists(settingsPath(options.home)))) {
+  if ((await pathExists(genesisPath(options.home))) || (await pathExists(settingsPath(options.home)))) {
     if (options.listen !== undefined || options.name !== undefined)
       throw usageError(`${options.home} exists; change name and addresses in ${settingsPath(options.home)}`)
   } else {
@@ -67,7 +67,7 @@ export async function openObserver(
     await createHome(options, file)
     context.show(`made ${options.home} with a network key of its own: it has no vote`)
   }
-  const home = await openHome(options.home, ask, 'network key')
+  const home = await loadHomeWithKeys(options.home, ask, 'network key')
   if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))
     throw new NodeError(
       'wrong-network',

@@ -5,10 +5,10 @@ import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import {
-  asOwner,
   type HomeOwner,
-  isServiceHome,
-  isWithin,
+  isInSystemdHomesFolder,
+  isPathInFolder,
+  runAsHomeOwner,
   SERVICE_HOMES,
   settingsPath,
 } from '../../../node/home/index.ts'
@@ -24,7 +24,7 @@ export async function otherOwner(home: string): Promise<HomeOwner | undefined> {
   if (process.geteuid?.() !== 0) return undefined
   // A link's owner comes first, because that user chooses where it leads.
   const found = await Promise.all([lstat, stat].map((look) => look(resolve(home)).catch(() => undefined)))
-  if (found[0] === undefined && isServiceHome(home)) return otherOwner(SERVICE_HOMES)
+  if (found[0] === undefined && isInSystemdHomesFolder(home)) return otherOwner(SERVICE_HOMES)
   return found.find((about) => about !== undefined && about.uid !== 0)
 }
 
@@ -43,9 +43,9 @@ export async function asHomeOwner<T>(
   const named = [
     ...files,
     ...Object.entries(options).flatMap(([name, value]) => (FILE_OPTIONS.test(name) ? value : [])),
-    ...(isServiceHome(home) ? [passphrasePath(home, 'systemd')] : []),
-  ].filter((path) => !isWithin(path, home) && !isWithin(home, path))
-  return asOwner(owner, named, async () => {
+    ...(isInSystemdHomesFolder(home) ? [passphrasePath(home, 'systemd')] : []),
+  ].filter((path) => !isPathInFolder(path, home) && !isPathInFolder(home, path))
+  return runAsHomeOwner(owner, named, async () => {
     await readFile(PROGRAM).catch((error: unknown) => {
       const text = `the owner of ${home} may not read ${PROGRAM}; install psephos for all users`
       throw new OfficeError('wrong-user', text, error)

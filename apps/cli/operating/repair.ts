@@ -4,24 +4,24 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { usableAddresses } from '../../../network/multiaddrs.ts'
-import { askOnlyOnce, MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
+import { selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { MAX_PEER_ADDRESSES, memoizePassphraseProvider } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
   type ConsentWait,
-  conditionsText,
-  consentText,
   type DataConditions,
-  describeSteps,
-  loadRunningWait,
+  describeDataConditions,
+  describeRepairSteps,
+  formatConsentWarning,
+  loadPendingConsentRequest,
   OperatorConsent,
-  openRepair,
+  prepareRepair,
   type Repair,
   type RepairAdvice,
   type RepairChoices,
   type RepairOptions,
-  requireBlock,
-  takeLostBlocks,
+  requireLastBlockConfirmed,
+  restoreDamagedBlocks,
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -47,13 +47,14 @@ export async function runRepair(options: Options, context: CommandContext): Prom
   const confirmBlock = options.confirmBlock?.toLowerCase()
   requireOneChoice(options)
   const asking = peerCheckOptions(options, context)
-  const wait = confirmBlock !== undefined || options.withoutCopy ? await loadRunningWait(home) : undefined
+  const wait =
+    confirmBlock !== undefined || options.withoutCopy ? await loadPendingConsentRequest(home) : undefined
   if (options.withoutCopy && (wait === undefined || wait.validators?.length))
     throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
   if (wait !== undefined) {
     // A node of an older release tells only its height.
     const last = wait.block ?? confirmBlock?.replace(/^\d+/, `${wait.height}`)
-    if (confirmBlock !== undefined) requireBlock(confirmBlock, last)
+    if (confirmBlock !== undefined) requireLastBlockConfirmed(confirmBlock, last)
     return giveConsent(home, wait, context)
   }
 
@@ -65,16 +66,16 @@ export async function runRepair(options: Options, context: CommandContext): Prom
       home,
       choices: options,
       confirmBlock,
-      ask: askOnlyOnce(ask),
+      ask: memoizePassphraseProvider(ask),
       opensKeys,
       lacksPassphrase,
       ...asking,
     }
-    const first = await openRepair(look)
+    const first = await prepareRepair(look)
     if (backup === undefined || first.context.database.is !== 'damaged') return first
     await first.close()
     await offerBlocks(home, backup, context)
-    return openRepair(look)
+    return prepareRepair(look)
   })
   await offer(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
@@ -89,7 +90,7 @@ async function offerBlocks(home: string, backup: string, context: CommandContext
     if (context.terminal === undefined) return false
     throw new OfficeError('not-confirmed', 'nothing was changed')
   }
-  const taken = await takeLostBlocks({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
+  const taken = await restoreDamagedBlocks({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
     (error) => {
       if (error.code !== 'backup-invalid') throw error
       context.warn(`no block can be taken from ${backup}: ${error.message}`)
@@ -101,7 +102,7 @@ async function offerBlocks(home: string, backup: string, context: CommandContext
 
 async function giveConsent(home: string, wait: ConsentWait, context: CommandContext): Promise<void> {
   const consent = new OperatorConsent(home)
-  const text = consentText(wait)
+  const text = formatConsentWarning(wait)
   const done = await context.agrees(text, `Go on after block ${wait.height}?`)
   if (done) {
     await consent.give(wait)
@@ -133,7 +134,7 @@ async function awaitEffect(
   let wait: ConsentWait | undefined = given
   while (wait?.run === given.run && systemClock.monotonic() < end) {
     await sleep(200)
-    wait = await consent.loadWait()
+    wait = await consent.loadRequest()
   }
 
   if (wait?.run === given.run) return 'The node has not acted on it yet: see psephos status'
@@ -174,7 +175,7 @@ export function peerCheckOptions(
   { peer: peers = [] }: Pick<Options, 'peer'>,
   context: CommandContext,
 ): Required<Pick<RepairOptions, 'peers' | 'now' | 'onAsk' | 'onHeight'>> {
-  if (peers.length > MAX_PEER_ADDRESSES || peers.some((peer) => usableAddresses([peer]).length === 0))
+  if (peers.length > MAX_PEER_ADDRESSES || peers.some((peer) => selectDialableAddresses([peer]).length === 0))
     throw usageError(
       `--peer takes at most ${MAX_PEER_ADDRESSES} multiaddrs, like /dns4/copy.example/tcp/7000/p2p/PEER`,
     )
@@ -189,7 +190,7 @@ export function adviceFields({ lines, way, next, loss }: RepairAdvice): object {
 
 async function offer(repair: Repair, home: string, context: CommandContext): Promise<void> {
   const { context: found, plan, advice } = repair
-  const details = conditionsText(found)
+  const details = describeDataConditions(found)
   const report = { found: statesOf(found), details }
   const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
@@ -204,7 +205,7 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   )
   if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
-  const steps = describeSteps(plan, found)
+  const steps = describeRepairSteps(plan, found)
   const result = { ok: true, ...report, steps, ...adviceFields(advice) }
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +

@@ -4,11 +4,11 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import {
+  applyDefaultSettings,
+  dropRootPermanently,
   type Home,
-  openHome,
+  loadHomeWithKeys,
   type PassphraseProvider,
-  stayOwner,
-  withDefaults,
 } from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
 import {
@@ -93,7 +93,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
 export async function prepareDaemon(
   options: DaemonOptions,
   context: CommandContext,
-  open: (ask: PassphraseProvider) => Promise<Home> = (ask) => openHome(options.home, ask),
+  open: (ask: PassphraseProvider) => Promise<Home> = (ask) => loadHomeWithKeys(options.home, ask),
 ): Promise<PreparedDaemon> {
   const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'
@@ -101,11 +101,11 @@ export async function prepareDaemon(
         presentPassphrase('-', `the keys in ${options.home}`, { ...context, stdin: firstLine(input) }),
       )
     : withHomePassphrase(options, context, open))
-  stayOwner()
+  dropRootPermanently()
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await daemonLog(withDefaults(settings).logFormat, context, home.genesis.validators),
+    await daemonLog(applyDefaultSettings(settings).logFormat, context, home.genesis.validators),
   )
   const stop = new AbortController()
   if (input) void atEnd(input).then(() => stop.abort())

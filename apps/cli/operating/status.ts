@@ -8,7 +8,7 @@ import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
 import { listOperatorTasks, loadHomeFacts, type OperatorTask } from '../../../node/health/index.ts'
-import { readHome, serviceCommands } from '../../../node/home/index.ts'
+import { detectStartStopCommands, readHome } from '../../../node/home/index.ts'
 import { risksOf } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../office/error.ts'
 import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
@@ -118,7 +118,7 @@ async function firstReport(
   }
   const why = reasons.join('; ') || 'no address is known'
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
-  const start = `To start it: ${serviceCommands(home).start}`
+  const start = `To start it: ${detectStartStopCommands(home).start}`
   if (isBrief && reasons.every((reason) => reason.endsWith('nobody listens there')))
     throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
   throw new OfficeError(

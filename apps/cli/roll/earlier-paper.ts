@@ -2,7 +2,7 @@
 import { dirname } from 'node:path'
 import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
+import { canStrikeVotersOff, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
@@ -57,7 +57,7 @@ export async function settleEarlierPaper(
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
-    if (!takesStrikes(read.record)) return adviseCarry(copy, register, oldRegister, context)
+    if (!canStrikeVotersOff(read.record)) return adviseCarry(copy, register, oldRegister, context)
     const plan = await planStrikes(session, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
     const struck = await signStrikes(coveredBy(roll, plan), session)

@@ -6,10 +6,10 @@ import { quorum } from '../../../consensus/index.ts'
 import { durationText, equalBytes, optionArgs, shell, toHex } from '../../../core/base/index.ts'
 import {
   applies,
-  findBlockingHeight,
+  canMeasureTakeEffectEarly,
+  findBlockingAmendmentHeight,
   type Genesis,
   holdersOf,
-  isMovable,
   type Measure,
   noticeBlocks,
   type OfficeChange,
@@ -162,7 +162,10 @@ function openMotion(
   const same = motions
     .filter(({ measure }) => isSameChange(measure, intent))
     .sort((one, other) => one.measure.from - other.measure.from)
-  return same.find(({ measure }) => isMovable(measure) === isEarly && measure.from <= latest) ?? same[0]
+  return (
+    same.find(({ measure }) => canMeasureTakeEffectEarly(measure) === isEarly && measure.from <= latest) ??
+    same[0]
+  )
 }
 
 /** Returns this command with the fingerprint that was compared, so that no second call is needed. */
@@ -175,12 +178,12 @@ function commandLine(files: readonly string[], cards: readonly Card[], options: 
 
 /** Says when an admission applies. `time` is the time until its height. */
 function whenText(measure: Measure, time: string, { read, genesis }: GovernanceState): string {
-  if (measure.kind !== 'offices' || !isMovable(measure)) return `in about ${time}`
+  if (measure.kind !== 'offices' || !canMeasureTakeEffectEarly(measure)) return `in about ${time}`
   const notice = noticeBlocks(genesis.next)
   const accepted = measure.changes.some(({ office }) => office === 'validator')
     ? ' and its node has accepted'
     : ''
-  const ahead = findBlockingHeight(read.amendments, measure)
+  const ahead = findBlockingAmendmentHeight(read.amendments, measure)
   const behind = ahead > read.height + notice ? `, but not before the decision for height ${ahead}` : ''
   const after = durationText(notice * genesis.next.parameters.heartbeatMs)
   return `about ${after} after a quorum has approved${accepted}${behind},\nand in about ${time} at the latest`

@@ -2,7 +2,7 @@
 import { mkdir, realpath } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
-import { isWithin } from '../../../node/home/index.ts'
+import { isPathInFolder } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
@@ -46,9 +46,9 @@ async function folderFault(folder: string, home: string, service: ServiceKind): 
     return `choose a path of at most ${BACKUP_FOLDER_BYTES_MAX} bytes`
   const real = await realPlace(resolve(folder))
   const passphrase = passphrasePath(home, service)
-  if (isWithin(real, await realPlace(home)))
+  if (isPathInFolder(real, await realPlace(home)))
     return `${folder} would be lost with the home; name one outside it`
-  if (isWithin(await realPlace(passphrase), real))
+  if (isPathInFolder(await realPlace(passphrase), real))
     return `${folder} holds ${passphrase}, which opens the keys in the backups; name another folder`
   if (service === 'systemd' && isHidden(real))
     return `the service may not write to ${real}; name a folder as in /mnt or /var/backups`

@@ -3,7 +3,13 @@ import type { CertifiedGovernance, TrustRoot } from '../../../client/index.ts'
 import { maxFaulty } from '../../../consensus/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { type Genesis, NOTICE_BLOCKS, noticeBlocks } from '../../../core/ledger/index.ts'
-import { type Card, cardPath, logPath, serviceCommands, unitOf } from '../../../node/home/index.ts'
+import {
+  type Card,
+  cardPath,
+  detectStartStopCommands,
+  logPath,
+  systemdUnitNameOf,
+} from '../../../node/home/index.ts'
 import { hostOf } from '../../../node/web/index.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../office/reading/drafts/vacancy.ts'
@@ -38,7 +44,7 @@ export const MONTH_KEYS: string =
 export function runningLines(plan: SetupPlan): readonly string[] {
   const { home, choices, settings } = plan
   const service = {
-    systemd: [shell`The node runs. Its log: journalctl -u ${unitOf(home)}`],
+    systemd: [shell`The node runs. Its log: journalctl -u ${systemdUnitNameOf(home)}`],
     background: [
       `The node runs, and logs to ${logPath(home)}. After a reboot, start it with:`,
       command('setup', plan),
@@ -87,7 +93,7 @@ export function startStep(plan: SetupPlan): NextStep {
 }
 
 export function restartStep(plan: SetupPlan): NextStep {
-  const { stop } = serviceCommands(plan.home)
+  const { stop } = detectStartStopCommands(plan.home)
   const lines = [
     'Next: the node still has its old settings. Stop it, and go on:',
     ...(stop === undefined ? [] : [`  ${stop}`]),

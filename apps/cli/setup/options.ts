@@ -1,7 +1,7 @@
 /** The options of `psephos setup`, and the answers that it keeps in the home for its next run. */
 import * as z from 'zod'
 import { unicodeJson } from '../../../core/base/index.ts'
-import { choicesPath, exists } from '../../../node/home/index.ts'
+import { pathExists, setupChoicesPath } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import type { PromptOptions } from '../context.ts'
@@ -52,8 +52,8 @@ export type SetupChoices = Readonly<z.infer<typeof CHOICES>>
 
 /** Returns undefined for a home that setup has not seen, such as a restored one. */
 export async function loadChoices(home: string): Promise<SetupChoices | undefined> {
-  const path = choicesPath(home)
-  if (!(await exists(path))) return undefined
+  const path = setupChoicesPath(home)
+  if (!(await pathExists(path))) return undefined
   const parsed = CHOICES.safeParse(unicodeJson(await readInput(path, SETUP_BYTES_MAX)))
   if (parsed.success) return parsed.data
   throw new OfficeError('settings-invalid', `${path} is damaged; delete it, and psephos setup asks again`)
@@ -66,5 +66,5 @@ export async function sentryOf(home: string): Promise<string | undefined> {
 }
 
 export async function saveChoices(home: string, choices: SetupChoices): Promise<void> {
-  await replaceFile(choicesPath(home), `${JSON.stringify(choices, null, 2)}\n`)
+  await replaceFile(setupChoicesPath(home), `${JSON.stringify(choices, null, 2)}\n`)
 }

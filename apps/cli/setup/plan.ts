@@ -4,22 +4,26 @@ import { join, resolve } from 'node:path'
 import type { TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
-import { usableAddresses } from '../../../network/multiaddrs.ts'
+import { selectDialableAddresses } from '../../../network/multiaddrs.ts'
 import {
-  exists,
   homeKeyFiles,
-  isOfNoNetwork,
+  isHomeWithoutGenesis,
   type NodeSettings,
   type PublicHome,
-  readAnyHome,
+  parseGenesisOrThrow,
+  pathExists,
   readHome,
-  requireGenesis,
+  readHomeWithOptionalGenesis,
   SERVICE_HOMES,
   settingsPath,
-  unitOf,
+  systemdUnitNameOf,
 } from '../../../node/home/index.ts'
 import { hasSystemd } from '../../../node/system/index.ts'
-import { challengeAddressOf, type PagesSettings, readCertificate } from '../../../node/web/index.ts'
+import {
+  acmeListenAddressOf,
+  type PagesSettings,
+  readAndCheckTlsCertificate,
+} from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
 import { indent, pairs } from '../../office/format/text.ts'
@@ -93,15 +97,15 @@ export async function promptPlan(
 ): Promise<SetupPlan> {
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
-  const found = (await exists(settingsPath(home))) ? await readAnyHome(home) : undefined
+  const found = (await pathExists(settingsPath(home))) ? await readHomeWithOptionalGenesis(home) : undefined
   if (found === undefined && (await readdir(home).catch(() => [])).length > 0)
     throw new OfficeError('home-exists', `${home} has other files; name a new directory with --home`)
   const kept = await loadChoices(home)
   const service = options.service ?? kept?.service ?? usual
   if (service === 'systemd') await requireSystemd(home, context.self, [])
-  if (way === 'copy' && (await exists(homeKeyFiles(home).validator.path)))
+  if (way === 'copy' && (await pathExists(homeKeyFiles(home).validator.path)))
     throw usageError(`${home} has a validator's key; set up the copy on a second machine`)
-  const hasNetwork = found !== undefined && !(await isOfNoNetwork(home))
+  const hasNetwork = found !== undefined && !(await isHomeWithoutGenesis(home))
   const isSameWay = way === undefined || kept?.way === undefined || way === kept.way
   if (hasNetwork) await requireSameNetwork(await readHome(home), isSameWay, options, context)
   const chosen: SetupChoices = hasNetwork
@@ -146,9 +150,9 @@ async function requireCertificate(
 ): Promise<void> {
   if (pages === undefined) return
   const { certificate, key, acme } = pages
-  orFail(await readCertificate(home, pages))
+  orFail(await readAndCheckTlsCertificate(home, pages))
   const files = [certificate, key, acme?.trust].flatMap((file) => (file ? [resolve(home, file)] : []))
-  for (const file of files) if (!(await exists(file))) throw usageError(`there is no file ${file}`)
+  for (const file of files) if (!(await pathExists(file))) throw usageError(`there is no file ${file}`)
   if (service === 'systemd') await requireSystemd(home, self, files)
 }
 
@@ -185,7 +189,7 @@ async function askInvitation(
   const question = { option: '--invitation', text: 'Which file is the invitation?' }
   const path = await promptFor(question, options.invitation, context)
   const invitation = await readBytesAs(path, INVITATION_BYTES_MAX, decodeInvitation)
-  let trust: TrustRoot = requireGenesis(invitation.genesis)
+  let trust: TrustRoot = parseGenesisOrThrow(invitation.genesis)
   await requireDictated(
     way === 'copy' ? OWN_ID : ID,
     toHex(trust.networkId),
@@ -203,8 +207,8 @@ async function askInvitation(
 
 /** Returns the addresses that the genesis file lacks. The node needs them if the founders have left. */
 function laterPeers({ genesis, peers }: Invitation): readonly string[] {
-  const known = requireGenesis(genesis).genesis.validators.flatMap(({ addresses }) => addresses)
-  return peers.filter((peer) => !known.includes(peer)).flatMap((peer) => usableAddresses([peer]))
+  const known = parseGenesisOrThrow(genesis).genesis.validators.flatMap(({ addresses }) => addresses)
+  return peers.filter((peer) => !known.includes(peer)).flatMap((peer) => selectDialableAddresses([peer]))
 }
 
 /** Refuses options that describe another network than the one that the home has joined. */
@@ -235,10 +239,10 @@ async function requireSameNetwork(
 
 export function previewOf({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {
   const { way, service } = choices
-  const invited = invitation && requireGenesis(invitation.genesis).genesis
+  const invited = invitation && parseGenesisOrThrow(invitation.genesis).genesis
   const network = invited?.network ?? choices.network
   const services: Readonly<Record<ServiceKind, string>> = {
-    systemd: `${unitOf(home)} of systemd, as the user psephos; starts with the machine`,
+    systemd: `${systemdUnitNameOf(home)} of systemd, as the user psephos; starts with the machine`,
     background: 'a background process; it does not start with the machine, or after a crash',
     none: 'none; you start the node yourself',
   }
@@ -275,7 +279,7 @@ function publicRows({ way, address }: SetupChoices, settings: NodeSettings): (re
   return [
     ['pages', `${pages.address ?? 'local'}, served on ${pages.listen}`],
     ['certificate', certificateText(pages)],
-    ['firewall', `${open}${challengeAddressOf(pages) ? ', port 80' : ''} and the port of the pages`],
+    ['firewall', `${open}${acmeListenAddressOf(pages) ? ', port 80' : ''} and the port of the pages`],
   ]
 }
 

@@ -4,8 +4,8 @@ import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import {
   checkSettings,
-  formatSettings,
-  isPartyName,
+  formatSettingsYaml,
+  isValidPartyName,
   MAX_NAME_LENGTH,
   type NodeSettings,
 } from '../../../node/home/index.ts'
@@ -50,7 +50,7 @@ const DOMAIN: SetupPrompt = {
 }
 
 export function nameError(name: string): string | undefined {
-  return isPartyName(name) ? undefined : `a name has 1 to ${MAX_NAME_LENGTH} visible characters`
+  return isValidPartyName(name) ? undefined : `a name has 1 to ${MAX_NAME_LENGTH} visible characters`
 }
 
 /** A node's pages, if it has any, and the web address with its public name. */
@@ -82,7 +82,7 @@ export async function promptSettings(
   const hadSentry = !isCopy && choices.address !== undefined
   const { pages: _, ...kept } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
-    formatSettings({
+    formatSettingsYaml({
       ...kept,
       listen:
         before && hasSentry === hadSentry

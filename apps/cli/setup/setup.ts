@@ -13,14 +13,14 @@ import {
   type Card,
   cardPath,
   createHome,
-  formatSettings,
-  isOfNoNetwork,
+  formatSettingsYaml,
+  isHomeWithoutGenesis,
   type KeyProtection,
   readHome,
   settingsPath,
   type ValidatorCard,
 } from '../../../node/home/index.ts'
-import { createDirectory, systemRandom } from '../../../node/system/index.ts'
+import { createDirectoryAtomically, systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { trustOf, withClient } from '../../office/network/connection.ts'
@@ -70,7 +70,7 @@ export async function runSetup(
   if (card && before === undefined) sayAdvice(context, '', next.MONTH_KEYS)
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
-    card && (await isOfNoNetwork(home)) ? await enterNetwork(plan, card, options, context) : undefined
+    card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
   const { lines, ...step } = waiting ?? (await runNode(plan, card, context))
   if (plan.setsBackup) await asOwner(plan, () => saveChoices(home, choices))
   await arrangeBackup(plan, context)
@@ -88,7 +88,7 @@ export async function runSetup(
 }
 
 function hasNewSettings({ before, settings }: SetupPlan): boolean {
-  return before === undefined || formatSettings(before) !== formatSettings(settings)
+  return before === undefined || formatSettingsYaml(before) !== formatSettingsYaml(settings)
 }
 
 function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
@@ -107,7 +107,7 @@ async function writeHome(plan: SetupPlan, options: SetupOptions, context: Comman
     if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
     else await asOwner(plan, () => createFounderHome(home, founder, protection))
   } else if (hasNewSettings(plan))
-    await asOwner(plan, () => replaceFile(settingsPath(home), formatSettings(settings)))
+    await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(settings)))
 }
 
 function createCopyHome(
@@ -115,7 +115,7 @@ function createCopyHome(
   protection: KeyProtection,
 ): Promise<void> {
   const keys = { network: systemRandom(PRIVATE_KEY_BYTES) }
-  return createDirectory(home, 'home-exists', async (draft) => {
+  return createDirectoryAtomically(home, 'home-exists', async (draft) => {
     await createHome(draft, { genesisFile: invitation!.genesis, settings, keys }, protection)
     await giveCheckpoint(draft, invitation!.trust)
     await saveChoices(draft, { ...choices, backup: undefined })
@@ -130,7 +130,7 @@ async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<v
   } catch (error) {
     // Otherwise the next run would find no new settings, and would not restart the node.
     if (before !== undefined && hasNewSettings(plan))
-      await asOwner(plan, () => replaceFile(settingsPath(home), formatSettings(before)))
+      await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(before)))
     throw error
   }
 }

@@ -3,13 +3,13 @@ import { randomBytes } from 'node:crypto'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import {
-  asCaller,
-  exists,
   homeKeyFiles,
+  isInSystemdHomesFolder,
   isKeystore,
-  isServiceHome,
   loadKey,
   type PassphraseProvider,
+  pathExists,
+  runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -72,7 +72,7 @@ export async function updatePassphrase(
 ): Promise<void> {
   const path = await readablePath(home)
   if (path === undefined) return
-  await asCaller(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(
+  await runAsRootIfPathNamed(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(
     () => context.say(`${path} has the new passphrase. Keep a copy of it.`),
     () => context.warn(`${path} cannot be changed; write the new passphrase there, or the node cannot start`),
   )
@@ -99,7 +99,8 @@ async function readablePath(home: string): Promise<string | undefined> {
   try {
     const choices = await loadChoices(home)
     // Another user's home with the same name must not get the service's passphrase.
-    if (choices === undefined || (choices.service === 'systemd' && !isServiceHome(home))) return undefined
+    if (choices === undefined || (choices.service === 'systemd' && !isInSystemdHomesFolder(home)))
+      return undefined
     const path = passphrasePath(home, choices.service)
     await access(path, constants.R_OK)
     return path
@@ -117,7 +118,7 @@ export async function storePassphrase(
 ): Promise<void> {
   const path = passphrasePath(home, service)
   const of = `the keys in ${home}`
-  if (await exists(path)) {
+  if (await pathExists(path)) {
     if (given === undefined) return
     if ((await presentPassphrase(given, of, context)) === (await presentPassphrase(path, of, context))) return
     throw new OfficeError(
@@ -128,7 +129,7 @@ export async function storePassphrase(
   }
   let passphrase = randomBytes(RANDOM_BYTES).toString('base64url')
   const key = homeKeyFiles(home).network
-  if (await exists(key.path)) {
+  if (await pathExists(key.path)) {
     // Open a key first, so that a wrong passphrase is not stored.
     await loadKey(key.path, key.purpose, async () => {
       passphrase = await presentPassphrase(given, of, context)

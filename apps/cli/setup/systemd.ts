@@ -6,7 +6,12 @@ import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import * as z from 'zod'
 import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
-import { isServiceHome, LOCAL_UNITS, SERVICE_HOMES, unitOf } from '../../../node/home/index.ts'
+import {
+  isInSystemdHomesFolder,
+  LOCAL_UNITS,
+  SERVICE_HOMES,
+  systemdUnitNameOf,
+} from '../../../node/home/index.ts'
 import { hasSystemd } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
@@ -52,7 +57,7 @@ export async function requireSystemd(
   if (process.getuid?.() !== 0)
     throw usageError('only root can install a service; use sudo, or give --service background')
   requireVersion(await run('systemctl', '--version'))
-  if (!isServiceHome(home) || !/^\w[\w-]*$/.test(basename(home)))
+  if (!isInSystemdHomesFolder(home) || !/^\w[\w-]*$/.test(basename(home)))
     throw usageError(`the service needs a home like ${SERVICE_HOMES}/node; leave out --home`)
   const paths = await Promise.all([...self, ...files].map((path) => realpath(path).catch(() => path)))
   const hidden = paths.find(isHidden)
@@ -135,9 +140,9 @@ async function writeDropIn(units: string, unit: string, text: string): Promise<v
 
 /** Writes the unit into `units`, and a drop-in with the path of this program. The package needs neither. */
 export async function writeUnit(units: string, home: string, self: readonly string[]): Promise<void> {
-  if (isPackaged(self)) return rm(dropInPath(units, unitOf(home)), { force: true })
+  if (isPackaged(self)) return rm(dropInPath(units, systemdUnitNameOf(home)), { force: true })
   const unit = await provideUnit(units, 'psephos@.service', self)
-  await writeDropIn(units, unitOf(home), `[Service]\n${startLines(unit, self)}`)
+  await writeDropIn(units, systemdUnitNameOf(home), `[Service]\n${startLines(unit, self)}`)
 }
 
 /** Writes the backup's service and timer into `units`, and a drop-in with this program and the folder. */
@@ -199,22 +204,24 @@ export async function stopBackups(home: string, units: string = LOCAL_UNITS): Pr
 export async function startService(home: string, self: readonly string[], restarts: boolean): Promise<void> {
   await writeUnit(LOCAL_UNITS, home, self)
   await run('systemctl', 'daemon-reload')
-  await run('systemctl', 'enable', unitOf(home))
+  await run('systemctl', 'enable', systemdUnitNameOf(home))
   await startUnit(home, restarts)
 }
 
 /** Starts the service unless it runs, and waits until the node has told systemd that it is ready. */
 export async function startUnit(home: string, restarts: boolean): Promise<void> {
-  await run('systemctl', restarts ? 'restart' : 'start', unitOf(home)).catch(() => hasStopped(home))
+  await run('systemctl', restarts ? 'restart' : 'start', systemdUnitNameOf(home)).catch(() =>
+    hasStopped(home),
+  )
 }
 
 /** Fails if the service has stopped. */
 export async function requireActive(home: string): Promise<void> {
-  await run('systemctl', 'is-active', unitOf(home)).catch(() => hasStopped(home))
+  await run('systemctl', 'is-active', systemdUnitNameOf(home)).catch(() => hasStopped(home))
 }
 
 function hasStopped(home: string): never {
-  const log = shell`journalctl --no-pager -n 20 -u ${unitOf(home)}`
+  const log = shell`journalctl --no-pager -n 20 -u ${systemdUnitNameOf(home)}`
   throw new OfficeError(
     'start-failed',
     `the node has stopped; correct the cause, and run this command again. The cause: ${log}`,

@@ -1,7 +1,7 @@
 /** The texts of `psephos trustee forget`. */
 
 import { shell } from '../../../core/base/index.ts'
-import { type ForgettingRecord, monthText } from '../../../node/home/index.ts'
+import { type ForgettingRecord, formatMonth } from '../../../node/home/index.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/plans/trustee/forget-plan.ts'
 import type { Wording } from '../wording.ts'
@@ -15,13 +15,13 @@ const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
 }
 
 export function planLines({ from, before, height, elections, givenUp, obstacles }: ForgetPlan): string[] {
-  const kept = `${monthText(before)} and all later months are kept`
+  const kept = `${formatMonth(before)} and all later months are kept`
   const groups = (Object.keys(HEADINGS) as readonly ShareOutcome[]).flatMap((fate) => {
     const own = elections.filter((one) => one.fate === fate)
     return own.length === 0 ? [] : ['', HEADINGS[fate], ...own.flatMap(electionLines)]
   })
   return [
-    `The trustee has the keys from ${monthText(from)} on; ${kept}.`,
+    `The trustee has the keys from ${formatMonth(from)} on; ${kept}.`,
     `Months are in UTC. The elections were read at height ${height}.`,
     ...(groups.length > 0 ? groups : ['', 'It has no share in any election.']),
     ...givenUp.map((uuid) => `You give up election ${uuid}, which the network does not have.`),
@@ -60,8 +60,8 @@ export function latestLines(
   if (latest === from) return ['No month can be forgotten yet.']
   const more = givenUp.flatMap((uuid) => ['--give-up', uuid])
   return [
-    `The latest month that works is ${monthText(latest)}. Stop the node or trustee, then run:`,
-    shell`  psephos trustee forget --home ${home} --before ${monthText(latest)} --out FILE ${more}`,
+    `The latest month that works is ${formatMonth(latest)}. Stop the node or trustee, then run:`,
+    shell`  psephos trustee forget --home ${home} --before ${formatMonth(latest)} --out FILE ${more}`,
   ]
 }
 

@@ -4,20 +4,20 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
 import {
   dataPaths,
-  exists,
+  deriveTrusteePublicKey,
+  detectStartStopCommands,
   type ForgettingRecord,
-  forgettingPath,
+  formatMonth,
   type Home,
-  loadForgettingRecord,
+  keyForgettingRecordPath,
+  loadHomeWithKeys,
+  loadKeyForgettingRecord,
   type MonthKey,
-  monthFromText,
-  monthText,
-  openDecryptions,
-  openHome,
-  serviceCommands,
-  trusteePublicKey,
+  openDecryptionRecords,
+  parseMonth,
+  pathExists,
 } from '../../../node/home/index.ts'
-import { nodeError, systemClock } from '../../../node/system/index.ts'
+import { systemClock, toNodeErrorWithAdvice } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'
@@ -69,13 +69,13 @@ export async function runMonthKeys(
       `The trustee ${card.name} has month keys. It uses them in each key ceremony that begins from now on.`,
       `${out} is its backup for all future elections. Keep it and its passphrase in different places.`,
       'Backups without month keys do not serve these elections, so make a new one with psephos backup, too.',
-      `Start the node or trustee again: ${serviceCommands(directory).start}`,
+      `Start the node or trustee again: ${detectStartStopCommands(directory).start}`,
       inPipe(
         'After an election, this shows what the trustee can forget:',
         shell`  psephos trustee forget --home ${directory}`,
       ),
     )
-    const [network, firstMonth] = [toHex(home.networkId), monthText(months.month)]
+    const [network, firstMonth] = [toHex(home.networkId), formatMonth(months.month)]
     context.end({ ok: true, backup: out, network, card, firstMonth })
   })
 }
@@ -90,7 +90,7 @@ export interface ForgetOptions extends HomeOptions {
 export async function runForget(options: ForgetOptions, context: CommandContext): Promise<void> {
   const { home: directory, out } = options
   if (options.before === undefined) return preview(options, context)
-  const before = monthFromText(options.before)
+  const before = parseMonth(options.before)
   if (before === undefined) throw usageError('--before takes a month such as 2031-03')
   if (out === undefined)
     throw usageError('give --out FILE for a new backup, because the old backups must be destroyed')
@@ -98,7 +98,7 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
     const { home, database } = stopped
     const first = requireMonths(home).month
     if (before <= first)
-      return tell(await loadForgettingRecord(directory, monthText(before)), first, directory, context)
+      return tell(await loadKeyForgettingRecord(directory, formatMonth(before)), first, directory, context)
     const plan = await planOf(home, database, { ...options, month: before }, context)
     const [obstacle] = plan.obstacles
     if (obstacle !== undefined) {
@@ -119,16 +119,16 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
 }
 
 async function preview(options: ForgetOptions, context: CommandContext): Promise<void> {
-  const home = await openHome(options.home, passphraseOf(options, context))
+  const home = await loadHomeWithKeys(options.home, passphraseOf(options, context))
   const path = dataPaths(home.directory).database
-  const database = (await exists(path)) ? await openLevelDatabase(path).catch(unlessInUse) : undefined
+  const database = (await pathExists(path)) ? await openLevelDatabase(path).catch(unlessInUse) : undefined
   const plan = await planOf(home, database, options, context).finally(() => database?.close())
   context.say(...planLines(plan), '', 'This was a preview.', ...latestLines(plan, options))
   context.end(planJson(plan))
 }
 
 function unlessInUse(cause: unknown): undefined {
-  const error = nodeError(cause)
+  const error = toNodeErrorWithAdvice(cause)
   if (error.code !== 'home-in-use') throw error
 }
 
@@ -139,8 +139,8 @@ async function planOf(
   context: CommandContext,
 ): Promise<ForgetPlan> {
   const holder = { networkId: home.networkId, seed: requireSeed(home), months: requireMonths(home) }
-  const of = { network: toHex(home.networkId), trustee: toHex(trusteePublicKey(holder.seed)) }
-  const recorded = await openDecryptions(home.directory).listCeremonies(of)
+  const of = { network: toHex(home.networkId), trustee: toHex(deriveTrusteePublicKey(holder.seed)) }
+  const recorded = await openDecryptionRecords(home.directory).loadCeremonyElectionUuids(of)
   const wish = { before: options.month, giveUp: options.giveUp ?? [], now: systemClock.now(), recorded }
   return withView(home, database, options, context, (view) => planForgetting(holder, view, wish))
 }
@@ -182,7 +182,7 @@ async function placeOf(out: string, options: HomeOptions, context: CommandContex
 }
 
 function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
-  const months = { firstMonth: monthText(from), before: monthText(before), latest: monthText(latest) }
+  const months = { firstMonth: formatMonth(from), before: formatMonth(before), latest: formatMonth(latest) }
   return { ok: true, forgotten: false, ...months, ...rest }
 }
 
@@ -192,8 +192,8 @@ function tell(
   home: string,
   context: CommandContext,
 ): void {
-  const firstMonth = monthText(first)
-  const path = record && forgettingPath(home, record.before)
+  const firstMonth = formatMonth(first)
+  const path = record && keyForgettingRecordPath(home, record.before)
   if (record === undefined)
     context.say(
       `Nothing to do: this home has no month key from before ${firstMonth}.`,

@@ -5,10 +5,10 @@
 
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
-  causeText,
-  createReload,
-  openDecryptions,
-  readAnyHome,
+  createSettingsReloader,
+  describeRestoreMarkCause,
+  openDecryptionRecords,
+  readHomeWithOptionalGenesis,
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
 } from '../../../node/home/index.ts'
@@ -32,7 +32,7 @@ export async function runTrustee(
   const { home, logger, signal } = await prepareDaemon(options, context)
   const { settings } = home
   const trust = await trustOf({ home: home.directory })
-  context.onHangUp?.(createReload(home, { logger }))
+  context.onHangUp?.(createSettingsReloader(home, { logger }))
   const peers = options.peer ?? [...settings.peers, ...knownPeers(trust)]
   const trustee = await startTrustee({ home, peers, pollMs: options.poll * 1000, logger, signal })
   const publicKey = toHex(trustee.publicKey)
@@ -51,9 +51,9 @@ export async function runAllow(
   { home }: { readonly home: string },
   context: CommandContext,
 ): Promise<void> {
-  await readAnyHome(home)
-  const decryptions = openDecryptions(home)
-  const all = await decryptions.loadWaiting()
+  await readHomeWithOptionalGenesis(home)
+  const decryptions = openDecryptionRecords(home)
+  const all = await decryptions.loadAwaitingPermission()
   const { isForPerson, time } = wordingOf(context)
   const textOf = (one: WaitingDecryption): string =>
     waitingText(
@@ -88,7 +88,7 @@ const NO_COPY =
 
 function markText({ cause }: WaitingDecryption): string {
   return (
-    `The trustee may have forgotten a decryption, because ${causeText(cause)}. ` +
+    `The trustee may have forgotten a decryption, because ${describeRestoreMarkCause(cause)}. ` +
     `Two tallies of one election together reveal votes. ${SECOND_COUNT_WARNING} ` +
     'A count can begin as soon as the voting closes, and an old disk shows such an election as still open. ' +
     'It is safe only if the voting never closed before, or if another validator or your live copy has had ' +
@@ -135,7 +135,7 @@ function ticketsText({
   if (reason === 'restored')
     lines.push(
       `  The trustee may have forgotten tickets that it opened after the exchange of ${closedAt}, because ` +
-        `${causeText(cause)}. Two different batches together can reveal which credential is whose. ` +
+        `${describeRestoreMarkCause(cause)}. Two different batches together can reveal which credential is whose. ` +
         'Do not allow it if a strike may have begun in blocks that are now lost.',
     )
   if (reason === 'no-copy') lines.push(`  ${NO_COPY}`)

@@ -2,13 +2,13 @@
 
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
-  decodeBackup,
+  decodeSeedAndMonthKey,
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  formatMonth,
   type KeyProtection,
+  loadHomeWithKeys,
   MAX_KEY_FILE_BYTES,
-  monthText,
-  openBackup,
-  openHome,
-  splitTrusteeKeys,
   type TrusteeBackup,
   type TrusteeCard,
 } from '../../../node/home/index.ts'
@@ -94,12 +94,12 @@ export interface BackupOptions extends PromptOptions {
 export async function runBackup(options: BackupOptions, context: CommandContext): Promise<void> {
   const { passphraseFile, backupPassphraseFile, out } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
-  const home = await openHome(options.home, homePassphrase(options, context))
+  const home = await loadHomeWithKeys(options.home, homePassphrase(options, context))
   const protection = await newPassphrase(backupPassphraseFile, 'the backup', context, FILE_OPTION)
   const { file, card } = await backupTrustee(home, protection)
   await writeNewFile(out, file, 0o600)
   const network = toHex(home.networkId)
-  const firstMonth = home.keys.trusteeMonths && monthText(home.keys.trusteeMonths.month)
+  const firstMonth = home.keys.trusteeMonths && formatMonth(home.keys.trusteeMonths.month)
   context.warn(
     'use the backup only after this machine has stopped for good: ' +
       'two machines must never run the same trustee',
@@ -139,13 +139,13 @@ export async function runRestore(
 ): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
-  const backup = ofFile(file, decodeBackup(await readInput(file, MAX_KEY_FILE_BYTES)))
+  const backup = ofFile(file, decodeTrusteeBackup(await readInput(file, MAX_KEY_FILE_BYTES)))
   const genesisFile = genesis === undefined ? undefined : await readInput(genesis, GENESIS_BYTES_MAX)
   const target = await planRestore(home, backup, genesisFile)
   const trust = genesis === undefined ? undefined : await readTrust(genesis, options.checkpoint)
   await requireOldIsStopped(backup, options, context)
   const passphrase = await presentPassphrase(backupPassphraseFile, `the backup ${file}`, context, FILE_OPTION)
-  const keys = splitTrusteeKeys(ofFile(file, await openBackup(backup, passphrase)))
+  const keys = decodeSeedAndMonthKey(ofFile(file, await decryptTrusteeBackup(backup, passphrase)))
   const protection = await protectionAt(target, options, context)
   const card = await restoreTrustee(target, { name: backup.name, ...keys, peers }, protection)
   if (trust !== undefined) await giveCheckpoint(home, trust)

@@ -8,8 +8,8 @@
  */
 import {
   type ChallengeContent,
+  checkpointHeadOrGenesis,
   type TrustRoot,
-  trustedStart,
   verifyChallenge,
 } from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
@@ -138,7 +138,11 @@ function open(
   })
   if (!verified.ok) throw new OfficeError(verified.error.code, `${file}: ${verified.error.detail}`)
   const { certifiedAt = Number.POSITIVE_INFINITY } = verified.value
-  return { ...verified.value, file, isOld: trust !== undefined && certifiedAt < trustedStart(trust).height }
+  return {
+    ...verified.value,
+    file,
+    isOld: trust !== undefined && certifiedAt < checkpointHeadOrGenesis(trust).height,
+  }
 }
 
 /**

@@ -9,7 +9,7 @@ import {
   type TrustRoot,
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 
@@ -20,7 +20,7 @@ export async function kindOfArgument(
   text: string,
   election: string | undefined,
 ): Promise<'file' | 'name' | 'tracker'> {
-  if (idIn(text) !== undefined && (election !== undefined || !(await exists(text)))) return 'tracker'
+  if (idIn(text) !== undefined && (election !== undefined || !(await pathExists(text)))) return 'tracker'
   if (election !== undefined)
     throw usageError(
       '--election needs a tracker, which has 43 characters of base64; a receipt names its election',

@@ -20,7 +20,7 @@ import {
   closingOf,
   type ElectionRecord,
   type ElectionStatus,
-  isVoid,
+  hasEndedWithoutResult,
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -158,7 +158,7 @@ function failureOf(
   record: ElectionRecord,
 ): OfficeError | undefined {
   if (counts) return undefined
-  if (isOnBoard && isVoid({ status }))
+  if (isOnBoard && hasEndedWithoutResult({ status }))
     return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
   if (isSealed)
     return new OfficeError(

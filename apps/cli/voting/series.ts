@@ -1,6 +1,6 @@
 /** `psephos vote SERIES`: lists a voter's ballot papers or motions, and leads through the open ones. */
 import { type Client, invalidText, type OwnPaper } from '../../../client/index.ts'
-import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
@@ -48,7 +48,7 @@ export async function voteInSeries(
 function stateOf({ election, status }: OwnPaper): string {
   const { cancelled } = election
   if (cancelled !== undefined) return `cancelled ("${oneLine(cancelled.reason)}")`
-  if (isVoid(election)) return 'abandoned'
+  if (hasEndedWithoutResult(election)) return 'abandoned'
   if (!status.isOnRoll) return 'your code is not valid for it; ask the registrars'
   if (status.isStruckOff) return 'you voted on paper'
   if (status.isSealed) return 'your ballot stays sealed, because there were too few to count in secret'

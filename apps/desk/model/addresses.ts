@@ -5,9 +5,9 @@
  */
 import {
   type CertifiedGenesis,
-  knownValidators,
+  checkpointOrGenesisValidators,
+  listValidatorPageUrls,
   type TrustRoot,
-  validatorPages,
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
@@ -17,7 +17,7 @@ import type { DeskSettings } from '../store/folder.ts'
 export type StoredAddresses = Pick<DeskSettings, 'peers'> & Partial<Pick<DeskSettings, 'page' | 'followed'>>
 
 function addressesOf(validators: readonly Pick<GenesisValidator, 'addresses'>[]): readonly string[] {
-  return [...genesisPeers({ validators }), ...validatorPages(validators)]
+  return [...genesisPeers({ validators }), ...listValidatorPageUrls(validators)]
 }
 
 export class PeerAddresses {
@@ -32,7 +32,7 @@ export class PeerAddresses {
 
   /** If `peers` is empty, the desk asks the validators of the checkpoint or the genesis file. */
   constructor(trust: TrustRoot, { peers, page = [], followed = [] }: StoredAddresses) {
-    const known = peers.length === 0 ? genesisPeers({ validators: knownValidators(trust) }) : []
+    const known = peers.length === 0 ? genesisPeers({ validators: checkpointOrGenesisValidators(trust) }) : []
     const founders = addressesOf(trust.genesis.validators)
     this.#peers = [...peers, ...known]
     this.#followed = [...followed, ...known.filter((peer) => !founders.includes(peer))]
@@ -64,7 +64,9 @@ export class PeerAddresses {
     this.#followed = followed
     for (const page of formerPages) this.#formerPages.add(page)
 
-    const wanted = this.#peers.some(isWebAddress) ? validatorPages(validators) : genesisPeers(offices.next)
+    const wanted = this.#peers.some(isWebAddress)
+      ? listValidatorPageUrls(validators)
+      : genesisPeers(offices.next)
     const next = [...new Set([...this.#peers.filter((peer) => !formerPeers.includes(peer)), ...wanted])]
     this.#proposed = formerPeers.length > 0 ? next : undefined
     if (formerPeers.length > 0 || wanted.every((peer) => this.#peers.includes(peer))) return false

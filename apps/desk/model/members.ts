@@ -15,9 +15,9 @@ import {
   closingOf,
   type ElectionRecord,
   type ElectionStatus,
+  hasEndedWithoutResult,
   isRoster,
-  isVoid,
-  listOriginals,
+  listOriginalsOfElectionCopy,
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -138,7 +138,7 @@ export function originalsIn(
   { lineage }: Pick<PublishedElection, 'lineage'>,
   copy: ElectionRecord,
 ): readonly ElectionRecord[] {
-  return listOriginals(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
+  return listOriginalsOfElectionCopy(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {
@@ -215,7 +215,7 @@ export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelecti
   const records = papers.map(({ record }) => record)
   // A corrected copy has a roll of its own.
   const firsts = group.members.map(({ corrected, read }) => (corrected[0] ?? read).record)
-  const sharing = firsts.filter((record) => !isVoid(record))
+  const sharing = firsts.filter((record) => !hasEndedWithoutResult(record))
   const ended = firsts.filter(({ roll }) => roll !== undefined)
   return {
     kind: 'papers',

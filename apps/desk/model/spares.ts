@@ -7,7 +7,7 @@ import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
-  isCopy,
+  isCorrectedElectionCopy,
   isVoterChange,
   madeChanges,
   openRequests,
@@ -193,6 +193,9 @@ export async function votersHomeOf(
   record: ElectionRecord,
 ): Promise<string> {
   const { uuid } = record.draft
-  const place = isCopy(record) || isFirstPaper(record) ? (await readPlace(network!, uuid)).value : undefined
+  const place =
+    isCorrectedElectionCopy(record) || isFirstPaper(record)
+      ? (await readPlace(network!, uuid)).value
+      : undefined
   return place?.group.kind === 'papers' ? place.voteId : uuid
 }

@@ -1,6 +1,6 @@
 /** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
 import { isUuid } from '../../../core/election/index.ts'
-import { isCopy, isVoid, statusOf } from '../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { ownCopies, pendingCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
@@ -48,7 +48,9 @@ async function correctionsIn(desk: Desk, election: DeskElection): Promise<readon
 }
 
 async function reissuedIn(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
-  const copies = election.papers ? recordsOf(election).filter((one) => isCopy(one) && !isVoid(one)) : []
+  const copies = election.papers
+    ? recordsOf(election).filter((one) => isCorrectedElectionCopy(one) && !hasEndedWithoutResult(one))
+    : []
   const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
   const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
     progress.needsLetters === true ||

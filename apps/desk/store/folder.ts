@@ -14,8 +14,8 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
-import { checkpointFile, type TrustRoot } from '../../../client/index.ts'
-import { checkpointPath, exists } from '../../../node/home/index.ts'
+import { encodeCheckpointFile, type TrustRoot } from '../../../client/index.ts'
+import { checkpointPath, pathExists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
@@ -77,7 +77,7 @@ export class DeskFolder {
    * Reads the genesis file and checkpoint of the desk's network; undefined until the clerk has chosen one.
    */
   async trust(): Promise<TrustRoot | undefined> {
-    return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
+    return (await pathExists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
   }
 
   /**
@@ -94,7 +94,7 @@ export class DeskFolder {
   saveCheckpoint({ networkId, checkpoint }: TrustRoot): Promise<void> {
     return checkpoint === undefined
       ? rm(checkpointPath(this.path), { force: true })
-      : changeFile(checkpointPath(this.path), async () => checkpointFile(networkId, checkpoint), {
+      : changeFile(checkpointPath(this.path), async () => encodeCheckpointFile(networkId, checkpoint), {
           mode: 0o644,
         })
   }

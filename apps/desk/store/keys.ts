@@ -16,7 +16,7 @@ import {
   normalisePassphrase,
   type OfficeCard,
 } from '../../../node/home/index.ts'
-import { createDirectory } from '../../../node/system/index.ts'
+import { createDirectoryAtomically } from '../../../node/system/index.ts'
 import { ofFile } from '../../office/error.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/signing/keys.ts'
 import type { DeskFolder } from './folder.ts'
@@ -94,7 +94,7 @@ async function inNewDirectory(
   office: DeskOffice,
   fill: (key: string) => Promise<void>,
 ): Promise<void> {
-  await createDirectory(join(path, 'keys', office), 'file-exists', (draft) =>
+  await createDirectoryAtomically(join(path, 'keys', office), 'file-exists', (draft) =>
     fill(join(draft, `${office}.key`)),
   )
 }

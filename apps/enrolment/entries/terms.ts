@@ -11,7 +11,7 @@ import {
   exchangeIn,
   parseAnyElection,
 } from '../../../core/election/internal.ts'
-import { isVoid, preparedElection } from '../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, preparedElection } from '../../../core/ledger/index.ts'
 import type { TokenRule } from '../log-in/token.ts'
 import type { EnrolmentSettings } from '../settings.ts'
 import type { PersonRule } from './people.ts'
@@ -74,7 +74,7 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
     // later.
     const election = preparedElection({ ...record, phase: 'draft' }, ceremony)
     if (election !== undefined) prepared.push(election.json)
-    else if (!isVoid(record)) return undefined
+    else if (!hasEndedWithoutResult(record)) return undefined
   }
   return prepared
 }

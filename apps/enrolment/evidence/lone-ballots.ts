@@ -12,7 +12,7 @@ import * as z from 'zod'
 import type { HandedTicket } from '../../../client/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
@@ -82,7 +82,7 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
  */
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)
-  if (!(await exists(path))) return []
+  if (!(await pathExists(path))) return []
   const read = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
   if (read.success) return read.data
   throw new OfficeError('evidence-invalid', `${path} is damaged; copy it again`)

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { listText, shell, toHex } from '../../../core/base/index.ts'
 import { isUuid, type RollEntry, rollEntries } from '../../../core/election/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../core/election/internal.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { warn } from '../../office/diagnostics/message.ts'
 import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -74,7 +74,7 @@ export async function readLetters(
   for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {
     const { election, directory } = placeOf(option, [...rolls.keys()])
     const register = await registerIn(directory)
-    if (!(await exists(register))) {
+    if (!(await pathExists(register))) {
       if (exchanges.get(election)?.isReserve !== true)
         throw new OfficeError(
           'letters-invalid',
@@ -123,7 +123,7 @@ interface ReserveRegister {
 
 async function reserveRegisterIn(directory: string): Promise<string | undefined> {
   for (const name of ['reserve-register.xlsx', 'reserve-register.csv'])
-    if (await exists(join(directory, name))) return join(directory, name)
+    if (await pathExists(join(directory, name))) return join(directory, name)
   return undefined
 }
 
@@ -236,7 +236,7 @@ function requireNamedReserves(
 async function placesIn(option: string, elections: readonly string[]): Promise<readonly string[]> {
   const found: string[] = []
   for (const uuid of elections)
-    if (await exists(join(option, uuid, 'roll.json'))) found.push(`${uuid}=${join(option, uuid)}`)
+    if (await pathExists(join(option, uuid, 'roll.json'))) found.push(`${uuid}=${join(option, uuid)}`)
   return found.length === 0 ? [option] : found
 }
 

@@ -12,7 +12,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { type Client, type HandedTicket, summariseSubmission } from '../../../client/index.ts'
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
-import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import type { Logger } from '../../../node/system/index.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
@@ -117,7 +117,7 @@ export class BallotSubmitter {
     let ballots = 0
     let waiting: HandedTicket[] = []
     // An abandoned exchange has no board.
-    if (!isVoid(exchange))
+    if (!hasEndedWithoutResult(exchange))
       for await (const ticket of ballotsIn(this.#book, this.#lone, uuid)) {
         ballots++
         if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue

@@ -148,7 +148,7 @@ export class EnrolmentServer {
     if (logInState === undefined)
       throw new RejectedEntryError('not-logged-in', 'it was not begun at this server, or took too long')
     const { returnTo } = logInState
-    const leave = await this.#logIns.enter(host)
+    const leave = await this.#logIns.acquireSlot(host)
     if (leave === undefined) return `${returnTo}#log-in-refused=busy`
     try {
       const token = await provider.token(new URL(query, this.#redirect), logInState)
@@ -278,7 +278,7 @@ export class EnrolmentServer {
     const { check, keys, now } = this.#parts
     const entry = readEntry(body)
     if (!entry.ok) throw RejectedEntryError.of(entry.error)
-    const leave = await this.#entries.enter(host)
+    const leave = await this.#entries.acquireSlot(host)
     if (leave === undefined)
       throw new RejectedEntryError('busy', 'many people are enrolling now; try again in a minute')
     try {

@@ -10,7 +10,7 @@ import { fromJson, present, toHex } from '../../../core/base/index.ts'
 import {
   cancellationOf,
   companionOf,
-  isVoid,
+  hasEndedWithoutResult,
   provisionsOf,
   registrarsOf,
   statusOf,
@@ -49,7 +49,7 @@ export async function readFacts(
   const cancelled = cancellationOf(election.record)
   if (cancelled !== undefined)
     throw new OfficeError('election-cancelled', `election ${uuid} was cancelled: ${cancelled.request.reason}`)
-  if (isVoid(election.record))
+  if (hasEndedWithoutResult(election.record))
     throw new OfficeError(
       'election-abandoned',
       `election ${uuid} ${statusOf(election.record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,

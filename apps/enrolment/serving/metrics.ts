@@ -4,8 +4,8 @@
  * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
-import { type HttpServer, Instruments, startHttpServer } from '../../../node/health/index.ts'
-import { parseHttpListen } from '../../../node/web/index.ts'
+import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/health/index.ts'
+import { parseListenAddress } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'
 import { FAILURE_LOG_MS } from '../limits.ts'
@@ -32,15 +32,15 @@ export async function serveMetrics(listen: string, server: MeteredServer): Promi
   const read = createMetrics(server)
   const contentType = 'text/plain; version=0.0.4; charset=utf-8'
   const answer = async () => ({ status: 200, contentType, body: await read() })
-  return startHttpServer({ address: parseHttpListen(listen)! }, [{ path: '/metrics', answer }]).catch(
-    (error: unknown) => {
-      throw new OfficeError(
-        'address-invalid',
-        `the metrics cannot be served on ${listen}: set another address`,
-        error,
-      )
-    },
-  )
+  return startOperatorHttpServer({ address: parseListenAddress(listen)! }, [
+    { path: '/metrics', answer },
+  ]).catch((error: unknown) => {
+    throw new OfficeError(
+      'address-invalid',
+      `the metrics cannot be served on ${listen}: set another address`,
+      error,
+    )
+  })
 }
 
 /** Returns a function that reads all metrics as text. */

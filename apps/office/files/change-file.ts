@@ -19,8 +19,13 @@ import { open, readdir, unlink } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { sha256Hex } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/index.ts'
-import { moveOver, syncDirectory, TEMPORARY_NAME, writerOf } from '../../../node/system/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
+import {
+  createChunkWriter,
+  renameWithRetries,
+  syncDirectory,
+  TEMPORARY_NAME,
+} from '../../../node/system/index.ts'
 import { OfficeError } from '../error.ts'
 import { CLAIM_LEASE_MS, CLAIM_POLL_MS, FILE_BUSY_MS, MAX_LEASE_DOUBLINGS } from '../limits.ts'
 import { storedChunks } from './encryption.ts'
@@ -59,7 +64,7 @@ export function changeFile(path: string, change: FileChange, options: ChangeOpti
   const { mode = 0o600, waitMs = FILE_BUSY_MS } = options
   // The changes of one process keep their order, and need not poll.
   return inTurn(path, async () => {
-    if (!(await exists(dirname(path)))) {
+    if (!(await pathExists(dirname(path)))) {
       // A change that is refused or needless must leave no empty directory.
       if ((await change()) === undefined) return
       await makePrivateDirectory(dirname(path))
@@ -91,13 +96,13 @@ async function tryChange(
     const content = await change()
     if (content === undefined) return 'done'
 
-    const writer = writerOf(file, failed)
+    const writer = createChunkWriter(file, failed)
     const chunks = typeof content === 'string' || content instanceof Uint8Array ? [content] : content
     for await (const chunk of storedChunks(path, chunks)) await writer.write(chunk)
     await file.sync().catch(failed)
     await file.close()
 
-    const isMoved = await moveOver(claim, path).then(
+    const isMoved = await renameWithRetries(claim, path).then(
       () => true,
       (error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? false : failed(error)),
     )

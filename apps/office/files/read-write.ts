@@ -6,8 +6,8 @@
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
 import { type CodedError, concatAll, type Result, utf8 } from '../../../core/base/index.ts'
-import { asCaller } from '../../../node/home/index.ts'
-import { type PendingFile, writeAtomically, writeDirectly } from '../../../node/system/index.ts'
+import { runAsRootIfPathNamed } from '../../../node/home/index.ts'
+import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../node/system/index.ts'
 import { readTextBytes } from '../encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
 import { assertPlain, type FileChunks, plainBytes, storedChunks } from './encryption.ts'
@@ -29,7 +29,7 @@ async function readStored(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array,
 ): Promise<Uint8Array> {
-  const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
+  const file = await runAsRootIfPathNamed(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
   })
   try {
@@ -139,7 +139,7 @@ export async function replaceFileBy<T>(
 
 /** Fails if the file exists. Commands run this check before they do anything that cannot be undone. */
 export async function requireFree(path: string): Promise<void> {
-  if (await asCaller(path, () => stat(path)).catch(() => undefined)) throw fileExists(path)
+  if (await runAsRootIfPathNamed(path, () => stat(path)).catch(() => undefined)) throw fileExists(path)
 }
 
 export async function writeNewFile(path: string, content: Uint8Array | string, mode: number): Promise<void> {
@@ -148,7 +148,7 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
 
 /** Writes a new file in chunks. Deletes the file if producing or writing a chunk fails. */
 export async function writeNewFileOf(path: string, chunks: FileChunks, mode: number): Promise<void> {
-  await writeDirectly(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
+  await writeNewFileInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
 }
 
 /**

@@ -6,7 +6,7 @@
 
 import { createFormat, type LocaleFormat } from '../../../client/format/index.ts'
 import { calendarTime, isoTime } from '../../../core/base/index.ts'
-import { builtInOffsetAt, zoneData } from '../../../node/system/index.ts'
+import { computeIntlZoneOffset, loadTimeZoneDataOnce } from '../../../node/system/index.ts'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 86_400_000
@@ -26,7 +26,7 @@ export function isTimeZone(name: string): boolean {
 /** Like {@link isTimeZone}, but also accepts names such as `CET` and `Japan`. */
 export function canShowTimesIn(name: string): boolean {
   try {
-    return Number.isFinite(builtInOffsetAt(0, name))
+    return Number.isFinite(computeIntlZoneOffset(0, name))
   } catch {
     return false
   }
@@ -143,7 +143,7 @@ export function isUtc(timeZone: string): boolean {
 }
 
 function offsetAt(ms: number, timeZone: string): number {
-  return isUtc(timeZone) ? 0 : zoneData().offsetAt(calendarTime(ms), timeZone)
+  return isUtc(timeZone) ? 0 : loadTimeZoneDataOnce().offsetAt(calendarTime(ms), timeZone)
 }
 
 /** Writes `UTC+05:45`. */
@@ -155,7 +155,7 @@ function offsetText(ms: number, timeZone: string): string {
 /** Returns the zone itself if `Intl` has its right offset at `ms`, and otherwise a zone with that offset. */
 export function zoneForIntl(ms: number, timeZone: string): string {
   const offset = offsetAt(ms, timeZone)
-  const fits = (zone: string): boolean => builtInOffsetAt(calendarTime(ms), zone) === offset
+  const fits = (zone: string): boolean => computeIntlZoneOffset(calendarTime(ms), zone) === offset
   if (fits(timeZone)) return timeZone
   // Node.js 20 takes no offset as a zone. The names of fixed zones count hours to the west.
   if (offset % HOUR_MS === 0) return `Etc/GMT${offset > 0 ? '-' : '+'}${Math.abs(offset) / HOUR_MS}`

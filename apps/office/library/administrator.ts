@@ -1,7 +1,7 @@
 /** Implements `Administrator` of `psephos/office`. */
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
-import { type ElectionRecord, isVoid, statusOf } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult, statusOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../format/local-time.ts'
 import { planLines } from '../output/text/publication.ts'
@@ -65,13 +65,13 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         earlier: async (plan, session) => {
           const records = await recordsOf(plan, await contextOf(session), session)
           if (records === undefined) return undefined
-          if (records.every(isVoid))
+          if (records.every(hasEndedWithoutResult))
             throw new OfficeError(
               'election-exists',
               `${electionName(records[0]!)} was published before, and is ${statusOf(records[0]!)}. ` +
                 'For a new election, give another "uuid", or another name if the draft has none',
             )
-          for (const record of records.filter(isVoid))
+          for (const record of records.filter(hasEndedWithoutResult))
             session.reporter.warn(`${electionName(record)} was published before, and is ${statusOf(record)}`)
           return { outcome: await keep(plan, session) }
         },

@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import {
   type ElectionRecord,
-  isCopy,
-  isVoid,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
   madeChanges,
   provisionsOf,
   revocationOf,
 } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/index.ts'
+import { pathExists } from '../../../node/home/index.ts'
 import { moveDurably } from '../../../node/system/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { isFailure, OfficeError, usageError } from '../error.ts'
@@ -68,7 +68,7 @@ export async function earlierCodes(
 ): Promise<readonly string[] | undefined> {
   const path = join(out, 'credentials.csv')
   const needsLetters = provisionsOf(records[0]!).returnCodes
-  if (needsLetters || records.every(isVoid) || !(await exists(path))) return undefined
+  if (needsLetters || records.every(hasEndedWithoutResult) || !(await pathExists(path))) return undefined
   const taken = (why: string, cause?: unknown): OfficeError =>
     new OfficeError('file-exists', `${path} is kept, so name another "out" for new codes: ${why}`, cause)
   try {
@@ -109,7 +109,7 @@ export function requireUnrevoked(
 async function isOutdated(id: string, out: string, records: readonly ElectionRecord[]): Promise<boolean> {
   for (const record of records) {
     const { uuid } = record.draft
-    if (record.roll === undefined || (uuid !== id && isCopy(record))) continue
+    if (record.roll === undefined || (uuid !== id && isCorrectedElectionCopy(record))) continue
     const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
     if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
   }

@@ -3,7 +3,13 @@ import { join } from 'node:path'
 import * as z from 'zod'
 import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import { type ElectionRecord, isCopy, isVoid, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
+  provisionsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import { warn } from '../diagnostics/message.ts'
 import { usageError } from '../error.ts'
 import { electionName } from '../plans/changes/requests.ts'
@@ -86,12 +92,13 @@ async function obstacleToCodes(
   record: ElectionRecord,
 ): Promise<string | undefined> {
   const { uuid, questions } = record.draft
-  const papers = kind === 'election' && !isCopy(record) && (await fetchPapersAround(client, record))
+  const papers =
+    kind === 'election' && !isCorrectedElectionCopy(record) && (await fetchPapersAround(client, record))
   if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
   if (kind === 'poll') return 'is one electorate of this poll; make the codes for the uuid of each'
-  if (isVoid(record)) return `is ${statusOf(record)}; it needs a new draft`
+  if (hasEndedWithoutResult(record)) return `is ${statusOf(record)}; it needs a new draft`
   if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
-  if (isCopy(record)) return 'is a corrected copy; use psephos credentials copy'
+  if (isCorrectedElectionCopy(record)) return 'is a corrected copy; use psephos credentials copy'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
   const hasExchanges =

@@ -5,24 +5,24 @@ import {
   type Client,
   type ClientDependencies,
   type ClientOptions,
+  checkpointOrGenesisValidators,
   connect,
   createClientTransport,
-  knownValidators,
+  interleaveValidatorAddresses,
   type TrustRoot,
-  validatorAddresses,
   wrapReader,
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import { withoutWebSockets } from '../../../network/multiaddrs.ts'
+import { preferNonWebSocketAddresses } from '../../../network/multiaddrs.ts'
 import {
-  asCaller,
-  foundingTrust,
   loadCheckpoint,
   loadTrustRoot,
   OTHER_LINE_ENDS,
+  parseGenesisOrThrow,
   readHome,
-  requireGenesis,
+  runAsRootIfPathNamed,
+  toGenesisTrustRoot,
 } from '../../../node/home/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
@@ -54,15 +54,15 @@ export async function trustOf({ home, genesis, checkpoint }: ConnectionOptions):
  * Reads a genesis file with this checkpoint, or else with the `checkpoint.json` beside it if there is one.
  */
 export async function readTrust(path: string, checkpoint?: string): Promise<TrustRoot> {
-  const trust = requireGenesis(await readInput(path, GENESIS_BYTES_MAX), path)
-  return asCaller(path, () => withCheckpoint(trust, dirname(path), checkpoint))
+  const trust = parseGenesisOrThrow(await readInput(path, GENESIS_BYTES_MAX), path)
+  return runAsRootIfPathNamed(path, () => withCheckpoint(trust, dirname(path), checkpoint))
 }
 
 async function withCheckpoint(root: TrustRoot, directory: string, named?: string): Promise<TrustRoot> {
-  const trust = foundingTrust(root)
+  const trust = toGenesisTrustRoot(root)
   return named === undefined
     ? loadTrustRoot(directory, trust)
-    : { ...trust, checkpoint: await asCaller(named, () => loadCheckpoint(named, trust)) }
+    : { ...trust, checkpoint: await runAsRootIfPathNamed(named, () => loadCheckpoint(named, trust)) }
 }
 
 type MoreOptions = Partial<
@@ -118,10 +118,12 @@ export function genesisPeers({
 }: {
   readonly validators: readonly Pick<GenesisValidator, 'addresses'>[]
 }): readonly string[] {
-  return validatorAddresses(validators.map(({ addresses }) => ({ addresses: withoutWebSockets(addresses) })))
+  return interleaveValidatorAddresses(
+    validators.map(({ addresses }) => ({ addresses: preferNonWebSocketAddresses(addresses) })),
+  )
 }
 
 /** Like {@link genesisPeers}, for the validators of the checkpoint, or else the founders. */
 export function knownPeers(trust: TrustRoot): readonly string[] {
-  return genesisPeers({ validators: knownValidators(trust) })
+  return genesisPeers({ validators: checkpointOrGenesisValidators(trust) })
 }

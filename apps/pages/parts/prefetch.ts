@@ -5,11 +5,16 @@
  */
 
 import { OWN_HOST, type SiteSettings } from '../../../client/site.ts'
-import { type Fetch, post, requestPath, webAddress } from '../../../network/http-requests.ts'
+import {
+  buildPostOptions,
+  buildProtocolPathFromTag,
+  type Fetch,
+  normaliseWebAddress,
+} from '../../../network/http-requests.ts'
 
 /** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
-/** The request body that asks for the current elections: `selectionOffsetOf(0)` in SSZ. */
+/** The request body that asks for the current elections: `computeElectionListingOffset(0)` in SSZ. */
 const CURRENT_ELECTIONS = Uint8Array.of(0, 0, 0, 0, 2, 0, 0, 0)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
@@ -31,18 +36,21 @@ export function prefetchElection(
 ): Fetch {
   const asked = new Map<string, Asked>()
   const question = election === undefined ? CURRENT_ELECTIONS : new TextEncoder().encode(election)
-  const path = requestPath(network.slice(0, 16), election === undefined ? 'elections' : 'election')
+  const path = buildProtocolPathFromTag(
+    network.slice(0, 16),
+    election === undefined ? 'elections' : 'election',
+  )
   for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
-    const url = `${webAddress(new URL(host, base).href)}${path}`
+    const url = `${normaliseWebAddress(new URL(host, base).href)}${path}`
     const asking = new AbortController()
-    const answer = send(url, { ...post(question), signal: asking.signal })
+    const answer = send(url, { ...buildPostOptions(question), signal: asking.signal })
     answer.catch(() => undefined)
     asked.set(url, { question, answer, asking })
   }
   return async (url, request) => {
     const found = asked.get(url)
     // `String` turns bytes into comma-separated numbers, which is enough to compare them.
-    if (found === undefined || String(request.body) !== String(post(found.question).body))
+    if (found === undefined || String(request.body) !== String(buildPostOptions(found.question).body))
       return send(url, request)
     // Use each early response only once, because its body cannot be read twice.
     asked.delete(url)

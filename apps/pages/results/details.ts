@@ -19,8 +19,8 @@ import {
   type ElectionRecord,
   hasCountBegun,
   openingOf,
+  registrarSeatOf,
   registrarsOf,
-  seatOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
@@ -135,7 +135,7 @@ function committee(
   const holders = registrarsOf(record)
   const names = registrarNames(holders, genesis)
   // A registrar who has signed the roll keeps its row after it has got a successor.
-  const former = signers.filter((signer) => seatOf(record, signer) < 0)
+  const former = signers.filter((signer) => registrarSeatOf(record, signer) < 0)
   const rows = [...holders, ...former].map((key) => {
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
     return [

@@ -19,7 +19,7 @@ import type { SiteSettings } from '../../../client/site.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { createPageTransport } from '../../../network/browser.ts'
-import { openSharedDatabase } from '../../../storage/browser.ts'
+import { openSharedIndexedDatabase } from '../../../storage/browser.ts'
 import type { PageLetterhead } from '../parts/frame.ts'
 import { letterheadOf } from '../parts/letterhead.ts'
 import { clientOptions } from '../parts/load-site.ts'
@@ -46,14 +46,16 @@ export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> 
     throw new PsephosError('wrong-network', `the genesis file is that of network ${toHex(networkId)}`)
   const founding = { genesis: genesis.value, networkId }
   const trust = { ...founding, checkpoint: checkpoint && orThrow(parseCheckpoint(checkpoint, founding)) }
-  const open = (openDatabase?: () => ReturnType<typeof openSharedDatabase>): Promise<ClientConnection> =>
+  const open = (
+    openDatabase?: () => ReturnType<typeof openSharedIndexedDatabase>,
+  ): Promise<ClientConnection> =>
     connect(
       { trust, peers },
       { createTransport: createPageTransport, openDatabase, wallClock: () => Date.now() },
     )
   // Some browsers block storage in private windows. The client then cannot save the block headers that it has
   // verified, so it starts from the checkpoint on each visit.
-  const { reader } = await open(() => openSharedDatabase(store)).catch(() => open())
+  const { reader } = await open(() => openSharedIndexedDatabase(store)).catch(() => open())
   const client = wrapReader(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)

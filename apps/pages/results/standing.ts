@@ -30,15 +30,15 @@ import {
   awaitedPlaces,
   awaitsValidators,
   closingOf,
-  countDeadlineOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
   hasResult,
+  isDecryptingOrTallied,
   isDraft,
   isRoster,
-  isSorted,
   isUpcoming,
-  isVoid,
-  lacksTotals,
+  lacksRequiredPaperTotals,
+  latestCountStartOf,
   missingDecryptions,
   openingOf,
   placeOfOwner,
@@ -57,7 +57,7 @@ export function votesIn(group: ElectionGroup): readonly GroupMember[] {
 /** Returns the members whose ballots can count, or all if there is none. */
 function liveIn(group: ElectionGroup): readonly GroupMember[] {
   const votes = votesIn(group)
-  const live = votes.filter(({ read }) => !isVoid(read.record))
+  const live = votes.filter(({ read }) => !hasEndedWithoutResult(read.record))
   return live.length > 0 ? live : votes
 }
 
@@ -68,11 +68,13 @@ export function listStates({ texts, plans }: ObserverLocale, group: ElectionGrou
   if (first === undefined) return states
 
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
-  const isOver = first.roll !== undefined && isVoid(first)
+  const isOver = first.roll !== undefined && hasEndedWithoutResult(first)
   if (group.kind === 'meeting')
     return isOver ? [texts.hall.over, ...states] : states.length > 0 ? states : [texts.hall.none]
   if (isRoster(first) && first.roll !== undefined) return [isOver ? texts.hall.over : texts.series.roster]
-  return exchangeIn(first.draft.questions) === undefined || isVoid(first) ? states : [texts.exchange]
+  return exchangeIn(first.draft.questions) === undefined || hasEndedWithoutResult(first)
+    ? states
+    : [texts.exchange]
 }
 
 /** Says the date that matters: the closing while people vote, else the next opening, else the end. */
@@ -80,7 +82,7 @@ export function dateLines(locale: ObserverLocale, group: ElectionGroup): readonl
   const { texts, format, plans } = locale
   const members = liveIn(group).filter(
     ({ read: { record } }) =>
-      !isVoid(record) && !isRoster(record) && exchangeIn(record.draft.questions) === undefined,
+      !hasEndedWithoutResult(record) && !isRoster(record) && exchangeIn(record.draft.questions) === undefined,
   )
   const at = (ms: number): { readonly time: string } => ({ time: format.timeWithZone(ms) })
 
@@ -126,7 +128,7 @@ export function noteLines(
       (line) => !waits.includes(line) && line !== plans.changes.provisions.opensByHand,
     )
     // A motion is meant to close by hand, so only its own page describes that as a change.
-    const isRoutine = group.kind === 'meeting' && !isVoid(record)
+    const isRoutine = group.kind === 'meeting' && !hasEndedWithoutResult(record)
     const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
     return [
       joinSentences(reasonsToWait(locale, group, record)),
@@ -148,7 +150,7 @@ function reasonsToWait(
   const awaits = record.ending?.awaits
   if (awaits === 'others' && group.kind !== 'election') return []
 
-  const deadline = countDeadlineOf(record)
+  const deadline = latestCountStartOf(record)
   if (
     group.kind === 'papers' &&
     awaits === 'ballots' &&
@@ -246,7 +248,7 @@ function awaitedSteps(
     ])
     if (!lines.includes(line)) lines.push(line)
   }
-  if (isSorted(record) && lacksTotals(record))
+  if (isDecryptingOrTallied(record) && lacksRequiredPaperTotals(record))
     lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
   return lines
 }

@@ -1,7 +1,7 @@
 /** Draws the turnout of an election or a poll. */
 import { hasTurnout } from '../../../client/changes/index.ts'
 import { type ElectionFigures, summariseTurnout, turnoutOf } from '../../../client/index.ts'
-import { type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
@@ -14,7 +14,7 @@ export function drawTurnoutBar(
   { texts, format }: ObserverLocale,
   records: readonly ElectionRecord[],
 ): readonly HTMLElement[] {
-  const live = records.filter((record) => hasTurnout(record) || !isVoid(record))
+  const live = records.filter((record) => hasTurnout(record) || !hasEndedWithoutResult(record))
   if (live.length === 0 || live.some(({ roll }) => roll === undefined)) return []
 
   const summaries = live.map(summariseTurnout)

@@ -5,7 +5,7 @@
 
 import { joinSentences } from '../../../client/format/index.ts'
 import type { Election } from '../../../client/pages.ts'
-import { isBeforeClosing, isVoid } from '../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, isBeforeClosing } from '../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notices.ts'
 import { type ElementChild, element, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
@@ -22,7 +22,7 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
     wording: () => wordingOf(session.election, texts()),
     changes: (election) => {
       const { correction, moved, closesAt, series } = election
-      if (isVoid(election) || series?.kind === 'meeting') return []
+      if (hasEndedWithoutResult(election) || series?.kind === 'meeting') return []
       const earliest = earlyClosing(election)
       return [
         correction && paragraph(texts().corrected),
@@ -54,7 +54,7 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
             (heldUntil !== undefined && paragraph(texts().held({ time: session.time(heldUntil) }))),
           paragraph(texts().mayReopen),
         ]
-      if (!awaitsOpening || isVoid(election)) return undefined
+      if (!awaitsOpening || hasEndedWithoutResult(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]
     },
     withdrawals: (index, chosen): ElementChild => {

@@ -1,6 +1,6 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
-import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/record/status.ts'
+import { isBeforeCount, isOpenOrAwaitingCount, takesBallots } from '../../../core/ledger/record/status.ts'
 import { codeOf } from '../parts/errors.ts'
 import { laterPart } from '../parts/load-site.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
@@ -93,7 +93,7 @@ export async function onlyElection(session: VoterSession, voter: VotersClient): 
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
   const exchanged = new Set(listed.filter(takesBallots).flatMap(({ exchangeFor }) => exchangeFor ?? []))
   // An election whose count waits stays on the list, because its voters must learn whether it reopens.
-  const open = all.filter((one) => isUnderWay(one) || exchanged.has(one.uuid))
+  const open = all.filter((one) => isOpenOrAwaitingCount(one) || exchanged.has(one.uuid))
   // A meeting that waits for its next motion has no open election.
   const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)
   const current = open.length > 0 ? [...open, ...waiting] : ready

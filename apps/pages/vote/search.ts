@@ -3,7 +3,7 @@
  * different election than the one they voted in.
  */
 import type { ListedElection } from '../../../client/pages.ts'
-import { hasCountBegun, isUnderWay } from '../../../core/ledger/record/status.ts'
+import { hasCountBegun, isOpenOrAwaitingCount } from '../../../core/ledger/record/status.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
@@ -13,7 +13,7 @@ const LISTED_NEWEST = 2 * SEARCHED_MAX
 
 /** Whether an election can have ballots. A listed one has `cancelledAt` only if it had a roll. */
 function mayHaveBallots(election: ListedElection): boolean {
-  return isUnderWay(election) || hasCountBegun(election) || election.cancelledAt !== undefined
+  return isOpenOrAwaitingCount(election) || hasCountBegun(election) || election.cancelledAt !== undefined
 }
 
 /**

@@ -9,22 +9,22 @@ import {
   verifyReplacement,
 } from '../../election/index.ts'
 import { MAX_BALLOTS } from '../limits.ts'
-import { withBallotCiphertexts } from '../mixing/mixnet.ts'
+import { storeCiphertextsToMix } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import { hasBit } from '../state/bit-set.ts'
 import {
-  asLoaded,
-  boardPosition,
   type ElectionState,
-  findCountingBallot,
+  findBallotPositionOnBoard,
+  findIdOfBallotThatCounts,
   isStruckOff,
-  withBallots,
-  withRecord,
+  requireLoadedElection,
+  withBallotsAppendedToBoard,
+  withElectionRecordFields,
 } from '../state/election-state.ts'
-import { boardEntries, boardKey } from '../state/image.ts'
+import { boardEntries, encodeBoardDbKey } from '../state/image.ts'
 import { withRecentBallots } from '../state/recent-ballots.ts'
-import { findBallotRollIndex, weightAt } from '../state/roll.ts'
+import { findBallotRollIndex, voterWeightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
 import type {
   ApplyContext,
@@ -36,7 +36,7 @@ import type {
   StateContext,
 } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { checkFurtherBallot, periodOf } from './further-ballot.ts'
+import { ballotRatePeriodAt, checkFurtherBallot } from './further-ballot.ts'
 
 export const BALLOT: KindRules<'ballot'> = {
   since: 1,
@@ -45,7 +45,7 @@ export const BALLOT: KindRules<'ballot'> = {
     refuse('not-open', `the election is in phase ${phase}: ballots are taken while it is open`),
   check: checkBallot,
   proofs: { verify: verifyBallot, isLasting: true },
-  apply: castBallot,
+  apply: addBallotToBlock,
   withdraws: findReplacedBallot,
   cost: 'none',
 }
@@ -78,7 +78,7 @@ function checkBallot(
   // has voted before.
   if (hasBit(election.voted, rollIndex)) {
     const id = ballotId(ballot)
-    if (boardPosition(election, id) !== undefined)
+    if (findBallotPositionOnBoard(election, id) !== undefined)
       return refuse('ballot-exists', `the ballot ${tracker(id)} has been on the board before`)
     const further = checkFurtherBallot(election, rollIndex, replacement, at)
     if (!further.ok) return further
@@ -96,7 +96,7 @@ function checkBoardRoom(ballots: number): Checked {
 
 function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
   const entry = find(ballot.uuid)
-  const election = entry && asLoaded(entry).election
+  const election = entry && requireLoadedElection(entry).election
   if (election === undefined) return refuse('not-open', 'the election has no key yet')
 
   const proved = verifyAnyBallots(election, [ballot])[0]!
@@ -104,11 +104,11 @@ function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }
   if (verified.ok) return ok(undefined)
 
   const { code, detail, place } = verified.error
-  return refuse('ballot-invalid', `${code}: ${detail}${formatLocation(place)}`)
+  return refuse('ballot-invalid', `${code}: ${detail}${formatBallotLocation(place)}`)
 }
 
 /** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
-export function formatLocation({ question, choice, proof }: Place): string {
+export function formatBallotLocation({ question, choice, proof }: Place): string {
   const words = [
     question === undefined ? '' : `question ${question + 1}`,
     choice === undefined ? '' : `choice ${choice + 1}`,
@@ -121,7 +121,7 @@ export function formatLocation({ question, choice, proof }: Place): string {
  * Adds a ballot to the block's ballots. Checks the limits again, because `election` does not know the block's
  * earlier ballots.
  */
-function castBallot(
+function addBallotToBlock(
   election: ElectionState,
   { ballot, replacement }: TransactionOf<'ballot'>,
   block: ApplyContext,
@@ -153,10 +153,10 @@ function findReplacedBallot(
   { ballot }: TransactionOf<'ballot'>,
 ): readonly Uint8Array[] {
   const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
-  const id = rollIndex === undefined ? undefined : findCountingBallot(election, rollIndex)
+  const id = rollIndex === undefined ? undefined : findIdOfBallotThatCounts(election, rollIndex)
   // A ballot that is already on the board will be refused, so it needs nothing loaded. Without this check,
   // a proposer could make validators read many ballots from disk needlessly.
-  return id === undefined || boardPosition(election, ballotId(ballot)) !== undefined ? [] : [id]
+  return id === undefined || findBallotPositionOnBoard(election, ballotId(ballot)) !== undefined ? [] : [id]
 }
 
 /**
@@ -182,14 +182,14 @@ export function applyBallots(
 
   const { time } = moment
   const recentCounts = applies('replacements', record) ? undefined : counts
-  const since = periodOf(record, time).from
+  const since = ballotRatePeriodAt(record, time).from
   const recent = withRecentBallots(election.recent, recentCounts, election.ballots.length, { time, since })
-  const next = withBallotCiphertexts(copyWith(election, { recent }), lastBallots, log)
+  const next = storeCiphertextsToMix(copyWith(election, { recent }), lastBallots, log)
 
   let { voted, votedWeight } = record
   for (const [rollIndex, { ballot, accelerator }] of lastBallots) {
-    const weight = record.roll?.isWeighted === false ? 1n : weightAt(roll, rollIndex)
-    const replaced = findCountingBallot(election, rollIndex)
+    const weight = record.roll?.isWeighted === false ? 1n : voterWeightAt(roll, rollIndex)
+    const replaced = findIdOfBallotThatCounts(election, rollIndex)
     if (replaced === undefined) {
       voted += 1
       votedWeight += weight
@@ -202,6 +202,10 @@ export function applyBallots(
     record.board,
     ballots.map(({ id }) => id),
   )
-  log.put(boardKey(election.index, election.ballots.length), boardEntries(ids, rollIndexes))
-  return withRecord(withBallots(next, ids, rollIndexes), { board, voted, votedWeight })
+  log.put(encodeBoardDbKey(election.index, election.ballots.length), boardEntries(ids, rollIndexes))
+  return withElectionRecordFields(withBallotsAppendedToBoard(next, ids, rollIndexes), {
+    board,
+    voted,
+    votedWeight,
+  })
 }

@@ -20,9 +20,13 @@ import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../elec
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
-import { boardPosition, type ElectionState, findCountingBallot } from '../state/election-state.ts'
-import { countFurtherBallots } from '../state/further-ballots.ts'
-import { countRecentBallots, isInPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
+import {
+  type ElectionState,
+  findBallotPositionOnBoard,
+  findIdOfBallotThatCounts,
+} from '../state/election-state.ts'
+import { countRevotesOfVoter } from '../state/further-ballots.ts'
+import { countVoterBallotsThisMinute, isBallotInCurrentPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
 import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -48,15 +52,15 @@ export function checkFurtherBallot(
   const furtherTotal = election.further.total + (cast?.further ?? 0)
   if (!applies('replacements', election.record)) {
     const room = applies('auditableBoards', at)
-      ? checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election))
+      ? checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election))
       : PASSED
     return room.ok
-      ? checkMinuteLimit(ballotsInBlock + countRecentBallots(election.recent, rollIndex, at.time))
+      ? checkMinuteLimit(ballotsInBlock + countVoterBallotsThisMinute(election.recent, rollIndex, at.time))
       : room
   }
 
   if (ballotsInBlock > 0) return refuse('other-ballot', 'the block has another ballot of this credential')
-  const counting = findCountingBallot(election, rollIndex)
+  const counting = findIdOfBallotThatCounts(election, rollIndex)
   assert(counting !== undefined, 'a voter with a further ballot has a ballot that counts')
   if (replacement === undefined || !equalBytes(replacement.replaced, counting))
     return refuse(
@@ -65,10 +69,10 @@ export function checkFurtherBallot(
         'replace it, vote again; if that fails, reload the page or install a newer psephos',
     )
 
-  if (1 + countFurtherBallots(election.further, rollIndex) < FREE_BALLOTS)
-    return checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election))
-  const room = checkFurtherRoom(furtherTotal, maxFurtherBallotsOf(election) / 2)
-  return room.ok ? checkSlowPeriod(election, counting, at.time) : room
+  if (1 + countRevotesOfVoter(election.further, rollIndex) < FREE_BALLOTS)
+    return checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election))
+  const room = checkRoomForFurtherBallot(furtherTotal, maxFurtherBallotsOf(election) / 2)
+  return room.ok ? checkOneBallotPerPeriod(election, counting, at.time) : room
 }
 
 /** Returns how many further ballots fit. The roll includes its spares, so no first ballot lacks room. */
@@ -76,7 +80,7 @@ function maxFurtherBallotsOf({ roll }: ElectionState): number {
   return MAX_ARCHIVE_BALLOTS - (roll?.voters ?? 0)
 }
 
-function checkFurtherRoom(furtherTotal: number, room: number): Checked {
+function checkRoomForFurtherBallot(furtherTotal: number, room: number): Checked {
   return furtherTotal < room
     ? PASSED
     : refuse(
@@ -93,11 +97,11 @@ function checkMinuteLimit(recent: number): Checked {
   )
 }
 
-function checkSlowPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
-  const { from, to } = periodOf(election.record, time)
-  const position = boardPosition(election, counting)
+function checkOneBallotPerPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
+  const { from, to } = ballotRatePeriodAt(election.record, time)
+  const position = findBallotPositionOnBoard(election, counting)
   assert(position !== undefined, 'a ballot that counts is on the board')
-  if (!isInPeriod(election.recent, position, from)) return PASSED
+  if (!isBallotInCurrentPeriod(election.recent, position, from)) return PASSED
 
   const next = to < closingOf(election.record) ? `from ${isoTime(to)} on` : 'only if the closing is moved'
   return refuse(
@@ -111,7 +115,7 @@ function checkSlowPeriod(election: ElectionState, counting: Uint8Array, time: nu
  * closing, so that a thief or coercer cannot have the last word ten minutes early. In older elections, all
  * last a minute.
  */
-export function periodOf(
+export function ballotRatePeriodAt(
   record: ElectionRecord,
   time: number,
 ): { readonly from: number; readonly to: number } {

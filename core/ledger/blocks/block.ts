@@ -38,7 +38,7 @@ interface BlockCodecs {
   readonly blocks: ssz.SszCodec<Block>
 }
 
-function createCodecs(header: ssz.SszSchema<BlockHeader>): BlockCodecs {
+function createBlockCodecs(header: ssz.SszSchema<BlockHeader>): BlockCodecs {
   const transactions = ssz.listOf(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), limits.MAX_BLOCK_TRANSACTIONS)
   return {
     headers: ssz.codecOf(header, VERSIONED_HEADER_BYTES),
@@ -46,10 +46,10 @@ function createCodecs(header: ssz.SszSchema<BlockHeader>): BlockCodecs {
   }
 }
 
-const UNVERSIONED: BlockCodecs = createCodecs(
+const UNVERSIONED: BlockCodecs = createBlockCodecs(
   ssz.container<Omit<BlockHeader, 'version'>>(FIELDS) as ssz.SszSchema<BlockHeader>,
 )
-const VERSIONED: BlockCodecs = createCodecs(
+const VERSIONED: BlockCodecs = createBlockCodecs(
   ssz.converted(
     ssz.container<Required<BlockHeader>>({ ...FIELDS, version: ssz.UINT16 }),
     (header) => header as Required<BlockHeader>,
@@ -60,7 +60,7 @@ const VERSIONED: BlockCodecs = createCodecs(
   ),
 )
 
-function codecsFor({ version }: BlockHeader): BlockCodecs {
+function selectBlockCodecs({ version }: BlockHeader): BlockCodecs {
   assert(version === undefined || version > 1, 'a header of version 1 does not say so')
   return version === undefined ? UNVERSIONED : VERSIONED
 }
@@ -69,15 +69,17 @@ function isVersionedBlock(bytes: Uint8Array): boolean {
   return bytes[VERSIONED_HEADER_BYTES] === VERSIONED_OFFSET
 }
 
-export const encodeBlock: ssz.SszEncode<Block> = (block) => codecsFor(block.header).blocks.encode(block)
+export const encodeBlock: ssz.SszEncode<Block> = (block) =>
+  selectBlockCodecs(block.header).blocks.encode(block)
 export const decodeBlock: ssz.SszDecode<Block> = (bytes) =>
   (isVersionedBlock(bytes) ? VERSIONED : UNVERSIONED).blocks.decode(bytes)
-export const encodeHeader: ssz.SszEncode<BlockHeader> = (header) => codecsFor(header).headers.encode(header)
+export const encodeHeader: ssz.SszEncode<BlockHeader> = (header) =>
+  selectBlockCodecs(header).headers.encode(header)
 export const decodeHeader: ssz.SszDecode<BlockHeader> = (bytes) =>
   (bytes.length === VERSIONED_HEADER_BYTES ? VERSIONED : UNVERSIONED).headers.decode(bytes)
 
 export function blockId(header: BlockHeader): Uint8Array {
-  return codecsFor(header).headers.root(header)
+  return selectBlockCodecs(header).headers.root(header)
 }
 
 export function decodeHeaderOf(block: Uint8Array): Result<BlockHeader, CodedError<'malformed'>> {

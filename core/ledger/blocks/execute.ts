@@ -16,8 +16,8 @@ import {
 } from '../../base/index.ts'
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
-import { upgradeSafeguards } from '../drafts/safeguards.ts'
-import { beginGovernance } from '../governance/governance.ts'
+import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
+import { updateGovernanceAtBlockStart } from '../governance/governance.ts'
 import { checkInContext, verifyInContext } from '../kinds/check.ts'
 import { dependsOnState, electionUuidOf, rulesOfKind } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
@@ -25,41 +25,41 @@ import { encodeRecord } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
 import { turnoutCodec, turnoutOf, withTurnout } from '../record/turnout.ts'
 import {
-  asLive,
-  asLoaded,
   type ElectionEntry,
   type FindElection,
-  hasLists,
+  hasElectionListsLoaded,
+  requireLiveElection,
+  requireLoadedElection,
   type TallyChanges,
   updateRoots,
 } from '../state/election-state.ts'
 import {
   type ChangeLog,
-  ceremonyKey,
   createChangeLog,
+  encodeCeremonyDbKey,
+  encodeElectionRecordDbKey,
+  encodeHeadDbKey,
+  encodeTurnoutDbKey,
   headCodec,
-  headKey,
-  recordKey,
-  turnoutKey,
 } from '../state/image.ts'
 import {
   createElectionFinder,
-  findEntry,
-  nextRules,
+  findElectionEntry,
+  nextBlockRulesOf,
   type State,
   stateRoot,
   withElections,
-  withKeysAt,
+  withOfficerKeyRootsAt,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import { type ApplyContext, isRecordKind } from '../transactions/kind.ts'
+import { type ApplyContext, isRecordOnlyTransactionKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
-import { hashLists } from '../trees/list-tree.ts'
+import { computeMerkleListRoots } from '../trees/list-tree.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
 import { checkArrangement } from './capacity.ts'
-import { advanceTime, computeMoment } from './clock.ts'
+import { advanceElectionsToBlockTime, computeNextBlockTiming } from './clock.ts'
 import { decodeTransactions, type WholeBlock } from './whole-block.ts'
 
 export interface Execution {
@@ -79,17 +79,17 @@ export interface BlockWorkspace extends ApplyContext {
 }
 
 /** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
-export function openWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
+export function openBlockWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
   const log = createChangeLog()
-  const moment = computeMoment(state, time)
+  const moment = computeNextBlockTiming(state, time)
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
-  const governed = withKeysAt(beginGovernance(state, log), state.head.height + 2)
-  const touched: BlockWorkspace['touched'] = advanceTime(state, moment, log)
+  const governed = withOfficerKeyRootsAt(updateGovernanceAtBlockStart(state, log), state.head.height + 2)
+  const touched: BlockWorkspace['touched'] = advanceElectionsToBlockTime(state, moment, log)
 
   const workspace: BlockWorkspace = {
     state: governed,
-    versionRules: nextRules(state),
+    versionRules: nextBlockRulesOf(state),
     time,
     moment,
     inputs,
@@ -98,11 +98,11 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
     cast: new Map(),
     counted: new Map(),
     find: (uuid) => {
-      const election = findEntry(workspace.state, uuid)
+      const election = findElectionEntry(workspace.state, uuid)
       return election && (touched.get(election.index) ?? election)
     },
     touch: (election) => void touched.set(election.index, election),
-    tallyOf: (election) => collectTallyChanges(workspace, election),
+    tallyOf: (election) => createTallyChangeCollector(workspace, election),
   }
   return workspace
 }
@@ -131,17 +131,20 @@ function applyTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked 
 
   const election = workspace.find(electionUuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
-  const current = upgradeSafeguards(election, workspace)
-  const applied = isRecordKind(kind)
+  const current = addSafeguardsIfMissing(election, workspace)
+  const applied = isRecordOnlyTransactionKind(kind)
     ? kind.apply(current, transaction, workspace, decoded)
-    : kind.apply(asLive(current), transaction, workspace, decoded)
+    : kind.apply(requireLiveElection(current), transaction, workspace, decoded)
   if (!applied.ok) return applied
 
   workspace.touch(applied.value)
   return ok(undefined)
 }
 
-function collectTallyChanges({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry): TallyChanges {
+function createTallyChangeCollector(
+  { inputs, counted }: BlockWorkspace,
+  { index }: ElectionEntry,
+): TallyChanges {
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
 
@@ -162,52 +165,54 @@ function collectTallyChanges({ inputs, counted }: BlockWorkspace, { index }: Ele
  * Applies the block's pending ballots and tally changes, and returns the state with the updated records. The
  * state's head is still the parent block.
  */
-export function closeWorkspace(workspace: BlockWorkspace): State {
+export function closeBlockWorkspace(workspace: BlockWorkspace): State {
   const { state, touched, cast, counted, log } = workspace
   const changed = [...touched.values()]
     .sort((a, b) => a.index - b.index)
     .map((election) => {
       const ballots = cast.get(election.index)
       const withNewBallots =
-        ballots === undefined ? election : applyBallots(asLoaded(election), ballots, workspace)
+        ballots === undefined ? election : applyBallots(requireLoadedElection(election), ballots, workspace)
       return applyTallyChanges(withNewBallots, counted.get(election.index) ?? [])
     })
 
-  const loaded = changed.filter(hasLists)
-  hashLists(loaded.map(({ ballots }) => ballots))
-  hashLists(loaded.map(({ counting }) => counting))
-  hashLists(loaded.filter(({ record }) => record.mixing).map(({ numbersHashes }) => numbersHashes))
+  const loaded = changed.filter(hasElectionListsLoaded)
+  computeMerkleListRoots(loaded.map(({ ballots }) => ballots))
+  computeMerkleListRoots(loaded.map(({ counting }) => counting))
+  computeMerkleListRoots(
+    loaded.filter(({ record }) => record.mixing).map(({ numbersHashes }) => numbersHashes),
+  )
   const updated = changed.map(updateRoots)
 
   for (const election of updated)
-    saveElection(elementAt(state.inside.elections, election.index), election, log)
+    writeElectionToChangeLog(elementAt(state.inside.elections, election.index), election, log)
   return withElections(state, updated)
 }
 
 /** Stores the new version of an election. If only its turnout has changed, it stores only that. */
-function saveElection(
+function writeElectionToChangeLog(
   before: ElectionEntry,
   { index, record, ceremony }: ElectionEntry,
   log: ChangeLog,
 ): void {
-  if (ceremony !== before.ceremony) log.put(ceremonyKey(index), encodeCeremony(ceremony))
+  if (ceremony !== before.ceremony) log.put(encodeCeremonyDbKey(index), encodeCeremony(ceremony))
 
   const wasOpen = before.record.phase === 'open'
   const turnout = wasOpen && record.ballots > before.record.ballots ? turnoutOf(record) : undefined
   if (turnout !== undefined && isSameValue(withTurnout(before.record, turnout), record)) {
-    log.put(turnoutKey(index), turnoutCodec.encode(turnout))
+    log.put(encodeTurnoutDbKey(index), turnoutCodec.encode(turnout))
     return
   }
 
   const { companion: _, ...stored } = record
-  log.put(recordKey(index), encodeRecord(stored))
-  if (wasOpen && before.record.ballots > 0) log.remove(turnoutKey(index))
+  log.put(encodeElectionRecordDbKey(index), encodeRecord(stored))
+  if (wasOpen && before.record.ballots > 0) log.remove(encodeTurnoutDbKey(index))
 }
 
 function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {
   if (ballots.length === 0) return entry
 
-  const election = asLoaded(entry)
+  const election = requireLoadedElection(entry)
   assert(election.tally !== undefined, 'an open election has a tally')
   return copyWith(election, { tally: addBallots(election.tally, ballots) })
 }
@@ -216,7 +221,7 @@ function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallo
 export function finishExecution(workspace: BlockWorkspace, state: State, header: BlockHeader): Execution {
   const head = { height: header.height, id: blockId(header), time: header.time }
   const elections = state.inside.elections.length
-  workspace.log.put(headKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
+  workspace.log.put(encodeHeadDbKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
   return { state: copyWith(state, { head }), changes: workspace.log.all() }
 }
 
@@ -240,7 +245,7 @@ export function executeWholeBlock(
   const arranged = checkArrangement(state, transactions)
   if (!arranged.ok) return arranged
 
-  const workspace = openWorkspace(state, header.time, inputs)
+  const workspace = openBlockWorkspace(state, header.time, inputs)
   for (const [i, decoded] of transactions.entries()) {
     const executed = executeTransaction(workspace, decoded)
     if (!executed.ok) {
@@ -252,7 +257,7 @@ export function executeWholeBlock(
     }
   }
 
-  const next = closeWorkspace(workspace)
+  const next = closeBlockWorkspace(workspace)
   if (!equalBytes(stateRoot(next), header.stateRoot))
     return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
   return ok(finishExecution(workspace, next, header))
@@ -266,17 +271,17 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
   const needed = new Map<string, Uint8Array>()
   const find = createElectionFinder(state)
   for (const transaction of transactions) {
-    for (const id of findWithdrawnBallots(transaction, find)) needed.set(toHex(id), id)
+    for (const id of listBallotIdsToWithdraw(transaction, find)) needed.set(toHex(id), id)
   }
   return [...needed.values()]
 }
 
-function findWithdrawnBallots(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
+function listBallotIdsToWithdraw(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
   const kind = rulesOfKind(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)
 
   const election = find(electionUuidOf(transaction))
   if (election === undefined || hasEnded(election.record)) return []
-  return kind.withdraws(asLive(election), transaction)
+  return kind.withdraws(requireLiveElection(election), transaction)
 }

@@ -10,49 +10,50 @@
  * - Any officer can keep the network from resting.
  */
 import { openRequests } from '../changes/allowed.ts'
-import { createWaitFinder } from '../count/closed.ts'
-import { maxOfficesAheadBlocks } from '../governance/measure-rules.ts'
+import { createCountWaitFinder } from '../count/closed.ts'
+import { maxOfficeChangeLeadBlocks } from '../governance/measure-rules.ts'
 import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
 import {
-  asLive,
   createRecordFinder,
   type ElectionEntry,
   type ElectionState,
+  requireLiveElection,
 } from '../state/election-state.ts'
 import { nextTurnOf } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
 import {
-  agendaOf,
   createElectionFinder,
   governance,
   listActiveElections,
-  nextBlock,
-  nextRules,
+  nextBlockRulesOf,
+  nextBlockVersionContextOf,
+  sumLiveElectionAgendas,
 } from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
 export function restTimesOf(state: State): RestTimes | undefined {
-  return nextRules(state)?.rest
+  return nextBlockRulesOf(state)?.rest
 }
 
 /** Returns the time at which the next block is due, or undefined if it is due after a heartbeat. */
 export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
-  if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
+  if (times === undefined || isGoverning(state) || hasOutdatedCountWaitReason(state)) return undefined
 
   const { head } = state
-  const agenda = agendaOf(state)
-  if (head.time < ballotsExpectedUntil(agenda.openedAt, agenda.ballotMinute, times)) return undefined
+  const agenda = sumLiveElectionAgendas(state)
+  if (head.time < computeBallotsExpectedUntil(agenda.openedAt, agenda.ballotMinute, times)) return undefined
 
   // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
   let until = Math.min(head.time + times.restMs, agenda.turnAt - times.restMs)
-  for (const election of listActiveElections(state).map(asLive)) {
-    if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
-    until = Math.min(until, nextDeadlineOf(election) - times.restMs)
+  for (const election of listActiveElections(state).map(requireLiveElection)) {
+    if (isElectionTooBusyToRest(election, head.time) || expectsBallots(election, head.time, times))
+      return undefined
+    until = Math.min(until, computeNextElectionDeadline(election) - times.restMs)
   }
   return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
 }
@@ -65,13 +66,15 @@ export function computeHeartbeatMs(state: State): number {
   const { head } = state
   const { parameters } = genesisAt(state, head.height + 1)
   const times = restTimesOf(state)
-  if (times === undefined || !applies('slowHeartbeat', nextBlock(state))) return parameters.heartbeatMs
+  if (times === undefined || !applies('slowHeartbeat', nextBlockVersionContextOf(state)))
+    return parameters.heartbeatMs
 
   const soon = head.time + times.quietMs
   const isUrgent = (election: ElectionEntry): boolean =>
-    nextDeadlineOf(election) <= soon || isBusy(election, head.time)
-  const isAnyUrgent = agendaOf(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
-  const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
+    computeNextElectionDeadline(election) <= soon || isElectionTooBusyToRest(election, head.time)
+  const isAnyUrgent =
+    sumLiveElectionAgendas(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
+  const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedCountWaitReason(state)
   return needsUsualHeartbeat ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
 }
 
@@ -86,15 +89,15 @@ export function isGoverning(state: State): boolean {
   const hasWaitingMotion = motions.some(
     ({ measure, approvals }) =>
       approvals.length > 1 ||
-      !applies('overtaking', nextBlock(state)) ||
-      measure.from <= nextHeight + maxOfficesAheadBlocks(genesisAt(state, nextHeight)),
+      !applies('overtaking', nextBlockVersionContextOf(state)) ||
+      measure.from <= nextHeight + maxOfficeChangeLeadBlocks(genesisAt(state, nextHeight)),
   )
   return hasWaitingMotion || upgrade !== undefined || hasPendingAmendment
 }
 
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
-export function hasOutdatedWait(state: State): boolean {
-  const waitOf = createWaitFinder(createRecordFinder(createElectionFinder(state)), {
+export function hasOutdatedCountWaitReason(state: State): boolean {
+  const waitOf = createCountWaitFinder(createRecordFinder(createElectionFinder(state)), {
     time: state.head.time,
     stalledMs: 0,
   })
@@ -103,7 +106,7 @@ export function hasOutdatedWait(state: State): boolean {
   )
 }
 
-function isBusy({ record }: ElectionEntry, time: number): boolean {
+function isElectionTooBusyToRest({ record }: ElectionEntry, time: number): boolean {
   const { phase, mixing } = record
   if (phase === 'sorting') return true
   if (phase === 'decrypting') return mixing !== undefined
@@ -115,24 +118,24 @@ function expectsBallots({ record, recent }: ElectionState, time: number, times: 
   const { phase, draft } = record
   // A meeting dates its motions by the newest block, and its hall screen warns if that block is old.
   if (phase !== 'decrypting' && companionOf(record).series?.kind === 'meeting') return true
-  return phase === 'open' && time < ballotsExpectedUntil(draft.opensAt, recent.minute, times)
+  return phase === 'open' && time < computeBallotsExpectedUntil(draft.opensAt, recent.minute, times)
 }
 
-function ballotsExpectedUntil(openedAt: number, ballotMinute: number, { quietMs }: RestTimes): number {
+function computeBallotsExpectedUntil(openedAt: number, ballotMinute: number, { quietMs }: RestTimes): number {
   // The state knows only the minute of the last ballot, so the minute after it must pass, too.
   return Math.max(openedAt + quietMs, ballotMinute * 60_000 + 2 * quietMs)
 }
 
 /** Returns the time at which a count stops waiting because of a standstill, if it does wait for that. */
-function standstillWaitEndOf({ ending, course }: ElectionRecord): number {
+function computeStandstillWaitEnd({ ending, course }: ElectionRecord): number {
   return ending?.awaits === 'standstill'
     ? Math.max(ending.calmAt ?? 0, course?.reopenUntil ?? 0)
     : Number.POSITIVE_INFINITY
 }
 
-function nextDeadlineOf({ record, ceremony }: ElectionEntry): number {
+function computeNextElectionDeadline({ record, ceremony }: ElectionEntry): number {
   const isInCeremony = record.phase === 'draft' && ceremony.step !== 'done'
   return isInCeremony
     ? Math.min(ceremony.deadline, record.draft.opensAt)
-    : Math.min(nextTurnOf(record), standstillWaitEndOf(record))
+    : Math.min(nextTurnOf(record), computeStandstillWaitEnd(record))
 }

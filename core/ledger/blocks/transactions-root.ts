@@ -10,7 +10,7 @@
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
 import { MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../limits.ts'
-import { encodeLength, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
+import { encodeSszLengthChunk, hashLevel, hashPair, ROOT_BYTES } from '../trees/merkle.ts'
 
 /** The depth of one transaction's Merkle tree, and the depth of the tree of a block's transactions. */
 const TRANSACTION_DEPTH = Math.log2(MAX_TRANSACTION_BYTES / ROOT_BYTES)
@@ -20,17 +20,17 @@ assert(Number.isInteger(TRANSACTION_DEPTH) && Number.isInteger(LIST_DEPTH), 'bot
 export function transactionsRoot(transactions: readonly Uint8Array[]): Uint8Array {
   assert(transactions.length <= MAX_BLOCK_TRANSACTIONS, 'a block holds so many transactions')
 
-  let nodes = hashTransactions(transactions)
+  let nodes = computeRootOfEachTransaction(transactions)
   for (let level = 0; level < LIST_DEPTH; level++) nodes = hashLevel(nodes, level)
   const root = transactions.length === 0 ? zeroHash(LIST_DEPTH) : nodes
-  return hashPair(root, encodeLength(transactions.length))
+  return hashPair(root, encodeSszLengthChunk(transactions.length))
 }
 
 /**
  * Computes the root of each transaction. Transactions of equal length, such as the ballots of one election,
  * are hashed together.
  */
-function hashTransactions(transactions: readonly Uint8Array[]): Uint8Array {
+function computeRootOfEachTransaction(transactions: readonly Uint8Array[]): Uint8Array {
   const byLength = new Map<number, number[]>()
   for (const [index, { length }] of transactions.entries()) {
     const indexes = byLength.get(length)
@@ -40,7 +40,7 @@ function hashTransactions(transactions: readonly Uint8Array[]): Uint8Array {
 
   const roots = new Uint8Array(transactions.length * ROOT_BYTES)
   for (const [length, indexes] of byLength) {
-    const rows = hashEqualLengths(
+    const rows = hashEqualLengthTransactions(
       indexes.map((index) => transactions[index]!),
       length,
     )
@@ -54,7 +54,7 @@ function hashTransactions(transactions: readonly Uint8Array[]): Uint8Array {
  * Computes the roots of transactions that all have the same length. Each transaction starts as a row of
  * Merkle leaves. Each pass moves one level up the tree, and overwrites every row with its parent nodes.
  */
-function hashEqualLengths(transactions: readonly Uint8Array[], length: number): Uint8Array {
+function hashEqualLengthTransactions(transactions: readonly Uint8Array[], length: number): Uint8Array {
   assert(length <= MAX_TRANSACTION_BYTES, 'a transaction has its limit')
 
   const rows = transactions.length
@@ -67,19 +67,19 @@ function hashEqualLengths(transactions: readonly Uint8Array[], length: number): 
    * appended first.
    */
   const hashRows = (neighbour: Uint8Array): void => {
-    if (width % 2 === 1) appendToEachRow(nodes, rows, width, neighbour)
+    if (width % 2 === 1) appendMerkleNodeToEachRow(nodes, rows, width, neighbour)
     width = Math.ceil(width / 2)
     const parentBytes = rows * width * ROOT_BYTES
     hashInto(nodes.subarray(0, 2 * parentBytes), nodes.subarray(0, parentBytes))
   }
 
   for (let level = 0; level < TRANSACTION_DEPTH; level++) hashRows(zeroHash(level))
-  hashRows(encodeLength(length))
+  hashRows(encodeSszLengthChunk(length))
   return nodes.subarray(0, rows * ROOT_BYTES)
 }
 
 /** Copies 32-bit words in a loop, which is faster than a copy method for so few bytes. */
-function appendToEachRow(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
+function appendMerkleNodeToEachRow(nodes: Uint8Array, rows: number, width: number, node: Uint8Array): void {
   const words = new Uint32Array(nodes.buffer)
   const appended = new Uint32Array(node.slice().buffer)
   const rowWords = width * appended.length

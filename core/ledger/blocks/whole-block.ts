@@ -31,15 +31,15 @@ export function wholeBlock(
   // Check the size before hashing, because a short message can repeat the id of one large transaction
   // thousands of times.
   const contentBytes = encoded.reduce((sum, { length }) => sum + length, 0)
-  if (contentBytes > MAX_BLOCK_BYTES) return refuseTooLarge(contentBytes)
+  if (contentBytes > MAX_BLOCK_BYTES) return createBlockTooLargeRefusal(contentBytes)
   if (!equalBytes(header.transactionsRoot, transactionsRoot(encoded)))
     return refuse('wrong-transactions-root', 'it has not the transactions of its header')
 
   const block = assembleUncheckedBlock(header, transactions)
-  return block.bytes.length > MAX_BLOCK_BYTES ? refuseTooLarge(block.bytes.length) : ok(block)
+  return block.bytes.length > MAX_BLOCK_BYTES ? createBlockTooLargeRefusal(block.bytes.length) : ok(block)
 }
 
-function refuseTooLarge(bytes: number): Result<never, BlockRejection> {
+function createBlockTooLargeRefusal(bytes: number): Result<never, BlockRejection> {
   return refuse('too-large', `${bytes} bytes, at most ${MAX_BLOCK_BYTES}`)
 }
 

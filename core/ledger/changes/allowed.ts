@@ -7,7 +7,7 @@ import { isLists } from '../../election/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
 import { abstentionsOf, type ClosingRange } from '../../election/rules/index.ts'
 import * as limits from '../limits.ts'
-import { canBeVoided } from '../paper/uncertain.ts'
+import { canResultBeVoided } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { companionOf } from '../record/companion.ts'
@@ -65,7 +65,11 @@ const STATUS_ERRORS: Readonly<Record<ElectionStatus, string>> = {
  * Describes why an election's status allows no such act at `time`; undefined if it does. Past its closing, an
  * election counts as closed even if no block has closed it yet.
  */
-export function findStatusError(record: ElectionRecord, kind: Act['kind'], time: number): string | undefined {
+export function findActStatusError(
+  record: ElectionRecord,
+  kind: Act['kind'],
+  time: number,
+): string | undefined {
   const recorded = statusOf(record)
   const isPastClosing = recorded === 'on-hold' || (recorded === 'open' && time >= course.closingOf(record))
   const status = isPastClosing ? 'closed' : recorded
@@ -73,7 +77,7 @@ export function findStatusError(record: ElectionRecord, kind: Act['kind'], time:
 }
 
 /** Describes why an election of protocol version 4 is past the time for a change. */
-function findOlderPhaseError(record: ElectionRecord, { kind }: PlanChange): string | undefined {
+function findVersion4PhaseError(record: ElectionRecord, { kind }: PlanChange): string | undefined {
   const { phase } = record
   if (phase === 'abandoned') return 'the election is cancelled or abandoned'
   if (phase === 'decrypting' || phase === 'tallied') return 'the count has begun'
@@ -87,9 +91,9 @@ function findOlderPhaseError(record: ElectionRecord, { kind }: PlanChange): stri
 /**
  * Returns the time from which registrars can give up a count; undefined if the election is not being counted.
  */
-export function giveUpTimeOf(record: ElectionRecord): number | undefined {
+export function earliestTimeToGiveUpCount(record: ElectionRecord): number | undefined {
   const count = COUNTING.includes(statusOf(record)) ? record.ending?.count : undefined
-  return count && count.failsAt - Math.max(0, course.countMsOf(record) - limits.GIVE_UP_MS)
+  return count && count.failsAt - Math.max(0, course.maxCountDurationMsOf(record) - limits.GIVE_UP_MS)
 }
 
 /** Describes why a change cannot be made at `time`; undefined if the record allows it. */
@@ -98,15 +102,15 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   if (cachedExchangeIn(record.draft.questions) !== undefined)
     return 'an exchange cannot change; change its election'
 
-  if (change.kind === 'cancel' && canBeVoided(record)) return undefined
+  if (change.kind === 'cancel' && canResultBeVoided(record)) return undefined
 
   const phaseError = applies('endings', record)
-    ? findStatusError(record, change.kind, time)
-    : findOlderPhaseError(record, change)
+    ? findActStatusError(record, change.kind, time)
+    : findVersion4PhaseError(record, change)
   if (phaseError !== undefined) return phaseError
 
   if (change.kind === 'cancel')
-    return time < (giveUpTimeOf(record) ?? 0)
+    return time < (earliestTimeToGiveUpCount(record) ?? 0)
       ? 'the count has begun, and can be given up only after a day'
       : undefined
 
@@ -115,13 +119,13 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
 
   switch (change.kind) {
     case 'open':
-      return findOpeningError(record, time)
+      return findManualOpeningError(record, time)
     case 'close':
-      return findClosingError(record, time)
+      return findManualClosingError(record, time)
     case 'move':
-      return findMoveError(record, change, time)
+      return findClosingMoveError(record, change, time)
     case 'withdraw':
-      return findWithdrawalError(record, change)
+      return findCandidateWithdrawalError(record, change)
     case 'replace':
     case 'proxy':
     case 'add':
@@ -152,11 +156,11 @@ export function isVoterChange(change: Act): change is VoterChange {
 }
 
 /** Counts the changes of one kind that were made. */
-export function countChanges(record: ElectionRecord, kind: PlanChange['kind']): number {
+export function countPlanChangesOfKind(record: ElectionRecord, kind: PlanChange['kind']): number {
   return course.madeChanges(record).filter(({ request }) => request.change.kind === kind).length
 }
 
-function findOpeningError(record: ElectionRecord, time: number): string | undefined {
+function findManualOpeningError(record: ElectionRecord, time: number): string | undefined {
   if (record.course?.awaitsOpening !== true) return 'the election does not wait to be opened by hand'
   if (isRoster(record)) return 'this election only holds the roll of a meeting; open a motion'
   if (record.phase !== 'frozen') return 'the election lacks its key or its roll'
@@ -165,7 +169,7 @@ function findOpeningError(record: ElectionRecord, time: number): string | undefi
 
 const FIXED_CLOSING = 'the draft does not allow another closing'
 
-function findClosingError(record: ElectionRecord, time: number): string | undefined {
+function findManualClosingError(record: ElectionRecord, time: number): string | undefined {
   const { closing } = course.provisionsOf(record)
   if (closing === undefined) return FIXED_CLOSING
   if (record.phase !== 'open') return 'the election has not opened'
@@ -179,7 +183,7 @@ function findClosingError(record: ElectionRecord, time: number): string | undefi
     : 'the voting has ended'
 }
 
-function findMoveError(
+function findClosingMoveError(
   record: ElectionRecord,
   { from, to }: Extract<PlanChange, { kind: 'move' }>,
   time: number,
@@ -191,7 +195,7 @@ function findMoveError(
   if (from !== course.closingOf(record)) return 'the closing has moved since this request'
   if (to === from) return 'the election closes at that time already'
   if (to < time + limits.CLOSING_NOTICE_MS) return 'the new closing has passed'
-  if (countChanges(record, 'move') >= limits.MAX_MOVES)
+  if (countPlanChangesOfKind(record, 'move') >= limits.MAX_MOVES)
     return `the closing has moved ${limits.MAX_MOVES} times`
   return findNewClosingError(record, closing, to)
 }
@@ -206,7 +210,7 @@ function findNewClosingError(record: ElectionRecord, range: ClosingRange, to: nu
     : undefined
 }
 
-function findWithdrawalError(
+function findCandidateWithdrawalError(
   record: ElectionRecord,
   { question, answer, candidate }: Withdrawal,
 ): string | undefined {
@@ -238,12 +242,12 @@ function findWithdrawalError(
 }
 
 /** Returns how many voters the registrars may remove. */
-export function maxRemovals(record: ElectionRecord): number {
+export function maxVoterRemovals(record: ElectionRecord): number {
   return applies('removals', record) ? limits.MAX_REMOVALS : (course.provisionsOf(record).spares ?? 0)
 }
 
 function findVoterChangeError(record: ElectionRecord, change: VoterChange, time: number): string | undefined {
-  const max = maxRemovals(record)
+  const max = maxVoterRemovals(record)
   if (course.provisionsOf(record).spares === undefined && ('spare' in change || max === 0))
     return 'the draft allows no spare codes, so its voters cannot change'
 
@@ -261,7 +265,9 @@ function findVoterChangeError(record: ElectionRecord, change: VoterChange, time:
 
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
-  return countChanges(record, 'remove') < max ? undefined : `the draft allows no more than ${max} removals`
+  return countPlanChangesOfKind(record, 'remove') < max
+    ? undefined
+    : `the draft allows no more than ${max} removals`
 }
 
 function isPersonAdded(record: ElectionRecord, person: Uint8Array): boolean {

@@ -12,19 +12,19 @@ import { anyQuestionsJson } from '../../election/index.ts'
 import { encodeCompanion, splitDescription } from '../../election/rules/index.ts'
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
-import { awaitsItsPoll } from '../record/electorate.ts'
-import { findFirstOriginal, INCOMPLETE_POLL, listElectorates } from '../record/group.ts'
-import { isVoided, statusOf } from '../record/status.ts'
+import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
+import { findFirstOriginalElection, INCOMPLETE_POLL, listElectorates } from '../record/group.ts'
+import { isCancelledAfterCount, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
-import { withCourse, withEnding } from '../state/update.ts'
+import { withElectionCourseFields, withElectionEndingFields } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /** Whether an election will never have a result, and its trustees cannot bring one about. */
-export function canBeCopied(record: ElectionRecord): boolean {
+export function canElectionBeCopied(record: ElectionRecord): boolean {
   return (
     record.phase === 'abandoned' &&
-    (!hasFinalTally(record) || statusOf(record) === 'failed' || isVoided(record))
+    (!hasFinalTally(record) || statusOf(record) === 'failed' || isCancelledAfterCount(record))
   )
 }
 
@@ -34,7 +34,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
   if (corrects === undefined) return undefined
 
   const original = find(corrects)?.record
-  if (original === undefined || !canBeCopied(original))
+  if (original === undefined || !canElectionBeCopied(original))
     return `election ${corrects} must be cancelled before a copy corrects it`
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
@@ -63,13 +63,13 @@ export function findCopyOfCopyError(copy: WithCompanion, find: FindElection): st
 }
 
 /** Describes why a draft cannot be the copy of an electorate, from protocol version 6 on. */
-export function findPollCopyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findElectorateCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined) return undefined
 
-  const origin = findFirstOriginal(original, createRecordFinder(find))
-  if (awaitsItsPoll(origin)) return INCOMPLETE_POLL
+  const origin = findFirstOriginalElection(original, createRecordFinder(find))
+  if (isElectorateOfIncompletePoll(origin)) return INCOMPLETE_POLL
   return origin.ending?.electorates === undefined || haveSameTexts(copy, original)
     ? undefined
     : 'the copy of an electorate must keep its description, translations, statements, pictures and documents'
@@ -105,7 +105,7 @@ function encodeQuestionsAndRules(election: WithCompanion): string {
  * electorate takes over the poll's withdrawals, because the poll's verdict needs the same ones in all of
  * them.
  */
-export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyContext): ElectionState {
+export function makeCopySucceedOriginal(copy: ElectionState, { find, touch }: ApplyContext): ElectionState {
   const { corrects } = companionOf(copy.record)
   const original = corrects === undefined ? undefined : find(corrects)
   if (original === undefined) return copy
@@ -113,10 +113,13 @@ export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyConte
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
   const withdrawalLists = listElectorates(original.record, createRecordFinder(find)).map(withdrawalsOf)
   const withdrawals = withdrawalLists.reduce((max, list) => (list.length > max.length ? list : max), [])
-  touch(withCourse(original, { successor: copy.record.draft.uuid }))
+  touch(withElectionCourseFields(original, { successor: copy.record.draft.uuid }))
   if (withdrawalLists.length === 0) return copy
 
   // The copy's own record must show that it is only a part of a poll, and so decides nothing alone.
   const electorates = withdrawalLists.length
-  return withEnding(copy, withdrawals.length > 0 ? { electorates, withdrawals } : { electorates })
+  return withElectionEndingFields(
+    copy,
+    withdrawals.length > 0 ? { electorates, withdrawals } : { electorates },
+  )
 }

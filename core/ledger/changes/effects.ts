@@ -1,22 +1,22 @@
 /** Makes a change of plans that has enough signatures, and lists it in the election's record. */
 import * as limits from '../limits.ts'
-import { causeOf } from '../reasons.ts'
+import { createFailureCause } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
-import { asLive, type ElectionEntry } from '../state/election-state.ts'
+import { type ElectionEntry, requireLiveElection } from '../state/election-state.ts'
 import { beginVoting, cancelElection, endCountWait, failElection } from '../state/lifecycle.ts'
 import {
+  bumpRevisionAndDropCountRelease,
+  dropPendingRolls,
   voidRequestSignatures,
-  withChanges,
-  withCourse,
-  withNewRevision,
-  withoutRolls,
+  withElectionCourseFields,
+  withPlanChanges,
 } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
-import { giveUpTimeOf, isVoterChange } from './allowed.ts'
-import { changedWeightOf, withVoterChange } from './spares.ts'
+import { earliestTimeToGiveUpCount, isVoterChange } from './allowed.ts'
+import { weightOfChangedVoter, withVoterChange } from './spares.ts'
 
-export function makePlanChange(
+export function applyAndRecordPlanChange(
   election: ElectionEntry,
   request: ChangeRequest,
   signers: readonly number[],
@@ -29,10 +29,14 @@ export function makePlanChange(
     signers,
     time: block.time,
     ballots: election.record.ballots,
-    weight: isVoterChange(request.change) ? changedWeightOf(asLive(election), request.change) : 0n,
+    weight: isVoterChange(request.change)
+      ? weightOfChangedVoter(requireLiveElection(election), request.change)
+      : 0n,
     hadBallot: next.record.voted < election.record.voted,
   }
-  return withChanges(withNewRevision(next), ({ made }) => ({ made: [...made, madeChange] }))
+  return withPlanChanges(bumpRevisionAndDropCountRelease(next), ({ made }) => ({
+    made: [...made, madeChange],
+  }))
 }
 
 const CLOSING_CHANGES = ['close', 'move'] as const
@@ -45,27 +49,33 @@ function applyChangeEffect(
   const { time, log } = block
   switch (change.kind) {
     case 'cancel':
-      return giveUpTimeOf(election.record) === undefined
-        ? cancelElection(withoutRolls(election, log), reason, time)
-        : failElection(election, causeOf('countGivenUp', { reason }))
+      return earliestTimeToGiveUpCount(election.record) === undefined
+        ? cancelElection(dropPendingRolls(election, log), reason, time)
+        : failElection(election, createFailureCause('countGivenUp', { reason }))
     case 'open':
-      return withCourse(beginVoting(asLive(election)), { awaitsOpening: undefined, openedAt: time })
+      return withElectionCourseFields(beginVoting(requireLiveElection(election)), {
+        awaitsOpening: undefined,
+        openedAt: time,
+      })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withCourse(voidRequestSignatures(asLive(election), CLOSING_CHANGES), {
+      return withElectionCourseFields(voidRequestSignatures(requireLiveElection(election), CLOSING_CHANGES), {
         closesAt,
         reopenUntil: undefined,
       })
     }
     case 'move':
-      return withCourse(voidRequestSignatures(endCountWait(asLive(election)), CLOSING_CHANGES), {
-        reopenUntil: undefined,
-        closesAt: change.to,
-      })
+      return withElectionCourseFields(
+        voidRequestSignatures(endCountWait(requireLiveElection(election)), CLOSING_CHANGES),
+        {
+          reopenUntil: undefined,
+          closesAt: change.to,
+        },
+      )
     case 'withdraw':
       // Ballots and tally stay as they are. The count reads the withdrawal from the list of changes.
       return election
     default:
-      return withVoterChange(asLive(election), change, block)
+      return withVoterChange(requireLiveElection(election), change, block)
   }
 }

@@ -13,20 +13,20 @@ import { equalBytes, toHex } from '../../base/index.ts'
 import { MAX_ELECTORATES, MAX_STANDSTILLS } from '../limits.ts'
 import { draftedAt } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'
-import { findFirstOriginal } from '../record/group.ts'
+import { findFirstOriginalElection } from '../record/group.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
-import { endCountWait, holdCount } from '../state/lifecycle.ts'
-import { voidRequestSignatures, withChanges, withCourse } from '../state/update.ts'
+import { closeVotingAndHoldCount, endCountWait } from '../state/lifecycle.ts'
+import { voidRequestSignatures, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
 /** Returns the elections that are counted together with an election. */
 export type FindSiblings = (record: ElectionRecord) => readonly ElectionRecord[]
 
 /** Notes a standstill in an open election, and begins, prolongs or ends the hold on its count. */
-export function updateHold(
+export function updateHoldOnCount(
   before: ElectionState,
   { time, standstill }: { readonly time: number; readonly standstill?: Standstill },
   siblingsOf: FindSiblings,
@@ -36,12 +36,12 @@ export function updateHold(
   if (time < closingOf(record)) return election
 
   const countableAt = earliestCountTime(record, siblingsOf)
-  return time < countableAt ? holdCount(election, countableAt) : endCountWait(election)
+  return time < countableAt ? closeVotingAndHoldCount(election, countableAt) : endCountWait(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
 export function noteStandstill(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withChanges(voidRequestSignatures(election, ['close']), (changes) => {
+  const noted = withPlanChanges(voidRequestSignatures(election, ['close']), (changes) => {
     const standstills = [...changes.standstills, standstill]
     if (standstills.length <= MAX_STANDSTILLS) return { standstills }
 
@@ -54,7 +54,9 @@ export function noteStandstill(election: ElectionState, standstill: Standstill):
 
   const { closing } = provisionsOf(election.record)
   if (closing === undefined || closing.reopenMs === 0) return noted
-  return withCourse(noted, { reopenUntil: Math.min(closing.latest, standstill.to + closing.reopenMs) })
+  return withElectionCourseFields(noted, {
+    reopenUntil: Math.min(closing.latest, standstill.to + closing.reopenMs),
+  })
 }
 
 /** Returns the time from which an open election may be counted, unless plans change before then. */
@@ -77,7 +79,7 @@ function votingEndOf(record: ElectionRecord): number {
 export function createSiblingFinder(find: FindElection): FindSiblings {
   const cache = new Map<string, readonly ElectionRecord[]>()
   return (member) => {
-    const origin = findFirstOriginal(member, createRecordFinder(find))
+    const origin = findFirstOriginalElection(member, createRecordFinder(find))
     const { draft, administrator } = origin
     const key = `${seriesIdIn(draft.uuid) ?? pollIdIn(draft.uuid)}/${toHex(administrator)}`
     const cached = cache.get(key)

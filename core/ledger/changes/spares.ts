@@ -10,13 +10,13 @@
  */
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
-import { withdrawVote, withoutWaitingStrike } from '../paper/paper.ts'
+import { excludeCredentialFromTally, withoutWaitingStrike } from '../paper/paper.ts'
 import { eligibleOf, isUnusedSpare, provisionsOf } from '../record/course.ts'
 import { MAKER_SEAT } from '../record/maker.ts'
-import { seatOf } from '../record/registrars.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
 import { type ElectionState, isStruckOff } from '../state/election-state.ts'
-import { findIndexOnRoll, type StoredRoll, weightAt } from '../state/roll.ts'
-import { changesOf, withChanges, withCourse } from '../state/update.ts'
+import { findIndexOnRoll, type StoredRoll, voterWeightAt } from '../state/roll.ts'
+import { planChangesOrEmpty, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
@@ -30,8 +30,8 @@ function hashSpares(spares: Spares = [], fingerprint?: Uint8Array): Uint8Array {
   return spares.length === 0 ? ZERO_ROOT : sha256(spares.join())
 }
 
-function hasSeatSigned(record: ElectionRecord, seat: number, hash: Uint8Array): boolean {
-  const signed = changesOf(record).signedSpares[seat]
+function hasSeatSignedSparesHash(record: ElectionRecord, seat: number, hash: Uint8Array): boolean {
+  const signed = planChangesOrEmpty(record).signedSpares[seat]
   return signed !== undefined && equalBytes(signed, hash)
 }
 
@@ -42,12 +42,16 @@ export function hasSignedSpares(
   spares: Spares,
   fingerprint?: Uint8Array,
 ): boolean {
-  return hasSeatSigned(record, seatOf(record, registrar), hashSpares(spares, fingerprint))
+  return hasSeatSignedSparesHash(record, registrarSeatOf(record, registrar), hashSpares(spares, fingerprint))
 }
 
 /** Whether the last signature of the maker's seat named these. It is final once the roll is accepted. */
-export function isMakersRegister(record: ElectionRecord, spares: Spares, fingerprint: Uint8Array): boolean {
-  return hasSeatSigned(record, MAKER_SEAT, hashSpares(spares, fingerprint))
+export function hasMakerSignedRegister(
+  record: ElectionRecord,
+  spares: Spares,
+  fingerprint: Uint8Array,
+): boolean {
+  return hasSeatSignedSparesHash(record, MAKER_SEAT, hashSpares(spares, fingerprint))
 }
 
 /** Whether a registrar has signed the accepted or pending roll with this hash and these spares. */
@@ -80,8 +84,8 @@ export function withSignedSpares(
 ): ElectionState {
   if (hasSignedSpares(election.record, registrar, spares, fingerprint)) return election
 
-  const seat = seatOf(election.record, registrar)
-  return withChanges(election, ({ signedSpares }) => ({
+  const seat = registrarSeatOf(election.record, registrar)
+  return withPlanChanges(election, ({ signedSpares }) => ({
     signedSpares: signedSpares.with(seat, hashSpares(spares, fingerprint)),
   }))
 }
@@ -94,13 +98,16 @@ export function setSparesAside(
 ): ElectionState {
   if (spares.length === 0) return election
 
-  const weight = spares.reduce((sum, rollIndex) => sum + weightAt(roll, rollIndex), 0n)
-  const aside = withChanges(election, () => ({ unusedSpares: spares }))
-  return addToEligible(aside, -spares.length, -weight)
+  const weight = spares.reduce((sum, rollIndex) => sum + voterWeightAt(roll, rollIndex), 0n)
+  const aside = withPlanChanges(election, () => ({ unusedSpares: spares }))
+  return addToEligibleTotals(aside, -spares.length, -weight)
 }
 
 /** Describes why the credentials of a change do not fit the roll; undefined if they do. */
-export function findCredentialsError(election: ElectionState, change: VoterChange): string | undefined {
+export function findChangedCredentialsError(
+  election: ElectionState,
+  change: VoterChange,
+): string | undefined {
   const { record } = election
   const { roll, voter, spare } = findRollIndexes(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
@@ -109,16 +116,16 @@ export function findCredentialsError(election: ElectionState, change: VoterChang
 
   if (voter === undefined || isUnusedSpare(record, voter)) return 'no voter on the roll has this credential'
   if (isStruckOff(election, voter)) return 'this voter has voted on paper'
-  const hasSameWeight = spare === undefined || weightAt(roll, spare) === weightAt(roll, voter)
+  const hasSameWeight = spare === undefined || voterWeightAt(roll, spare) === voterWeightAt(roll, voter)
   return hasSameWeight ? undefined : 'the spare code has another weight than the voter'
 }
 
 /** Returns the weight of the voter in a checked change. */
-export function changedWeightOf(election: ElectionState, change: VoterChange): bigint {
+export function weightOfChangedVoter(election: ElectionState, change: VoterChange): bigint {
   const { roll, voter, spare } = findRollIndexes(election, change)
   const rollIndex = voter ?? spare
   assert(rollIndex !== undefined, 'a checked change names a credential on the roll')
-  return weightAt(roll, rollIndex)
+  return voterWeightAt(roll, rollIndex)
 }
 
 export function withVoterChange(
@@ -129,13 +136,15 @@ export function withVoterChange(
   const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
   const tally = tallyOf(election)
   const { voter, spare } = findRollIndexes(election, change)
-  const weight = changedWeightOf(election, change)
+  const weight = weightOfChangedVoter(election, change)
 
   const revoked =
-    voter === undefined ? election : addToEligible(withdrawVote(election, voter, tally), -1, -weight)
+    voter === undefined
+      ? election
+      : addToEligibleTotals(excludeCredentialFromTally(election, voter, tally), -1, -weight)
   if (spare === undefined) return revoked
 
-  return withChanges(addToEligible(revoked, 1, weight), ({ unusedSpares }) => ({
+  return withPlanChanges(addToEligibleTotals(revoked, 1, weight), ({ unusedSpares }) => ({
     unusedSpares: unusedSpares.filter((rollIndex) => rollIndex !== spare),
   }))
 }
@@ -155,9 +164,11 @@ function findRollIndexes({ roll }: ElectionState, change: VoterChange): RollInde
   }
 }
 
-function addToEligible(election: ElectionState, people: number, weight: bigint): ElectionState {
+function addToEligibleTotals(election: ElectionState, people: number, weight: bigint): ElectionState {
   const eligible = eligibleOf(election.record)
   assert(eligible !== undefined, 'an election with spares or changed voters has a roll')
   const { voters, totalWeight } = eligible
-  return withCourse(election, { eligible: { voters: voters + people, totalWeight: totalWeight + weight } })
+  return withElectionCourseFields(election, {
+    eligible: { voters: voters + people, totalWeight: totalWeight + weight },
+  })
 }

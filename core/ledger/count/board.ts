@@ -9,19 +9,25 @@ import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { formatUnshuffledTally } from '../mixing/mixnet.ts'
-import { loadReviewedFiles } from '../mixing/review-files.ts'
+import { loadReviewedTallyingFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
 import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
-import { type ElectionState, isLeftOut } from '../state/election-state.ts'
-import { formatRoll, measureRollText } from '../state/roll.ts'
-import { findElection, type State } from '../state/state.ts'
-import { voterAt } from '../state/voter-indexes.ts'
+import { type ElectionState, isVoterLeftOutOfCount } from '../state/election-state.ts'
+import { iterateRollJsonChunks, measureRollJsonLength } from '../state/roll.ts'
+import { findElectionWithLists, type State } from '../state/state.ts'
+import { voterIndexAtBoardPosition } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
-import { buildList, iterateValues, listRoot, valueAt, zeroList } from '../trees/list-tree.ts'
+import {
+  buildMerkleList,
+  computeMerkleListRoot,
+  copyListValueAt,
+  createZeroMerkleList,
+  iterateValues,
+} from '../trees/list-tree.ts'
 import type { ElectionRecord, ReviewedWork } from '../types.ts'
-import { countSortedBallots } from './sorting.ts'
+import { countBoardRebuildProgress } from './sorting.ts'
 
 /** Returns the timestamp for an archive's header: the election's opening time in whole seconds since 1970. */
 export function archiveTimestamp(record: ElectionRecord): number {
@@ -30,7 +36,7 @@ export function archiveTimestamp(record: ElectionRecord): number {
 
 /** Returns the ids of all ballots in board order, including those of voters struck off. */
 export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   return election === undefined ? [] : iterateValues(election.ballots)
 }
 
@@ -44,17 +50,17 @@ export function* leftOutBallots(
   from = 0,
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   if (election === undefined || countLeftOutBallots(election.record) === 0) return
 
-  const end = Math.min(to, countSortedBallots(election.record))
+  const end = Math.min(to, countBoardRebuildProgress(election.record))
   for (let position = from; position < end; position++)
-    if (isLeftOut(election, voterAt(election.voters, position)))
-      yield { position, id: valueAt(election.ballots, position) }
+    if (isVoterLeftOutOfCount(election, voterIndexAtBoardPosition(election.voters, position)))
+      yield { position, id: copyListValueAt(election.ballots, position) }
 }
 
 export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
-  return listRoot(buildList(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
+  return computeMerkleListRoot(buildMerkleList(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
 }
 
 /**
@@ -89,10 +95,10 @@ export function boardStream(
   text: (id: Uint8Array) => Promise<string>,
   piece?: LoadPiece,
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   return election?.record.board === undefined
     ? NO_ENTRIES
-    : streamEntries(dropVoteTables(election), text, piece)
+    : streamBoardEntries(withoutBallotLookupTables(election), text, piece)
 }
 
 const NO_ENTRIES: AsyncIterable<never> = {
@@ -104,13 +110,18 @@ const NO_ENTRIES: AsyncIterable<never> = {
  * makes new versions of these tables as ballots arrive. A slow stream that held on to the old versions would
  * keep them in memory.
  */
-function dropVoteTables(election: ElectionState): ElectionState {
+function withoutBallotLookupTables(election: ElectionState): ElectionState {
   return election.record.phase === 'open'
-    ? { ...election, seen: EMPTY_TRIE, counting: zeroList(ROLL_DEPTH), strikes: zeroList(ROLL_DEPTH) }
+    ? {
+        ...election,
+        seen: EMPTY_TRIE,
+        counting: createZeroMerkleList(ROLL_DEPTH),
+        strikes: createZeroMerkleList(ROLL_DEPTH),
+      }
     : election
 }
 
-async function* streamEntries(
+async function* streamBoardEntries(
   election: ElectionState,
   loadBallotJson: (id: Uint8Array) => Promise<string>,
   loadPiece: LoadPiece | undefined,
@@ -122,7 +133,7 @@ async function* streamEntries(
     yield createDataEntry(await loadBallotJson(id), id)
     yield chain.event('Ballot', id)
   }
-  if (hasFinalTally(election.record)) yield* countEntries(election, chain, loadPiece)
+  if (hasFinalTally(election.record)) yield* streamTallyingEntries(election, chain, loadPiece)
 
   const head = chain.head()
   assert(
@@ -137,9 +148,10 @@ async function* streamEntries(
 function* iterateKeptBallotIds(election: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = election
   const isWhole = countLeftOutBallots(record) === 0
-  const length = countSortedBallots(record)
+  const length = countBoardRebuildProgress(record)
   for (let position = 0; position < length; position++)
-    if (isWhole || !isLeftOut(election, voterAt(voters, position))) yield valueAt(ballots, position)
+    if (isWhole || !isVoterLeftOutOfCount(election, voterIndexAtBoardPosition(voters, position)))
+      yield copyListValueAt(ballots, position)
 }
 
 interface EventChain {
@@ -178,7 +190,12 @@ function* iterateSetupEntries(
   yield createDataEntry(trustees)
 
   const { hash, isWeighted } = record.roll
-  yield { kind: 'long', hash, length: measureRollText(roll, isWeighted), texts: formatRoll(roll, isWeighted) }
+  yield {
+    kind: 'long',
+    hash,
+    length: measureRollJsonLength(roll, isWeighted),
+    texts: iterateRollJsonChunks(roll, isWeighted),
+  }
 
   const setup = belenios.setupJson(prepared.hash, belenios.payloadHash(trustees), record.roll.hash)
   yield createDataEntry(setup)
@@ -188,7 +205,7 @@ function* iterateSetupEntries(
 type Work = Pick<ReviewedWork, 'kind' | 'owner'>
 
 /** Yields the files of the tally, the shuffles, the decryptions and the result, each with its events. */
-async function* countEntries(
+async function* streamTallyingEntries(
   election: ElectionState,
   chain: EventChain,
   loadPiece: LoadPiece | undefined,
@@ -196,18 +213,20 @@ async function* countEntries(
   const { record } = election
   const files =
     record.review === undefined
-      ? countFilesInState(election)
-      : loadPiece && loadReviewedFiles(election, loadPiece)
+      ? iterateTallyingFilesInState(election)
+      : loadPiece && loadReviewedTallyingFiles(election, loadPiece)
   assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
 
   for await (const [work, file] of files) {
     if (work.kind === 'tally') yield chain.event('EndBallots')
     yield file
-    yield* appendWorkEvents(record, work, file.hash, chain)
+    yield* appendEventsForTallyingFile(record, work, file.hash, chain)
   }
 }
 
-function* countFilesInState(election: ElectionState): Iterable<readonly [Work, belenios.HashedEntry]> {
+function* iterateTallyingFilesInState(
+  election: ElectionState,
+): Iterable<readonly [Work, belenios.HashedEntry]> {
   const { record, mixnet } = election
   const { questions } = record.draft
   yield [{ kind: 'tally', owner: 0 }, createDataEntry(formatUnshuffledTally(election))]
@@ -231,7 +250,7 @@ function* countFilesInState(election: ElectionState): Iterable<readonly [Work, b
 const EVENT_OF = { tally: 'EncryptedTally', shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
 
 /** Extends `chain`, and returns the entries that follow a work's file: its payload and its events. */
-function appendWorkEvents(
+function appendEventsForTallyingFile(
   { voted, votedWeight, mixing }: ElectionRecord,
   { kind, owner }: Work,
   file: Uint8Array,
@@ -257,6 +276,6 @@ export function headAfterReview(
 ): belenios.BoardHead {
   const chain = createEventChain(endOfBallots)
   for (const work of record.review?.accepted ?? [])
-    if (work.outcome !== undefined) appendWorkEvents(record, work, work.outcome.hash, chain)
+    if (work.outcome !== undefined) appendEventsForTallyingFile(record, work, work.outcome.hash, chain)
   return chain.head() ?? endOfBallots
 }

@@ -4,7 +4,7 @@
  *
  *   C1  A closed election has a deadline. Time in which the network stalls does not count towards it, and it
  *       runs only once no other member of the election's poll or series can get ballots.
- *   C2  The election is *due* at its deadline, or if it has no reason to wait (`findReasonToWait`). So one
+ *   C2  The election is *due* at its deadline, or if it has no reason to wait (`findReasonToDelayCount`). So one
  *       registrar can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
@@ -13,15 +13,26 @@
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { closingOf, countMadeStrikes, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
-import { type FindRecord, isCopy, listElectionsCountedWith, listOriginals } from '../record/group.ts'
-import { findBallotShortage, sealsFewBallots } from '../record/preconditions.ts'
-import { isMotion } from '../record/series.ts'
+import {
+  closingOf,
+  countFullySignedStrikes,
+  maxWaitBeforeCountMsOf,
+  provisionsOf,
+  supportersOf,
+} from '../record/course.ts'
+import {
+  type FindRecord,
+  isCorrectedElectionCopy,
+  listElectionsCountedWith,
+  listOriginalsOfElectionCopy,
+} from '../record/group.ts'
+import { canKeepTooFewBallotsSealed, findBallotShortage } from '../record/preconditions.ts'
+import { isMeetingMotion } from '../record/series.ts'
 import { isBeforeCount } from '../record/status.ts'
 import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { holdCount } from '../state/lifecycle.ts'
-import { withEnding } from '../state/update.ts'
+import { closeVotingAndHoldCount } from '../state/lifecycle.ts'
+import { withElectionEndingFields } from '../state/update.ts'
 import { undecidedStrikes } from '../tickets/tickets.ts'
 import type { CountAwaits, ElectionRecord, Standstill } from '../types.ts'
 
@@ -60,17 +71,20 @@ interface GroupWait {
  * Returns a function that says how an election past its closing stands in a block. `find` gives the records
  * before that block. Each poll or series is looked up once, however many members ask.
  */
-export function createWaitFinder(find: FindRecord, at: ElapsedTime): (record: ElectionRecord) => CountWait {
+export function createCountWaitFinder(
+  find: FindRecord,
+  at: ElapsedTime,
+): (record: ElectionRecord) => CountWait {
   const cache = new Map<string, GroupWait>()
   const findGroupWait = (record: ElectionRecord): GroupWait => {
     const cached = cache.get(record.draft.uuid)
     if (cached !== undefined) return cached
 
     const members = listElectionsCountedWith(record, find)
-    const groupTimes = computeGroupTimes(members, at.time)
+    const groupTimes = computeElectionGroupTimes(members, at.time)
     const closed = members.filter((member) => isBeforeCount(member) && !canGetBallots(member, at.time))
     const areAllDue = closed.every(
-      (member) => computeMemberWait(member, groupTimes, find, at).awaits === undefined,
+      (member) => computeElectionCountWait(member, groupTimes, find, at).awaits === undefined,
     )
     const groupWait = { groupTimes, areAllDue }
     for (const { draft } of [record, ...members]) cache.set(draft.uuid, groupWait)
@@ -79,7 +93,7 @@ export function createWaitFinder(find: FindRecord, at: ElapsedTime): (record: El
 
   return (record) => {
     const { groupTimes, areAllDue } = findGroupWait(record)
-    const wait = computeMemberWait(record, groupTimes, find, at)
+    const wait = computeElectionCountWait(record, groupTimes, find, at)
     return wait.awaits === undefined && !areAllDue ? { ...wait, awaits: 'others' } : wait
   }
 }
@@ -89,23 +103,23 @@ function canGetBallots(record: ElectionRecord, time: number): boolean {
   return isBeforeCount(record) && (time < closingOf(record) || !applies('endings', record))
 }
 
-function computeGroupTimes(members: readonly ElectionRecord[], time: number): GroupTimes {
+function computeElectionGroupTimes(members: readonly ElectionRecord[], time: number): GroupTimes {
   const voting = members.filter((member) => canGetBallots(member, time))
   return {
-    votesUntil: Math.max(0, ...voting.filter((member) => !isCopy(member)).map(closingOf)),
-    copyVotesUntil: Math.max(0, ...voting.filter(isCopy).map(closingOf)),
+    votesUntil: Math.max(0, ...voting.filter((member) => !isCorrectedElectionCopy(member)).map(closingOf)),
+    copyVotesUntil: Math.max(0, ...voting.filter(isCorrectedElectionCopy).map(closingOf)),
     cancelledAt: Math.max(0, ...members.map(({ course }) => course?.cancelledAt ?? 0)),
   }
 }
 
-function computeMemberWait(
+function computeElectionCountWait(
   record: ElectionRecord,
   groupTimes: GroupTimes,
   find: FindRecord,
   at: ElapsedTime,
 ): CountWait {
   const { time, stalledMs, standstill } = at
-  const releaseMs = releaseMsOf(record)
+  const releaseMs = maxWaitBeforeCountMsOf(record)
   const before = record.course?.heldUntil
   const copyUntil = Math.min(groupTimes.copyVotesUntil, closingOf(record) + MAX_COPY_WAIT_MS)
   const ownDeadline = before === undefined ? time + releaseMs : before + stalledMs
@@ -127,11 +141,11 @@ function computeMemberWait(
   return {
     deadline,
     calmAt,
-    awaits: isDue ? undefined : findReasonToWait(record, groupTimes, find, time, calmAt),
+    awaits: isDue ? undefined : findReasonToDelayCount(record, groupTimes, find, time, calmAt),
   }
 }
 
-function findReasonToWait(
+function findReasonToDelayCount(
   record: ElectionRecord,
   groupTimes: GroupTimes,
   find: FindRecord,
@@ -139,7 +153,8 @@ function findReasonToWait(
   calmAt = 0,
 ): CountAwaits | undefined {
   if (groupTimes.copyVotesUntil > 0 && !isCountReleased(record)) return 'voting' // [C4]
-  if (findBallotShortage(record) && !(isCountReleased(record) && sealsFewBallots(record))) return 'ballots'
+  if (findBallotShortage(record) && !(isCountReleased(record) && canKeepTooFewBallotsSealed(record)))
+    return 'ballots'
   if (isCountReleased(record)) return undefined
 
   if (provisionsOf(record).release) return 'release'
@@ -148,7 +163,9 @@ function findReasonToWait(
   if (requests.some((request) => supportersOf(request).length > 0)) return 'request'
 
   if (time < Math.max(calmAt, record.course?.reopenUntil ?? 0)) return 'standstill'
-  return groupTimes.cancelledAt > Math.max(0, closingOf(record) - releaseMsOf(record)) ? 'copy' : undefined
+  return groupTimes.cancelledAt > Math.max(0, closingOf(record) - maxWaitBeforeCountMsOf(record))
+    ? 'copy'
+    : undefined
 }
 
 /** Whether the registrars have released the count. Closing a motion by hand does, unless it needs totals. */
@@ -156,7 +173,7 @@ function isCountReleased(record: ElectionRecord): boolean {
   const isClosedByHand = record.changes?.made.at(-1)?.request.change.kind === 'close'
   return (
     record.ending?.release !== undefined ||
-    (isClosedByHand && isMotion(record) && !provisionsOf(record).reconcile)
+    (isClosedByHand && isMeetingMotion(record) && !provisionsOf(record).reconcile)
   )
 }
 
@@ -166,29 +183,30 @@ function isCountReleased(record: ElectionRecord): boolean {
  * election.
  */
 export function countUnfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
-  const originals = provisionsOf(record).paper === false ? [] : listOriginals(record, find)
+  const originals = provisionsOf(record).paper === false ? [] : listOriginalsOfElectionCopy(record, find)
   return Math.max(
     undecidedStrikes(record),
     ...originals.map(
-      (original) => undecidedStrikes(original) + countMadeStrikes(original) - countMadeStrikes(record),
+      (original) =>
+        undecidedStrikes(original) + countFullySignedStrikes(original) - countFullySignedStrikes(record),
     ),
   )
 }
 
 /** Closes an election, or notes how its wait has changed. Returns the same object if nothing changes. */
-export function withCountWait(
+export function closeElectionUntilCount(
   election: ElectionState,
   { deadline, calmAt, awaits }: CountWait,
 ): ElectionState {
-  const closed = holdCount(election, deadline)
+  const closed = closeVotingAndHoldCount(election, deadline)
   const { ending } = closed.record
   return ending?.awaits === awaits && ending?.calmAt === calmAt
     ? closed
-    : withEnding(closed, { awaits, calmAt })
+    : withElectionEndingFields(closed, { awaits, calmAt })
 }
 
 /** Notes the strikes that a deadline has cut off, because their voters may count twice. */
-export function withCutOffStrikes(election: ElectionState, find: FindRecord): ElectionState {
+export function recordUnfinishedStrikes(election: ElectionState, find: FindRecord): ElectionState {
   const missing = isCountReleased(election.record) ? 0 : countUnfinishedStrikes(election.record, find)
-  return missing === 0 ? election : withEnding(election, { unfinishedStrikes: missing })
+  return missing === 0 ? election : withElectionEndingFields(election, { unfinishedStrikes: missing })
 }

@@ -10,8 +10,8 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
-import { formatLocation } from '../ballots/ballot.ts'
-import { endWithResult, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
+import { formatBallotLocation } from '../ballots/ballot.ts'
+import { decryptTallyAndEndElection, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
   areDecryptionsComplete,
@@ -21,12 +21,16 @@ import {
   ownerOf,
   trusteePlace,
 } from '../record/trustees.ts'
-import { asLoaded, type ElectionState, withRecord } from '../state/election-state.ts'
+import {
+  type ElectionState,
+  requireLoadedElection,
+  withElectionRecordFields,
+} from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
 import {
   type ApplyResult,
-  capCost,
-  decryptionPoints,
+  capCostAtBlockLimit,
+  computeDecryptionCheckCost,
   type KindRules,
   type StateContext,
 } from '../transactions/kind.ts'
@@ -40,8 +44,8 @@ export const PARTIAL_DECRYPTION: KindRules<'partialDecryption'> = {
     trusteePlace(record.draft, trustee) === undefined ? refuseUnknownTrustee(trustee) : ok(undefined),
   check: checkDecryption,
   proofs: { verify: verifyDecryption, isLasting: false },
-  apply: applyDecryption,
-  cost: ({ decryption }) => capCost(decryptionPoints(decryption)),
+  apply: applyPartialDecryption,
+  cost: ({ decryption }) => capCostAtBlockLimit(computeDecryptionCheckCost(decryption)),
 }
 
 function refuseUnknownTrustee(trustee: Uint8Array): Checked {
@@ -88,7 +92,7 @@ const verifiedFor = new WeakMap<TransactionOf<'partialDecryption'>, readonly obj
 
 function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: StateContext): Checked {
   const entry = find(transaction.uuid)
-  const found = entry && asLoaded(entry)
+  const found = entry && requireLoadedElection(entry)
   if (found?.election === undefined || found.tally === undefined)
     return refuse('wrong-phase', 'the election has no tally yet')
 
@@ -108,7 +112,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
     const { code, detail, place } = verified.error
-    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatLocation(place)}`)
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatBallotLocation(place)}`)
   }
 
   const { factorProof } = transaction
@@ -120,7 +124,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   return ok(undefined)
 }
 
-function applyDecryption(
+function applyPartialDecryption(
   election: ElectionState,
   { trustee, decryption, factorProof }: TransactionOf<'partialDecryption'>,
 ): ApplyResult {
@@ -135,10 +139,10 @@ function applyDecryption(
   )
   const decryptions = [...election.record.decryptions, { owner, decryption }]
   const board = nextEvent(election.record.board, 'PartialDecryption', payload).head
-  const next = withRecord(withFactorProof(election, owner, factorProof), { decryptions, board })
+  const next = withElectionRecordFields(withFactorProof(election, owner, factorProof), { decryptions, board })
   if (!areDecryptionsComplete(next.record, next.ceremony)) return ok(next)
 
   assert(next.tally !== undefined, 'an election is decrypted after its tally')
   const partials = decryptions.map((given) => unwrap(decodePartialDecryption(given.decryption)))
-  return ok(endWithResult(next, next.tally, partials))
+  return ok(decryptTallyAndEndElection(next, next.tally, partials))
 }

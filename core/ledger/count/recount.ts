@@ -32,7 +32,7 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
 
   const election = electionOf(record)
   const tally = belenios.decodeTally(draft.questions, bytes)
-  if (election === undefined || !tally.ok || !isCeremonyReadable(ceremony))
+  if (election === undefined || !tally.ok || !canDecodeCeremony(ceremony))
     return refuse('result-wrong', 'the record contradicts itself')
 
   const trustees = buildBeleniosTrustees(draft, ceremony)
@@ -67,7 +67,7 @@ export function recount(record: ElectionRecord, ceremony: Ceremony): Recounted {
     : refuse('result-wrong', 'the decryptions give other counts than the record has')
 }
 
-function isCeremonyReadable({ members, mandatory }: Ceremony): boolean {
+function canDecodeCeremony({ members, mandatory }: Ceremony): boolean {
   const canDecode = (
     bytes: Uint8Array | undefined,
     decode: (bytes: Uint8Array) => { readonly ok: boolean },

@@ -10,25 +10,26 @@
 
 import { assert } from '../../base/index.ts'
 import { nextEvent } from '../../election/index.ts'
-import { beginCount } from '../mixing/mixing.ts'
+import { beginTallying } from '../mixing/mixing.ts'
 import { revocationOf } from '../record/course.ts'
-import { isVoided } from '../record/status.ts'
-import { type ElectionState, isStruckOff, withRecord } from '../state/election-state.ts'
+import { isCancelledAfterCount } from '../record/status.ts'
+import { type ElectionState, isStruckOff, withElectionRecordFields } from '../state/election-state.ts'
 import { rollEntryAt } from '../state/roll.ts'
-import { withChanges } from '../state/update.ts'
-import { voterAt } from '../state/voter-indexes.ts'
-import { valueAt } from '../trees/list-tree.ts'
+import { withPlanChanges } from '../state/update.ts'
+import { voterIndexAtBoardPosition } from '../state/voter-indexes.ts'
+import { copyListValueAt } from '../trees/list-tree.ts'
 import type { BlockMoment, ElectionRecord } from '../types.ts'
 
 /**
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those
  * left out. The board's height equals its number of ballots, because the Setup event has height 0.
  */
-export function countSortedBallots(record: ElectionRecord): number {
+export function countBoardRebuildProgress(record: ElectionRecord): number {
   const { phase, ballots, board, paper, course, ending } = record
   // A cancellation or a failure can interrupt the sorting.
   const isUnfinished =
-    (ending?.failedIn ?? phase) === 'sorting' || (course?.cancelledAt !== undefined && !isVoided(record))
+    (ending?.failedIn ?? phase) === 'sorting' ||
+    (course?.cancelledAt !== undefined && !isCancelledAfterCount(record))
   return isUnfinished ? (board?.height ?? 0) + (paper?.leftOut ?? 0) : ballots
 }
 
@@ -47,19 +48,21 @@ export function continueRebuildingBoard(
 
   let head = board
   let { leftOut } = paper
-  const from = countSortedBallots(record)
+  const from = countBoardRebuildProgress(record)
   const end = Math.min(from + maxBallots, ballots.length)
   let revoked = 0
   for (let position = from; position < end; position++) {
-    const rollIndex = voterAt(voters, position)
+    const rollIndex = voterIndexAtBoardPosition(voters, position)
     if (isStruckOff(election, rollIndex)) {
       leftOut += 1
       if (revocationOf(record, rollEntryAt(roll!, rollIndex).credential) !== undefined) revoked += 1
-    } else head = nextEvent(head, 'Ballot', valueAt(ballots, position)).head
+    } else head = nextEvent(head, 'Ballot', copyListValueAt(ballots, position)).head
   }
 
   const noted =
-    revoked === 0 ? election : withChanges(election, (changes) => ({ leftOut: changes.leftOut + revoked }))
-  const next = withRecord(noted, { board: head, paper: { ...paper, leftOut } })
-  return end === ballots.length ? beginCount(next, moment) : next
+    revoked === 0
+      ? election
+      : withPlanChanges(election, (changes) => ({ leftOut: changes.leftOut + revoked }))
+  const next = withElectionRecordFields(noted, { board: head, paper: { ...paper, leftOut } })
+  return end === ballots.length ? beginTallying(next, moment) : next
 }

@@ -48,11 +48,16 @@ import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { abbreviateNames, type Cause, causeOf, formatCauseInEnglish } from '../reasons.ts'
+import { abbreviateNames, type Cause, createFailureCause, formatCauseInEnglish } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
-import { buildListBranch, buildListFromValues, type ListTree, listRoot } from '../trees/list-tree.ts'
+import {
+  buildListBranch,
+  buildMerkleListFromValues,
+  computeMerkleListRoot,
+  type ListTree,
+} from '../trees/list-tree.ts'
 import type {
   BlockMoment,
   Ceremony,
@@ -100,23 +105,23 @@ export interface CeremonyOutcome {
 export function newCeremony(draft: ElectionDraft, at: BlockMoment): Ceremony {
   const mandatory = draft.mandatoryTrustees.length
   const places = draft.trustees.map((_, i) => mandatory + i)
-  return { ...beginAttempt(draft, places, 1, at), faults: [] }
+  return { ...beginCeremonyAttempt(draft, places, 1, at), faults: [] }
 }
 
 /**
  * Returns an attempt's first step. If all trustees are mandatory (`size` is 0), no certificates are needed.
  */
-function firstStepOf(size: number): CeremonyStep {
+function firstCeremonyStepOf(size: number): CeremonyStep {
   return size === 0 ? 'commitments' : 'certificates'
 }
 
-function beginAttempt(
+function beginCeremonyAttempt(
   draft: ElectionDraft,
   places: readonly number[],
   attempt: number,
   at: BlockMoment,
 ): Omit<Ceremony, 'faults'> {
-  const step = firstStepOf(places.length)
+  const step = firstCeremonyStepOf(places.length)
   return {
     attempt,
     step,
@@ -155,7 +160,7 @@ export function awaitedPlaces({ step, members, mandatory }: Ceremony): readonly 
  * Records the part that a trustee has published for the current step. Begins the next step if no other part
  * is missing.
  */
-export function recordCeremonyPart(
+export function recordCeremonyContribution(
   draft: ElectionDraft,
   ceremony: Ceremony,
   place: number,
@@ -201,11 +206,13 @@ export function enforceStepDeadline(
     attempt,
     kind: (place < mandatory.length ? STEP_RULES[step].delay : undefined) ?? STEP_RULES[step].silence,
   }))
-  return faults.length === 0 ? { ceremony: extended } : leaveOutTrustees(draft, extended, faults, at)
+  return faults.length === 0
+    ? { ceremony: extended }
+    : restartCeremonyWithoutFaulty(draft, extended, faults, at)
 }
 
 /** Starts a new attempt without the trustees at fault, if enough members and enough time remain. */
-export function leaveOutTrustees(
+export function restartCeremonyWithoutFaulty(
   draft: ElectionDraft,
   ceremony: Ceremony,
   faults: readonly CeremonyFault[],
@@ -224,17 +231,17 @@ export function leaveOutTrustees(
   const size = remaining.length
   if (size < draft.trusteeThreshold) {
     const counts = { threshold: draft.trusteeThreshold, trustees: draft.trustees.length, members: size }
-    return failWith(causeOf('tooFewTrustees', { ...counts, faults: causes }))
+    return failWith(createFailureCause('tooFewTrustees', { ...counts, faults: causes }))
   }
 
-  const steps = countStepsAfter({ step: firstStepOf(size), size }) + 1
+  const steps = countStepsAfter({ step: firstCeremonyStepOf(size), size }) + 1
   if (at.bounds !== undefined && !hasTimeForSteps(draft, { steps, size }, at)) {
     const left = Math.ceil((draft.opensAt - at.time) / 1000)
     const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
-    return failWith(causeOf('tooLittleTime', { left, least, faults: causes }))
+    return failWith(createFailureCause('tooLittleTime', { left, least, faults: causes }))
   }
 
-  const next = beginAttempt(draft, remaining, ceremony.attempt + 1, at)
+  const next = beginCeremonyAttempt(draft, remaining, ceremony.attempt + 1, at)
   return { ceremony: { ...ceremony, ...next, faults: allFaults } }
 }
 
@@ -244,7 +251,7 @@ export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
 
 export function buildFaultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
   const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
-  return causeOf(kind, { trustee: nameOf(place), other: nameOf(other) })
+  return createFailureCause(kind, { trustee: nameOf(place), other: nameOf(other) })
 }
 
 /**
@@ -274,7 +281,7 @@ export function stepText(ceremony: Ceremony): string {
 
 function buildStepCause({ step, members }: Ceremony): Cause {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
-  return causeOf('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
+  return createFailureCause('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
 
 /** Describes for which trustees the ceremony waits; empty if it is done. */
@@ -290,8 +297,8 @@ export function findCeremonyWaitCause(draft: ElectionDraft, ceremony: Ceremony):
   const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => trustees[place]?.name ?? ''))
   const { attempt } = ceremony
   const bareStep = [buildStepCause(ceremony)]
-  const step = attempt > 1 ? [causeOf('laterAttempt', { step: bareStep, attempt })] : bareStep
-  return [causeOf('ceremonyWaits', { step, names })]
+  const step = attempt > 1 ? [createFailureCause('laterAttempt', { step: bareStep, attempt })] : bareStep
+  return [createFailureCause('ceremonyWaits', { step, names })]
 }
 
 const COMMITMENT_DOMAIN = utf8('psephos/ceremony-commitment/1')
@@ -315,7 +322,7 @@ export function commitmentTo(
 }
 
 function buildSharesTree(shares: readonly Uint8Array[]): ListTree {
-  return buildListFromValues(
+  return buildMerkleListFromValues(
     TRUSTEES_DEPTH,
     shares.map((share) => sha256(share)),
   )
@@ -326,7 +333,7 @@ function buildSharesTree(shares: readonly Uint8Array[]): ListTree {
  * hashes. The state stores this root instead of the shares.
  */
 export function sharesRoot(shares: readonly Uint8Array[]): Uint8Array {
-  return listRoot(buildSharesTree(shares))
+  return computeMerkleListRoot(buildSharesTree(shares))
 }
 
 /** Returns the Merkle branch from a member's share to {@link sharesRoot}. Members are numbered from 0. */

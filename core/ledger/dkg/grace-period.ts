@@ -14,11 +14,11 @@
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { exchangeFault } from '../record/exchange.ts'
-import { isMotion } from '../record/series.ts'
+import { isMeetingMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
-import { hasTimeForSteps, LAST_STEP, leastStepMs, maxCountedGapMs } from './deadlines.ts'
+import { hasTimeForSteps, LAST_STEP, leastStepMs, maxBlockGapBeforeStallMs } from './deadlines.ts'
 
 /**
  * The grace period is the time left for enrolment divided by this number. One member can delay at most four
@@ -64,7 +64,7 @@ function gracePeriodMs(
   time: number,
   bounds: Parameters,
 ): number | undefined {
-  if (applies('quickMotions', record) && isMotion(record)) return maxCountedGapMs(bounds)
+  if (applies('quickMotions', record) && isMeetingMotion(record)) return maxBlockGapBeforeStallMs(bounds)
 
   const end = findEndOfEnrolment(record, find)
   if (end === undefined) return undefined

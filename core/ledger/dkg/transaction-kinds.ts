@@ -7,10 +7,10 @@ import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
-import { asLoaded, type ElectionState } from '../state/election-state.ts'
+import { type ElectionState, requireLoadedElection } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { failElection, freezeIfReady } from '../state/lifecycle.ts'
-import { withoutRolls } from '../state/update.ts'
+import { dropPendingRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type {
   ApplyContext,
@@ -20,20 +20,29 @@ import type {
   KindRules,
   StateContext,
 } from '../transactions/kind.ts'
-import { capCost, checkInElection, polynomialsPoints } from '../transactions/kind.ts'
+import {
+  capCostAtBlockLimit,
+  computePolynomialCombiningCost,
+  findElectionAndRunCheck,
+} from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
 import type { CeremonyOutcome } from './ceremony.ts'
-import { leaveOutTrustees, memberNumber, recordCeremonyPart, sharesRoot } from './ceremony.ts'
+import {
+  memberNumber,
+  recordCeremonyContribution,
+  restartCeremonyWithoutFaulty,
+  sharesRoot,
+} from './ceremony.ts'
 import { startGracePeriodIfDue } from './grace-period.ts'
 import {
-  authorPlaceOf,
-  findCertificateError,
+  authorTrusteeIndexOf,
+  deriveFaultFromComplaint,
   findComplaintError,
   findDealingError,
   findMandatoryKeyError,
-  findMemberKeyError,
-  findProvenFault,
+  findPublicKeyShareError,
+  findTrusteeCertificateError,
 } from './verify-proofs.ts'
 
 export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
@@ -46,8 +55,8 @@ export const CEREMONY_CERTIFICATE: KindRules<'ceremonyCertificate'> = {
       part: 'certificate',
       name: 'certificate',
     }),
-  proofs: defineProofs('ceremony-invalid', findCertificateError),
-  apply: applyCertificate,
+  proofs: createCeremonyProofVerifier('ceremony-invalid', findTrusteeCertificateError),
+  apply: applyCeremonyCertificate,
   cost: 'none',
 }
 
@@ -62,7 +71,8 @@ export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
       name: 'commitment',
     }),
   proofs: 'none',
-  apply: (election, act, block) => applyCeremonyPart(election, act, { commitment: act.commitment }, block),
+  apply: (election, act, block) =>
+    applyCeremonyContribution(election, act, { commitment: act.commitment }, block),
   cost: 'none',
 }
 
@@ -70,7 +80,7 @@ export const CEREMONY_DEALING: KindRules<'ceremonyDealing'> = {
   since: 1,
   phases: ['draft'],
   check: checkDealing,
-  proofs: defineProofs('ceremony-invalid', findDealingError),
+  proofs: createCeremonyProofVerifier('ceremony-invalid', findDealingError),
   apply: applyDealing,
   cost: ({ shares, polynomial }) => 2 * shares.length + Math.floor(polynomial.length / POINT_BYTES),
 }
@@ -80,8 +90,8 @@ export const TRUSTEE_KEY: KindRules<'trusteeKey'> = {
   phases: ['draft'],
   check: (election, act) =>
     checkCeremonyTurn(election, act, { by: 'mandatory', step: 'dealings', part: 'key', name: 'key' }),
-  proofs: defineProofs('key-invalid', findMandatoryKeyError),
-  apply: (election, act, block) => applyCeremonyPart(election, act, { key: act.key }, block),
+  proofs: createCeremonyProofVerifier('key-invalid', findMandatoryKeyError),
+  apply: (election, act, block) => applyCeremonyContribution(election, act, { key: act.key }, block),
   cost: 'none',
 }
 
@@ -90,13 +100,15 @@ export const CEREMONY_KEY: KindRules<'ceremonyKey'> = {
   phases: ['draft'],
   check: (election, act) =>
     checkCeremonyTurn(election, act, { by: 'member', step: 'keys', part: 'key', name: 'key share' }),
-  proofs: defineProofs('ceremony-invalid', findMemberKeyError),
-  apply: (election, act, block) => applyCeremonyPart(election, act, { key: act.key }, block),
+  proofs: createCeremonyProofVerifier('ceremony-invalid', findPublicKeyShareError),
+  apply: (election, act, block) => applyCeremonyContribution(election, act, { key: act.key }, block),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
     if (size === undefined) return 0
     const isFirstOrLast = size.keys === 0 || size.keys + 1 === size.members
-    return capCost(memberPoints(size) + (isFirstOrLast ? polynomialsPoints(size) : 0))
+    return capCostAtBlockLimit(
+      estimateMemberKeyCheckCost(size) + (isFirstOrLast ? computePolynomialCombiningCost(size) : 0),
+    )
   },
 }
 
@@ -104,16 +116,16 @@ export const CEREMONY_COMPLAINT: KindRules<'ceremonyComplaint'> = {
   since: 1,
   phases: ['draft'],
   check: checkComplaint,
-  proofs: defineProofs('ceremony-invalid', findComplaintError),
+  proofs: createCeremonyProofVerifier('ceremony-invalid', findComplaintError),
   apply: applyComplaint,
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
-    return size === undefined ? 0 : memberPoints(size)
+    return size === undefined ? 0 : estimateMemberKeyCheckCost(size)
   },
 }
 
 /** Returns the cost of checking a member's key or complaint against one polynomial. */
-function memberPoints({ threshold }: CeremonySize): number {
+function estimateMemberKeyCheckCost({ threshold }: CeremonySize): number {
   return 8 + Math.floor(threshold / 4)
 }
 
@@ -191,44 +203,46 @@ function checkComplaint(election: ElectionState, act: TransactionOf<'ceremonyCom
 /**
  * Makes the proofs of a kind from a function that describes their fault. A refusal names the author (T19).
  */
-function defineProofs<T extends CeremonyAct>(
+function createCeremonyProofVerifier<T extends CeremonyAct>(
   code: RejectionCode,
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
 ): KindProofs<T> {
   const verify = (act: T, known: StateContext): Checked =>
-    checkInElection(act.uuid, known, (entry) => {
-      const election = asLoaded(entry)
+    findElectionAndRunCheck(act.uuid, known, (entry) => {
+      const election = requireLoadedElection(entry)
       const error = faultOf(election, act, known.state.networkId)
       if (error === undefined) return ok(undefined)
       return refuse(
         code,
-        `of ${describeTrustee(election.record.draft, authorPlaceOf(election, act))}: ${error}`,
+        `of ${describeTrustee(election.record.draft, authorTrusteeIndexOf(election, act))}: ${error}`,
       )
     })
   return { verify, isLasting: true }
 }
 
 /** Adds a trustee's part to the ceremony. Freezes the election if nothing else is missing. */
-function applyCeremonyPart(
+function applyCeremonyContribution(
   election: ElectionState,
   act: CeremonyAct,
   part: Parts,
   { find, moment }: ApplyContext,
 ): ApplyResult {
-  const place = authorPlaceOf(election, act)
-  const ceremony = recordCeremonyPart(election.record.draft, election.ceremony, place, part, moment)
+  const place = authorTrusteeIndexOf(election, act)
+  const ceremony = recordCeremonyContribution(election.record.draft, election.ceremony, place, part, moment)
   return ok(startGracePeriodIfDue(freezeIfReady({ ...election, ceremony }), find, moment))
 }
 
-function applyCertificate(
+function applyCeremonyCertificate(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
   block: ApplyContext,
 ): ApplyResult {
   const { certificate } = act
-  const twin = election.ceremony.members.find((other) => hasSameSigner(other.certificate, certificate))
+  const twin = election.ceremony.members.find((other) =>
+    haveSameVerificationKey(other.certificate, certificate),
+  )
   return twin === undefined
-    ? applyCeremonyPart(election, act, { certificate }, block)
+    ? applyCeremonyContribution(election, act, { certificate }, block)
     : refuse(
         'ceremony-invalid',
         `the verification key of ${describeTrustee(election.record.draft, twin.place)}`,
@@ -244,7 +258,7 @@ function applyCertificate(
  * encryption key first and so lock that trustee out. A party gains nothing else by copying an encryption key
  * (core/election/dkg/certificate.ts).
  */
-function hasSameSigner(certificate: Uint8Array | undefined, other: Uint8Array): boolean {
+function haveSameVerificationKey(certificate: Uint8Array | undefined, other: Uint8Array): boolean {
   return (
     certificate !== undefined &&
     equalBytes(certificate.subarray(0, POINT_BYTES), other.subarray(0, POINT_BYTES))
@@ -259,7 +273,7 @@ function applyDealing(
 ): ApplyResult {
   const { polynomial, shares } = act
   const dealing = { polynomial, sharesRoot: sharesRoot(shares), transaction: hash }
-  return applyCeremonyPart(election, act, { dealing }, block)
+  return applyCeremonyContribution(election, act, { dealing }, block)
 }
 
 /** Ends the attempt, and leaves out the trustee that the complaint convicts. */
@@ -268,8 +282,8 @@ function applyComplaint(
   act: TransactionOf<'ceremonyComplaint'>,
   { moment, log }: ApplyContext,
 ): ApplyResult {
-  const fault = findProvenFault(election, act)
-  const outcome = leaveOutTrustees(election.record.draft, election.ceremony, [fault], moment)
+  const fault = deriveFaultFromComplaint(election, act)
+  const outcome = restartCeremonyWithoutFaulty(election.record.draft, election.ceremony, [fault], moment)
   return ok(applyCeremonyOutcome(election, outcome, log))
 }
 
@@ -280,5 +294,5 @@ export function applyCeremonyOutcome(
   log: ChangeLog,
 ): ElectionState {
   const next = { ...election, ceremony }
-  return failure === undefined ? next : failElection(withoutRolls(next, log), failure)
+  return failure === undefined ? next : failElection(dropPendingRolls(next, log), failure)
 }

@@ -13,32 +13,32 @@ import { TRUSTEES_DEPTH } from '../limits.ts'
 import { certificateOf, polynomialOf, trusteePlace } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { CeremonyAct, TransactionOf } from '../transactions/transaction.ts'
-import { isInList } from '../trees/merkle.ts'
+import { isProvedInMerkleList } from '../trees/merkle.ts'
 import type { Ceremony, CeremonyFault, CeremonyMember } from '../types.ts'
 import { commitmentTo, contextOf, memberNumber } from './ceremony.ts'
 
 /** Returns the place of a checked transaction's author among the trustees. */
-export function authorPlaceOf({ record }: ElectionState, { trustee }: CeremonyAct): number {
+export function authorTrusteeIndexOf({ record }: ElectionState, { trustee }: CeremonyAct): number {
   const place = trusteePlace(record.draft, trustee)
   assert(place !== undefined, 'a checked step of a ceremony is by a trustee')
   return place
 }
 
 /** Returns the number of a checked transaction's author among the members, from 0. */
-function authorNumberOf(election: ElectionState, act: CeremonyAct): number {
-  const number = memberNumber(election.ceremony, authorPlaceOf(election, act))
+function authorMemberIndexOf(election: ElectionState, act: CeremonyAct): number {
+  const number = memberNumber(election.ceremony, authorTrusteeIndexOf(election, act))
   assert(number !== undefined, 'a checked step of a ceremony is by a member')
   return number
 }
 
-function memberAt({ members }: Ceremony, number: number): CeremonyMember {
+function ceremonyMemberAt({ members }: Ceremony, number: number): CeremonyMember {
   const member = members[number]
   assert(member !== undefined, 'a checked step of a ceremony is by a member')
   return member
 }
 
 /** Verifies that a certificate is signed with its own key. */
-export function findCertificateError(
+export function findTrusteeCertificateError(
   election: ElectionState,
   act: TransactionOf<'ceremonyCertificate'>,
 ): string | undefined {
@@ -46,7 +46,7 @@ export function findCertificateError(
   if (!decoded.ok) return decoded.error.detail
 
   const context = contextOf(election.record.draft, election.ceremony)
-  return belenios.verifyCertificate(context, authorNumberOf(election, act) + 1, decoded.value)
+  return belenios.verifyCertificate(context, authorMemberIndexOf(election, act) + 1, decoded.value)
     ? undefined
     : 'the certificate is not signed by its own key for this attempt and number'
 }
@@ -58,11 +58,11 @@ export function findDealingError(
   networkId: Uint8Array,
 ): string | undefined {
   const { record, ceremony } = election
-  const number = authorNumberOf(election, act)
+  const number = authorMemberIndexOf(election, act)
   const polynomial = belenios.decodePublicPolynomial(act.polynomial)
   if (!polynomial.ok) return polynomial.error.detail
 
-  const { commitment } = memberAt(ceremony, number)
+  const { commitment } = ceremonyMemberAt(ceremony, number)
   const points = belenios.coefficientBytes(polynomial.value.coefficients)
   const opened = commitmentTo({ ...act, networkId }, points)
   if (commitment === undefined || !equalBytes(commitment, opened))
@@ -86,7 +86,7 @@ export function findMandatoryKeyError(
   act: TransactionOf<'trusteeKey'>,
   networkId: Uint8Array,
 ): string | undefined {
-  const commitment = election.ceremony.mandatory[authorPlaceOf(election, act)]?.commitment
+  const commitment = election.ceremony.mandatory[authorTrusteeIndexOf(election, act)]?.commitment
   assert(commitment !== undefined, 'a trustee commits to its key before it reveals the key')
 
   const key = belenios.decodeTrusteeKey(act.key)
@@ -99,16 +99,16 @@ export function findMandatoryKeyError(
 }
 
 /** Verifies that a member's public key share follows from all dealings. */
-export function findMemberKeyError(
+export function findPublicKeyShareError(
   election: ElectionState,
   act: TransactionOf<'ceremonyKey'>,
 ): string | undefined {
   const { ceremony } = election
-  const number = authorNumberOf(election, act)
+  const number = authorMemberIndexOf(election, act)
   const decoded = belenios.decodeMemberKey(act.key)
   if (!decoded.ok) return decoded.error.detail
 
-  const certificate = certificateOf(memberAt(ceremony, number))
+  const certificate = certificateOf(ceremonyMemberAt(ceremony, number))
   const member = { certificate, index: number + 1, combined: combineCoefficients(ceremony) }
   const verified = belenios.verifyMemberKey(member, decoded.value)
   return verified.ok ? undefined : verified.error.detail
@@ -120,10 +120,10 @@ export function findComplaintError(
   act: TransactionOf<'ceremonyComplaint'>,
 ): string | undefined {
   const { ceremony } = election
-  const number = authorNumberOf(election, act)
+  const number = authorMemberIndexOf(election, act)
   const dealing = ceremony.members[memberNumber(ceremony, act.dealer) ?? -1]?.dealing
   assert(dealing !== undefined, 'every member has dealt before complaints')
-  if (!isInList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
+  if (!isProvedInMerkleList(dealing.sharesRoot, TRUSTEES_DEPTH, number, sha256(act.share), act.branch))
     return 'this is not the share that the dealer has dealt to it'
 
   const culprit = judgeComplaint(election, act, number)
@@ -166,7 +166,7 @@ function judgeComplaint(
 
   const dispute = {
     dealer: certificateOf(dealer),
-    recipient: certificateOf(memberAt(ceremony, number)),
+    recipient: certificateOf(ceremonyMemberAt(ceremony, number)),
     index: number + 1,
     coefficients: polynomialOf(dealer).coefficients,
   }
@@ -174,12 +174,12 @@ function judgeComplaint(
 }
 
 /** Returns the fault that a verified complaint proves (T18). */
-export function findProvenFault(
+export function deriveFaultFromComplaint(
   election: ElectionState,
   transaction: TransactionOf<'ceremonyComplaint'>,
 ): CeremonyFault {
-  const accuser = authorPlaceOf(election, transaction)
-  const number = authorNumberOf(election, transaction)
+  const accuser = authorTrusteeIndexOf(election, transaction)
+  const number = authorMemberIndexOf(election, transaction)
   const { attempt } = election.ceremony
   return judgeComplaint(election, transaction, number) === 'dealer'
     ? { place: transaction.dealer, attempt, kind: 'bad-share', other: accuser }

@@ -10,11 +10,11 @@ import { applies } from '../protocol-version.ts'
 import { canSharePoll, electorateUuid, givesPollId } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { withEnding } from '../state/update.ts'
+import { withElectionEndingFields } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function markCompletedPoll(
+export function markElectoratesIfPollComplete(
   newElection: ElectionEntry,
   { state, find }: ApplyContext,
 ): readonly ElectionEntry[] {
@@ -34,7 +34,9 @@ export function markCompletedPoll(
       givesPollId(state.networkId, id, records) &&
       records.every((record) => canSharePoll(record, newElection.record))
     if (isComplete)
-      return electorates.map((electorate) => withEnding(electorate, { electorates: electorates.length }))
+      return electorates.map((electorate) =>
+        withElectionEndingFields(electorate, { electorates: electorates.length }),
+      )
   }
   return []
 }

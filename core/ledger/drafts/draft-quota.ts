@@ -27,18 +27,18 @@ export function findQuotaError(
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_QUOTA_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
 
-  const { ofAdministrator, ofNetwork } = measureLiveUsage(state, administrator)
+  const { ofAdministrator, ofNetwork } = measureLiveElectionQuota(state, administrator)
   const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - ofNetwork))
   if (ofAdministrator + needed > share)
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
 
   const startOfDay = time - (time % DAY_MS)
-  if (measureUsageSince(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
+  if (measureDraftQuotaUsedSince(state, administrator, startOfDay) + needed > limits.MAX_QUOTA_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
 }
 
-function measureLiveUsage(
+function measureLiveElectionQuota(
   { inside }: State,
   administrator: Uint8Array,
 ): { ofAdministrator: number; ofNetwork: number } {
@@ -51,7 +51,7 @@ function measureLiveUsage(
   return usage
 }
 
-function measureUsageSince({ inside }: State, administrator: Uint8Array, since: number): number {
+function measureDraftQuotaUsedSince({ inside }: State, administrator: Uint8Array, since: number): number {
   let usage = 0
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)

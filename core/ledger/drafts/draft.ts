@@ -27,7 +27,7 @@ import type { ElectionDraft } from '../types.ts'
  * `extra` may be nested.
  */
 export function checkDraft(draft: ElectionDraft): Checked {
-  const checked = checkForm(draft, draft.questions)
+  const checked = checkDraftFields(draft, draft.questions)
   return checked.ok && allTrustees(draft).some(({ name }) => /\p{C}/u.test(name))
     ? refuse('draft-invalid', NAME_ERROR)
     : checked
@@ -46,7 +46,7 @@ export function checkDraftForm(draft: ElectionDraft): Checked {
   const shallow = draft.questions.map((question) =>
     hasTooDeepExtra(question) ? { ...question, extra: '0' } : question,
   )
-  return checkForm(draft, shallow)
+  return checkDraftFields(draft, shallow)
 }
 
 /**
@@ -77,15 +77,15 @@ function hasTooDeepExtra(question: AnyQuestion): boolean {
   return depth > limits.MAX_EXTRA_DEPTH
 }
 
-function checkForm(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
+function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
   const error =
     findTextsError(draft) ??
     findQuestionsError(questions) ??
-    findKeysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
-    findThresholdError(draft) ??
+    findOfficerKeysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
+    findRegistrarThresholdError(draft) ??
     findTrusteesError(draft) ??
-    findTimesError(draft) ??
-    findSizeError(draft)
+    findVotingTimesError(draft) ??
+    findDraftSizeError(draft)
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
@@ -173,14 +173,14 @@ function estimateBallotBytes(questions: readonly AnyQuestion[]): number {
   return 1024 + 560 * ciphertexts + 400 * proofs
 }
 
-function findKeysError(office: string, keys: readonly Uint8Array[], max: number): string | undefined {
+function findOfficerKeysError(office: string, keys: readonly Uint8Array[], max: number): string | undefined {
   if (keys.length === 0 || keys.length > max) return `${keys.length} ${office}s, allowed are 1 to ${max}`
   if (keys.some((key) => key.length !== PUBLIC_KEY_BYTES))
     return `a ${office}'s key must have ${PUBLIC_KEY_BYTES} bytes`
   return new Set(keys.map(toHex)).size < keys.length ? `a ${office} is named twice` : undefined
 }
 
-function findThresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
+function findRegistrarThresholdError({ registrars, registrarThreshold }: ElectionDraft): string | undefined {
   const isInRange =
     Number.isSafeInteger(registrarThreshold) &&
     registrarThreshold >= 1 &&
@@ -197,7 +197,7 @@ function findTrusteesError(draft: ElectionDraft): string | undefined {
   if (new Set(names).size < names.length) return 'two trustees have the same name'
 
   const keys = allTrustees(draft).map(({ publicKey }) => publicKey)
-  const error = findKeysError('trustee', keys, limits.MAX_TRUSTEES)
+  const error = findOfficerKeysError('trustee', keys, limits.MAX_TRUSTEES)
   if (error !== undefined) return error
 
   if (trustees.length === 0)
@@ -214,13 +214,13 @@ function findTrusteesError(draft: ElectionDraft): string | undefined {
     : undefined
 }
 
-function findTimesError({ opensAt, closesAt }: ElectionDraft): string | undefined {
+function findVotingTimesError({ opensAt, closesAt }: ElectionDraft): string | undefined {
   if (!Number.isSafeInteger(opensAt) || !Number.isSafeInteger(closesAt) || opensAt < 0)
     return 'opensAt and closesAt must be milliseconds since 1970'
   return closesAt > opensAt ? undefined : 'closesAt must be after opensAt'
 }
 
-function findSizeError(draft: ElectionDraft): string | undefined {
+function findDraftSizeError(draft: ElectionDraft): string | undefined {
   const bytes = draftCodec.encode(draft).length
   return bytes > limits.MAX_DRAFT_BYTES
     ? `${bytes} bytes altogether, at most ${limits.MAX_DRAFT_BYTES}`
@@ -232,7 +232,7 @@ function findSizeError(draft: ElectionDraft): string | undefined {
  * milliseconds since 1970.
  */
 export function parseDraft(json: unknown): Result<ElectionDraft, Rejection> {
-  const draft = checkedJson('draft-invalid', () => readDraftFields(json))
+  const draft = checkedJson('draft-invalid', () => parseDraftFields(json))
   if (!draft.ok) return draft
   const checked = checkDraft(draft.value)
   return checked.ok ? draft : checked
@@ -242,7 +242,7 @@ const TEXTS = ['uuid', 'name', 'description'] as const
 const OPTIONAL_TEXTS = ['administratorName', 'credentialAuthorityName'] as const
 const NUMBERS = ['registrarThreshold', 'trusteeThreshold', 'opensAt', 'closesAt'] as const
 
-function readDraftFields(json: unknown): ElectionDraft {
+function parseDraftFields(json: unknown): ElectionDraft {
   const listKeys = ['questions', 'registrars', 'mandatoryTrustees', 'trustees']
   const fields = object(json, 'draft', [...TEXTS, ...NUMBERS, ...listKeys], OPTIONAL_TEXTS)
   const questions = parseAnyQuestions(fields.questions)

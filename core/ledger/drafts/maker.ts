@@ -1,36 +1,37 @@
 /** Says which drafts can name the maker of their codes. roll/maker.ts has the rules for their rolls. */
 import { equalBytes } from '../../base/index.ts'
 import { exchangeUuid } from '../../election/internal.ts'
-import { isNamedMaker, namedMakerOf } from '../record/maker.ts'
-import { isMotion, membershipOf, memberUuids } from '../record/series.ts'
+import { findNamedCodeMaker, isNamedCodeMaker } from '../record/maker.ts'
+import { isMeetingMotion, membershipOf, memberUuids } from '../record/series.ts'
 import type { FindElection } from '../state/election-state.ts'
-import { isRemoved } from '../state/offices.ts'
+import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 
 /** Describes why a draft cannot name its maker, or must name one; undefined if it fits. */
-export function findMakerError(
+export function findCodeMakerError(
   drafted: TransactionOf<'draft'>,
   { find, state }: CheckContext,
 ): string | undefined {
-  if (hasOtherMakerThanPapers(drafted, find)) return 'all ballot papers of a series must name the same maker'
+  if (hasOtherCodeMakerThanSeries(drafted, find))
+    return 'all ballot papers of a series must name the same maker'
 
-  const maker = namedMakerOf(drafted)
+  const maker = findNamedCodeMaker(drafted)
   if (maker === undefined) return undefined
   // Each registrar computes a motion's roll itself, and the roll of exchanges has no register.
-  if (isMotion(drafted)) return "a motion cannot name a maker; only its meeting's roster can"
+  if (isMeetingMotion(drafted)) return "a motion cannot name a maker; only its meeting's roster can"
 
   const exchange = find(exchangeUuid(drafted.draft.uuid, 0))?.record
   if (exchange !== undefined && equalBytes(exchange.administrator, drafted.administrator))
     return 'an election with exchanges cannot name a maker'
 
-  return isRemoved(state, 'registrar', maker)
+  return isKeyRemovedFromOffice(state, 'registrar', maker)
     ? "the validators have removed the maker's key; name another registrar as the maker"
     : undefined
 }
 
 /** Compares the drafts' first holders. A corrected copy is no member, and can have another maker. */
-function hasOtherMakerThanPapers(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
+function hasOtherCodeMakerThanSeries(drafted: TransactionOf<'draft'>, find: FindElection): boolean {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return false
 
@@ -38,6 +39,6 @@ function hasOtherMakerThanPapers(drafted: TransactionOf<'draft'>, find: FindElec
   if (other === undefined) return false
 
   const { requests: _, ...paper } = other.record
-  const maker = namedMakerOf(paper)
-  return maker === undefined ? namedMakerOf(drafted) !== undefined : !isNamedMaker(drafted, maker)
+  const maker = findNamedCodeMaker(paper)
+  return maker === undefined ? findNamedCodeMaker(drafted) !== undefined : !isNamedCodeMaker(drafted, maker)
 }

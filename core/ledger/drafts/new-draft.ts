@@ -4,7 +4,7 @@ import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../bas
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { findCopyError, findCopyOfCopyError, findPollCopyError } from '../changes/copy.ts'
+import { findCopyError, findCopyOfCopyError, findElectorateCopyError } from '../changes/copy.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -16,24 +16,24 @@ import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
 import { genesisAt } from '../state/amendments.ts'
 import type { FindElection } from '../state/election-state.ts'
-import { newElection, updateRoots, withRecord } from '../state/election-state.ts'
-import { ceremonyKey, companionKey } from '../state/image.ts'
-import { isRegistered, type State, withElection } from '../state/state.ts'
+import { createDraftElectionState, updateRoots, withElectionRecordFields } from '../state/election-state.ts'
+import { encodeCeremonyDbKey, encodeCompanionDbKey } from '../state/image.ts'
+import { isKeyAmongParties, type State, withElection } from '../state/state.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionDraft, Genesis, Party } from '../types.ts'
-import { markCompletedPoll } from './complete-poll.ts'
+import { markElectoratesIfPollComplete } from './complete-poll.ts'
 import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { findQuotaError } from './draft-quota.ts'
-import { findMakerError } from './maker.ts'
+import { findCodeMakerError } from './maker.ts'
 import {
   checkRegistrars,
   findCopyOfficersError,
-  findMembershipError,
   findRemovedTrusteesError,
-  listChosenTrustees,
+  findSeriesMembershipError,
+  listNonInheritedTrustees,
 } from './officers.ts'
-import { findSharedPieces } from './pieces.ts'
+import { findReusableFilePieces } from './pieces.ts'
 import { findReturnCodesError } from './return-key.ts'
 import { newSafeguards } from './safeguards.ts'
 
@@ -59,13 +59,13 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const { draft, administrator } = transaction
   const { inside } = state
   const genesis = genesisAt(state, state.head.height + 1)
-  if (!isRegistered(genesis.administrators, administrator))
+  if (!isKeyAmongParties(genesis.administrators, administrator))
     return refuse('unknown-administrator', `no administrator has the key ${toHex(administrator)}`)
 
   if (applies('limits', at) && !cachedCheckExtraDepth(draft).ok) return cachedCheckExtraDepth(draft)
   const checked = applies('portableDrafts', at) ? cachedCheckDraftForm(draft) : cachedCheckDraft(draft)
   if (!checked.ok) return checked
-  if (!applies('allQuestions', at) && draft.questions.some(isListsOrNumbers))
+  if (!applies('allQuestions', at) && draft.questions.some(isListRankingOrGradeQuestion))
     return refuse('wrong-version', 'lists, rankings and grades need protocol version 2')
   if (find(draft.uuid) !== undefined) return refuse('election-exists', `there is an election ${draft.uuid}`)
   const tooNew = findCompanionVersionError(transaction, at)
@@ -78,27 +78,27 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
     return refuse('draft-invalid', 'the network has as many elections as it can hold')
   if (!applies('limits', at)) return ok(undefined)
 
-  const pieces = findSharedPieces(state, find, transaction)
+  const pieces = findReusableFilePieces(state, find, transaction)
   const error =
-    findClosingError(draft) ??
+    findClosingYearError(draft) ??
     cachedQuestionsError(draft) ??
     findRemovedTrusteesError(transaction, at) ??
-    findTrusteeNameError(listChosenTrustees(transaction, at), genesis) ??
+    findTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
-    findAccompaniedExchangeError(transaction) ??
+    findExchangeCompanionError(transaction) ??
     findCompanionError(transaction) ??
     findClosingRangeError(transaction) ??
     findReturnCodesError(transaction) ??
-    findMembershipError(transaction, at) ??
+    findSeriesMembershipError(transaction, at) ??
     findMotionOrderError(transaction, find) ??
-    findPaperTimesError(transaction, find) ??
-    findMakerError(transaction, at) ??
+    findSeriesVotingTimesError(transaction, find) ??
+    findCodeMakerError(transaction, at) ??
     findCopyError(transaction, find) ??
     (applies('endings', at) ? findCopyOfCopyError(transaction, find) : undefined) ??
-    (applies('pollCopies', at) ? findPollCopyError(transaction, find) : undefined) ??
+    (applies('pollCopies', at) ? findElectorateCopyError(transaction, find) : undefined) ??
     findCopyOfficersError(transaction, at) ??
     findExchangeUuidError(draft, administrator, find) ??
-    findPollIdError(draft, find)
+    findPollIdCollisionError(draft, find)
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
@@ -118,29 +118,29 @@ function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): st
 function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: ApplyContext): State {
   const { draft, administrator, companion } = transaction
   const index = state.inside.elections.length
-  const drafted = newElection(index, draft, administrator, newCeremony(draft, block.moment))
+  const drafted = createDraftElectionState(index, draft, administrator, newCeremony(draft, block.moment))
 
   const safeguards = applies('safeguards', block) ? newSafeguards(draft, block.time) : undefined
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
-  const pieces = findSharedPieces(state, block.find, transaction)
+  const pieces = findReusableFilePieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
   const reconciliation = applies('reconciliation', block)
     ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
     : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
-  const election = updateRoots(withRecord(drafted, fields))
+  const election = updateRoots(withElectionRecordFields(drafted, fields))
 
-  if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
-  block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
-  for (const changed of [election, ...markCompletedPoll(election, block)]) block.touch(changed)
+  if (companion !== undefined) block.log.put(encodeCompanionDbKey(index), utf8(companion))
+  block.log.put(encodeCeremonyDbKey(index), encodeCeremony(election.ceremony))
+  for (const changed of [election, ...markElectoratesIfPollComplete(election, block)]) block.touch(changed)
   return withElection(state, election)
 }
 
-function isListsOrNumbers(question: AnyQuestion): boolean {
+function isListRankingOrGradeQuestion(question: AnyQuestion): boolean {
   return isLists(question) || isNumbers(question)
 }
 
-function findClosingError({ closesAt }: ElectionDraft): string | undefined {
+function findClosingYearError({ closesAt }: ElectionDraft): string | undefined {
   return closesAt > limits.MAX_CLOSING_MS ? 'closesAt must be before the year 10000' : undefined
 }
 
@@ -160,7 +160,7 @@ function findClosingRangeError(drafted: WithCompanion): string | undefined {
 /**
  * Refuses a ballot paper with other times than the rest, because its result could be known before they end.
  */
-function findPaperTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findSeriesVotingTimesError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'papers') return undefined
   if (provisionsOf(drafted).opensByHand) return 'a ballot paper cannot open by hand'
@@ -182,7 +182,7 @@ function findMotionOrderError(drafted: WithCompanion, find: FindElection): strin
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
-function findAccompaniedExchangeError({ draft, companion }: WithCompanion): string | undefined {
+function findExchangeCompanionError({ draft, companion }: WithCompanion): string | undefined {
   const isAccompanied = companion !== undefined && cachedExchangeIn(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
@@ -220,7 +220,7 @@ function findExchangeUuidError(
  * Refuses a draft whose uuid could be the id of an existing poll. Otherwise, clients would show the poll
  * under that id, and never this election's result.
  */
-function findPollIdError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
+function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): string | undefined {
   const first = isPollId(uuid) ? find(electorateUuid(uuid, 0))?.record : undefined
   if (first === undefined) return undefined
   return (
@@ -248,7 +248,7 @@ function findTrusteeNameError(trustees: readonly Party[], genesis: Genesis): str
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
     const namesakes = institutions.get(normaliseName(name))
-    if (namesakes !== undefined && !isRegistered(namesakes, publicKey))
+    if (namesakes !== undefined && !isKeyAmongParties(namesakes, publicKey))
       return (
         `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
         'give an outside trustee a name of its own'

@@ -6,12 +6,12 @@
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { applies, type VersionedBlock } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
-import { administratorOf, draftWithSuccessors } from '../record/registrars.ts'
+import { administratorOf, buildDraftWithCurrentOfficers } from '../record/registrars.ts'
 import { faultOfSeries, membershipOf, memberUuid, officersText } from '../record/series.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { genesisAt } from '../state/amendments.ts'
-import { isRemoved } from '../state/offices.ts'
-import { isRegistered } from '../state/state.ts'
+import { isKeyRemovedFromOffice } from '../state/offices.ts'
+import { isKeyAmongParties } from '../state/state.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Party } from '../types.ts'
@@ -20,7 +20,7 @@ type Drafted = TransactionOf<'draft'>
 type Staffed = Pick<Drafted, 'administrator' | 'draft'>
 
 /** Returns the roster of a motion, if the rules let motions follow their roster's successions. */
-function findRoster(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+function findMeetingRosterOfMotion(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   const member = applies('successors', at) ? membershipOf(drafted) : undefined
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const roster = at.find(memberUuid(member.id, 0))?.record
@@ -33,27 +33,29 @@ function findOriginal(drafted: Drafted, { find }: CheckContext): ElectionRecord 
 }
 
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
-function findPredecessor(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
-  return applies('successors', at) ? (findRoster(drafted, at) ?? findOriginal(drafted, at)) : undefined
+function findPredecessorElection(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+  return applies('successors', at)
+    ? (findMeetingRosterOfMotion(drafted, at) ?? findOriginal(drafted, at))
+    : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
 export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
   const holders = genesisAt(at.state, at.state.head.height + 1).registrars
-  const unregistered = registrars.filter((key) => !isRegistered(holders, key))
+  const unregistered = registrars.filter((key) => !isKeyAmongParties(holders, key))
   if (unregistered[0] === undefined) return ok(undefined)
 
   const areEnough = registrars.length - unregistered.length >= registrarThreshold
-  return areEnough && findPredecessor(drafted, at) !== undefined
+  return areEnough && findPredecessorElection(drafted, at) !== undefined
     ? ok(undefined)
     : refuse('unknown-registrar', `no registrar has the key ${toHex(unregistered[0])}`)
 }
 
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
-export function listChosenTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
-  const predecessor = findPredecessor(drafted, at)
-  const inherited = predecessor === undefined ? [] : allTrustees(draftWithSuccessors(predecessor))
+export function listNonInheritedTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
+  const predecessor = findPredecessorElection(drafted, at)
+  const inherited = predecessor === undefined ? [] : allTrustees(buildDraftWithCurrentOfficers(predecessor))
   return allTrustees(drafted.draft).filter(
     ({ name, publicKey }) =>
       !inherited.some((trustee) => trustee.name === name && equalBytes(trustee.publicKey, publicKey)),
@@ -63,10 +65,11 @@ export function listChosenTrustees(drafted: Drafted, at: CheckContext): readonly
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
 export function findRemovedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
-  const hasRemovedKey = ({ publicKey }: Party): boolean => isRemoved(at.state, 'trustee', publicKey)
+  const hasRemovedKey = ({ publicKey }: Party): boolean =>
+    isKeyRemovedFromOffice(at.state, 'trustee', publicKey)
   const areEnough = trustees.filter((trustee) => !hasRemovedKey(trustee)).length >= trusteeThreshold
 
-  const required = [...listChosenTrustees(drafted, at), ...mandatoryTrustees]
+  const required = [...listNonInheritedTrustees(drafted, at), ...mandatoryTrustees]
   if (!areEnough) required.push(...trustees)
   const removed = required.find(hasRemovedKey)
   return (
@@ -76,8 +79,8 @@ export function findRemovedTrusteesError(drafted: Drafted, at: CheckContext): st
 }
 
 /** Describes why a draft does not fit the series in its uuid or companion; undefined if it does. */
-export function findMembershipError(drafted: Drafted, at: CheckContext): string | undefined {
-  const roster = findRoster(drafted, at)
+export function findSeriesMembershipError(drafted: Drafted, at: CheckContext): string | undefined {
+  const roster = findMeetingRosterOfMotion(drafted, at)
   if (roster === undefined) return faultOfSeries(at.state.networkId, drafted.administrator, drafted)
   // The series' id covers the officers of the roster's draft.
   return (
@@ -91,13 +94,13 @@ export function findMembershipError(drafted: Drafted, at: CheckContext): string 
 /** Describes why a copy has not the officers of its original; undefined if it has, or is no copy. */
 export function findCopyOfficersError(drafted: Drafted, at: CheckContext): string | undefined {
   const original = findOriginal(drafted, at)
-  if (original === undefined || keepsOfficers(drafted, original, at)) return undefined
+  if (original === undefined || doesCopyKeepOfficers(drafted, original, at)) return undefined
   const officers = applies('pollCopies', at) ? ' and registrars' : ', registrars and trustees'
   return `a corrected copy must have the same administrator${officers} as the original`
 }
 
 /** Whether a copy has those officers of its original that this protocol version or block demands. */
-export function keepsOfficers(
+export function doesCopyKeepOfficers(
   copy: Staffed,
   original: ElectionRecord,
   where: number | VersionedBlock,
@@ -106,7 +109,7 @@ export function keepsOfficers(
 
   const { registrars, registrarThreshold } = copy.draft
   return hasSameOfficers(
-    { ...copy, draft: { ...draftWithSuccessors(original), registrars, registrarThreshold } },
+    { ...copy, draft: { ...buildDraftWithCurrentOfficers(original), registrars, registrarThreshold } },
     original,
   )
 }
@@ -114,6 +117,6 @@ export function keepsOfficers(
 function hasSameOfficers({ administrator, draft }: Staffed, earlier: ElectionRecord): boolean {
   return (
     officersText(administrator, draft) ===
-    officersText(administratorOf(earlier), draftWithSuccessors(earlier))
+    officersText(administratorOf(earlier), buildDraftWithCurrentOfficers(earlier))
   )
 }

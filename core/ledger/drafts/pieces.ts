@@ -7,7 +7,7 @@ import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/i
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { administratorOf } from '../record/registrars.ts'
 import { membershipOf, memberUuid } from '../record/series.ts'
-import { type ElectionState, type FindElection, withRecord } from '../state/election-state.ts'
+import { type ElectionState, type FindElection, withElectionRecordFields } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
 import type { KindRules } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
@@ -52,7 +52,7 @@ export function pieceId(record: ElectionRecord, name: string): Uint8Array | unde
  * Returns the pieces with which a new election begins; undefined if it has no files. It shares those of the
  * election that it corrects, of its series' first member, and of its administrator's newest live elections.
  */
-export function findSharedPieces(
+export function findReusableFilePieces(
   { inside }: State,
   find: FindElection,
   drafted: TransactionOf<'draft'>,
@@ -91,5 +91,5 @@ const cachedPieceName = memoize(pieceName)
 function applyFilePiece(election: ElectionState, index: number, id: Uint8Array): ElectionState {
   assert(election.record.pieces !== undefined, 'an election that takes a piece has files')
   const { ids, own } = election.record.pieces
-  return withRecord(election, { pieces: { ids: ids.with(index, id), own } })
+  return withElectionRecordFields(election, { pieces: { ids: ids.with(index, id), own } })
 }

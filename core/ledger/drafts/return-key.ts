@@ -11,37 +11,44 @@ import { contextOf } from '../dkg/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/preconditions.ts'
-import { draftWithSuccessors, printerOf } from '../record/registrars.ts'
+import { buildDraftWithCurrentOfficers, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
-import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
+import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import type { KindRules } from '../transactions/kind.ts'
-import { capCost, checkInElection, polynomialsPoints } from '../transactions/kind.ts'
+import {
+  capCostAtBlockLimit,
+  computePolynomialCombiningCost,
+  findElectionAndRunCheck,
+} from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 
 export const NEW_RETURN_KEY: KindRules<'returnKey'> = {
   since: 4,
   phases: ['draft'],
-  check: checkReturnKey,
+  check: checkReturnCodeKey,
   proofs: {
-    verify: (act, known) => checkInElection(act.uuid, known, (election) => verifyReturnKey(election, act)),
+    verify: (act, known) =>
+      findElectionAndRunCheck(act.uuid, known, (election) => verifyReturnCodeKey(election, act)),
     isLasting: true,
   },
-  apply: (election, { key }) => ok(freezeIfReady(withRecord(election, { returnKey: key }))),
+  apply: (election, { key }) => ok(freezeIfReady(withElectionRecordFields(election, { returnKey: key }))),
   cost: ({ uuid }, { ceremonyOf }) => {
     const size = ceremonyOf(uuid)
-    return size === undefined ? 0 : capCost(size.threshold + 1 + polynomialsPoints(size))
+    return size === undefined
+      ? 0
+      : capCostAtBlockLimit(size.threshold + 1 + computePolynomialCombiningCost(size))
   },
 }
 
 /** Runs the cheap checks on a key for an election in phase `draft`. */
-function checkReturnKey(
+function checkReturnCodeKey(
   { record, ceremony }: ElectionState,
   { registrar }: TransactionOf<'returnKey'>,
 ): Checked {
   if (!lacksReturnKey(record)) return refuse('key-invalid', 'the election has no return codes')
-  if (!equalBytes(registrar, printerOf(draftWithSuccessors(record))))
+  if (!equalBytes(registrar, printerOf(buildDraftWithCurrentOfficers(record))))
     return refuse('key-invalid', "only the draft's first registrar publishes the key of the return codes")
 
   // The printer draws its secret with the voting codes, so a corrected roll can have another one.
@@ -51,10 +58,13 @@ function checkReturnKey(
 }
 
 /**
- * Verifies a key that has passed {@link checkReturnKey}. The result never changes, because the ceremony is
+ * Verifies a key that has passed {@link checkReturnCodeKey}. The result never changes, because the ceremony is
  * done.
  */
-function verifyReturnKey({ record, ceremony }: ElectionEntry, { key }: TransactionOf<'returnKey'>): Checked {
+function verifyReturnCodeKey(
+  { record, ceremony }: ElectionEntry,
+  { key }: TransactionOf<'returnKey'>,
+): Checked {
   const error = returnKeyError(key, contextOf(record.draft, ceremony))
   return error === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${error}`)
 }
@@ -87,5 +97,5 @@ export function returnKeyBody(
   const { uuid, trusteeThreshold: threshold } = record.draft
   const encryptionKeys = ceremony.members.map((member) => certificateOf(member).encryption)
   const key = dealReturnKey(secret, { networkId, uuid, threshold, encryptionKeys }, random)
-  return { kind: 'returnKey', uuid, registrar: printerOf(draftWithSuccessors(record)), key }
+  return { kind: 'returnKey', uuid, registrar: printerOf(buildDraftWithCurrentOfficers(record)), key }
 }

@@ -12,11 +12,15 @@
  */
 
 import { present } from '../../base/index.ts'
-import { findOlderAgreement } from '../paper/paper-totals.ts'
+import { findLegacyPaperAgreement } from '../paper/paper-totals.ts'
 import type { VersionedBlock } from '../protocol-version.ts'
 import { applies } from '../protocol-version.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { type ElectionEntry, hasLists, withRecord } from '../state/election-state.ts'
+import {
+  type ElectionEntry,
+  hasElectionListsLoaded,
+  withElectionRecordFields,
+} from '../state/election-state.ts'
 import { NO_RECENT_BALLOTS } from '../state/recent-ballots.ts'
 import type { ElectionDraft, Safeguards } from '../types.ts'
 
@@ -29,14 +33,14 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
  * Gives an older election the safeguards if the block's version has them; otherwise returns the same object.
  * All steps start at 1, because the election's earlier transactions count as step 0.
  */
-export function upgradeSafeguards<E extends ElectionEntry>(election: E, block: VersionedBlock): E {
+export function addSafeguardsIfMissing<E extends ElectionEntry>(election: E, block: VersionedBlock): E {
   const { record } = election
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
 
-  const agreement = findOlderAgreement(record)
+  const agreement = findLegacyPaperAgreement(record)
   const safeguards = { ...createSafeguards(record.draft, 0, 1), ...present({ agreement }) }
-  const upgraded = hasLists(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election
-  return withRecord(upgraded, { safeguards })
+  const upgraded = hasElectionListsLoaded(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election
+  return withElectionRecordFields(upgraded, { safeguards })
 }
 
 function createSafeguards(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {

@@ -18,10 +18,10 @@ import {
   awaitedSeat,
   encodeAmendments,
   genesisAt,
-  listJoiningKeys,
+  listJoiningValidatorKeys,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
-import { amendmentsKey, type ChangeLog } from '../state/image.ts'
+import { type ChangeLog, encodeAmendmentsDbKey } from '../state/image.ts'
 import type { Amending, Office } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
@@ -31,24 +31,24 @@ import { noticeBlocks } from './measure-rules.ts'
 export const ACCEPTANCE: KindRules<'acceptance'> = {
   since: 1,
   phases: 'none',
-  check: checkAcceptance,
+  check: checkSeatAcceptance,
   proofs: 'none',
-  apply: applyAcceptance,
+  apply: applySeatAcceptance,
   cost: 'none',
 }
 
-function checkAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
+function checkSeatAcceptance(state: State, { validator, decided }: TransactionOf<'acceptance'>): Checked {
   const awaited = awaitedSeat(state, validator)
-  if (awaited?.decided !== decided || isTooLateToAccept(awaited, state.head.height + 1))
+  if (awaited?.decided !== decided || isTooLateToAcceptSeat(awaited, state.head.height + 1))
     return refuse('unknown-validator', `no seat decided at height ${decided} waits for ${toHex(validator)}`)
   return ok(undefined)
 }
 
-function isTooLateToAccept({ measure }: Amendment, height: number): boolean {
+function isTooLateToAcceptSeat({ measure }: Amendment, height: number): boolean {
   return measure.from < height + SETTLED_AHEAD
 }
 
-function applyAcceptance(
+function applySeatAcceptance(
   state: State,
   { validator }: TransactionOf<'acceptance'>,
   { log }: ApplyContext,
@@ -57,7 +57,7 @@ function applyAcceptance(
   const amendments = state.inside.amendments.map((amendment) =>
     amendment === awaited ? { ...amendment, isAccepted: true } : amendment,
   )
-  return storeAmendments(state, moveAcceptedForward(state, amendments), log)
+  return storeAmendments(state, bringAcceptedAmendmentsForward(state, amendments), log)
 }
 
 /** Adds a measure that the next block decides. It takes the place of the amendments `replaced`. */
@@ -70,19 +70,26 @@ export function addAmendment(
   const amendment = {
     measure,
     decided: state.head.height + 1,
-    isAccepted: listJoiningKeys(measure).length === 0,
+    isAccepted: listJoiningValidatorKeys(measure).length === 0,
   }
   const others = state.inside.amendments.filter((other) => !replaced.includes(other))
-  return storeAmendments(state, moveAcceptedForward(state, sortByHeight([...others, amendment])), log)
+  return storeAmendments(
+    state,
+    bringAcceptedAmendmentsForward(state, sortAmendmentsByHeight([...others, amendment])),
+    log,
+  )
 }
 
 /** The sort is stable, so amendments for the same height stay in their order. */
-function sortByHeight(amendments: readonly Amendment[]): readonly Amendment[] {
+function sortAmendmentsByHeight(amendments: readonly Amendment[]): readonly Amendment[] {
   return amendments.toSorted((a, b) => a.measure.from - b.measure.from)
 }
 
 /** Gives an accepted amendment with `isLatest` its final height, and removes the flag [G7]. */
-function moveAcceptedForward(state: State, amendments: readonly Amendment[]): readonly Amendment[] {
+function bringAcceptedAmendmentsForward(
+  state: State,
+  amendments: readonly Amendment[],
+): readonly Amendment[] {
   const height = state.head.height + 1
   const endOfNotice = height + noticeBlocks(genesisAt(state, height))
 
@@ -91,18 +98,18 @@ function moveAcceptedForward(state: State, amendments: readonly Amendment[]): re
     if (!isAccepted || measure.kind !== 'offices' || measure.isLatest !== true) return amendment
     const from = Math.min(
       measure.from,
-      Math.max(endOfNotice, findBlockingHeight(amendments.slice(0, index), measure)),
+      Math.max(endOfNotice, findBlockingAmendmentHeight(amendments.slice(0, index), measure)),
     )
     return { ...amendment, measure: { kind: measure.kind, changes: measure.changes, from } }
   })
-  return sortByHeight(moved)
+  return sortAmendmentsByHeight(moved)
 }
 
 /**
  * Returns the height of the last amendment that a measure must not overtake, or 0 if there is none. These are
  * the accepted changes of the same offices, because the measure was checked on top of them [G5].
  */
-export function findBlockingHeight(amendments: readonly Amendment[], measure: Amending): number {
+export function findBlockingAmendmentHeight(amendments: readonly Amendment[], measure: Amending): number {
   const officesOf = (amending: Amending): readonly Office[] =>
     amending.kind === 'offices' ? amending.changes.map(({ office }) => office) : []
   const offices = officesOf(measure)
@@ -116,12 +123,12 @@ export function dropLapsedAmendments(state: State, log: ChangeLog): State {
   const amendments = state.inside.amendments
   const height = state.head.height + 1
   const remaining = amendments.filter(
-    (amendment) => amendment.isAccepted || !isTooLateToAccept(amendment, height),
+    (amendment) => amendment.isAccepted || !isTooLateToAcceptSeat(amendment, height),
   )
   return remaining.length === amendments.length ? state : storeAmendments(state, remaining, log)
 }
 
 function storeAmendments(state: State, amendments: readonly Amendment[], log: ChangeLog): State {
-  log.put(amendmentsKey(), encodeAmendments(amendments))
+  log.put(encodeAmendmentsDbKey(), encodeAmendments(amendments))
   return { ...state, inside: { ...state.inside, amendments: amendments } }
 }

@@ -13,12 +13,12 @@
  * - A5: A publication replaces the validator's last one. It leaves room for the amendment of an open motion.
  */
 import { assert, equalBytes, ok, refuse } from '../../base/index.ts'
-import { isAddress } from '../genesis.ts'
+import { isMultiaddrWithPeerId } from '../genesis.ts'
 import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'
 import { type Amendment, genesisAt } from '../state/amendments.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { type Amending, encodeMeasure } from '../state/measure.ts'
-import { nextRules, type State } from '../state/state.ts'
+import { nextBlockRulesOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { addAmendment } from './acceptance.ts'
 import { maxAmendments } from './lifetime.ts'
@@ -28,7 +28,7 @@ type Publication = Extract<Amending, { kind: 'addresses' }>
 const refuseMeasure = (detail: string): Checked => refuse('measure-invalid', detail)
 
 /** Checks that the next block may contain this publication by the validator `author` [A1] to [A5]. */
-export function checkPublication(state: State, author: Uint8Array, measure: Publication): Checked {
+export function checkAddressPublication(state: State, author: Uint8Array, measure: Publication): Checked {
   if (!equalBytes(measure.validator, author))
     return refuseMeasure('a validator publishes only its own addresses')
   const height = state.head.height + 1
@@ -48,7 +48,7 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
       : refuseMeasure(`the genesis file has no room for another of its ${maxAmendments(state)} amendments`)
 
   const blocksUntilRest = Math.floor(
-    (nextRules(state)?.rest?.quietMs ?? Number.POSITIVE_INFINITY) / parameters.heartbeatMs,
+    (nextBlockRulesOf(state)?.rest?.quietMs ?? Number.POSITIVE_INFINITY) / parameters.heartbeatMs,
   )
   const nextAllowed = last + Math.min(ADDRESS_INTERVAL_BLOCKS, blocksUntilRest)
   if (height < nextAllowed)
@@ -65,7 +65,8 @@ function findAddressesError(currentAddress: string | undefined, measure: Publica
     return 'this validator has no address, and so no known peer id; it needs new keys'
 
   const { addresses } = measure
-  if (addresses.length === 0 || !addresses.every(isAddress)) return 'give multiaddrs with a peer id'
+  if (addresses.length === 0 || !addresses.every(isMultiaddrWithPeerId))
+    return 'give multiaddrs with a peer id'
   if (encodeMeasure(measure).length > MAX_MEASURE_BYTES)
     return `a measure has at most ${MAX_MEASURE_BYTES} bytes: name fewer addresses`
 
@@ -77,7 +78,7 @@ function findAddressesError(currentAddress: string | undefined, measure: Publica
   )
 }
 
-export function withPublication(state: State, measure: Publication, log: ChangeLog): State {
+export function applyAddressPublication(state: State, measure: Publication, log: ChangeLog): State {
   const last = findLastPublication(state, measure.validator)
   return addAmendment(state, { ...measure, from: state.head.height + 1 }, log, last ? [last] : [])
 }

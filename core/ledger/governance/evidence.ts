@@ -17,7 +17,7 @@ import {
   encodeConviction,
   encodeSignedStatements,
 } from '../state/evidence-ssz.ts'
-import { convictionKey } from '../state/image.ts'
+import { encodeConvictionDbKey } from '../state/image.ts'
 import { type State, withConviction } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { ApplyContext, KindRules } from '../transactions/kind.ts'
@@ -26,9 +26,12 @@ import type { Checked } from '../transactions/transaction.ts'
 export const EVIDENCE: KindRules<'evidence'> = {
   since: 1,
   phases: 'none',
-  check: checkEvidence,
-  proofs: { verify: (evidence, { state }) => verifyEvidence(state.networkId, evidence), isLasting: true },
-  apply: convict,
+  check: checkEquivocationEvidence,
+  proofs: {
+    verify: (evidence, { state }) => verifyEquivocationSignatures(state.networkId, evidence),
+    isLasting: true,
+  },
+  apply: convictEquivocator,
   cost: 'none',
 }
 
@@ -40,7 +43,7 @@ export function convictionOf(state: State, validator: Uint8Array): Conviction | 
   return convictions(state).find((conviction) => equalBytes(conviction.validator, validator))
 }
 
-function checkEvidence(state: State, { validator }: Equivocation): Checked {
+function checkEquivocationEvidence(state: State, { validator }: Equivocation): Checked {
   if (!hasBeenValidator(state, validator))
     return refuse('unknown-validator', `no validator has the key ${toHex(validator)}`)
   if (convictions(state).length >= MAX_VALIDATORS)
@@ -53,7 +56,7 @@ function checkEvidence(state: State, { validator }: Equivocation): Checked {
 }
 
 /** Verifies that the accused has signed both statements. */
-export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation): Checked {
+export function verifyEquivocationSignatures(networkId: Uint8Array, equivocation: Equivocation): Checked {
   const { validator, first, second } = equivocation
   const [firstBytes, secondBytes] = encodeSignedStatements(networkId, equivocation)
   return verifySignature(firstBytes, first.signature, validator) &&
@@ -62,13 +65,13 @@ export function verifyEvidence(networkId: Uint8Array, equivocation: Equivocation
     : refuse('bad-signature', 'the accused did not sign both statements in this network')
 }
 
-function convict(
+function convictEquivocator(
   state: State,
   { validator, slot }: Equivocation,
   { log }: ApplyContext,
   decoded: Decoded,
 ): State {
   const conviction: Conviction = { validator, slot, height: state.head.height + 1, evidence: decoded.hash }
-  log.put(convictionKey(convictions(state).length), encodeConviction(conviction))
+  log.put(encodeConvictionDbKey(convictions(state).length), encodeConviction(conviction))
   return withConviction(state, conviction)
 }

@@ -31,22 +31,27 @@ import { assert, equalBytes, ok, quorum, type Result, refuse, toHex } from '../.
 import { MAX_AHEAD_BLOCKS, MAX_MOTIONS_PER_VALIDATOR } from '../limits.ts'
 import { applies, type Release, rulesOf } from '../protocol-version.ts'
 import { type Amendment, genesisAt, setEnds, validatorsAt } from '../state/amendments.ts'
-import { encodeGovernance, type Governance, type OpenMotion, versionAt } from '../state/governance-ssz.ts'
-import { type ChangeLog, governanceKey } from '../state/image.ts'
-import { isMovable, type Measure } from '../state/measure.ts'
+import {
+  decidedProtocolVersionAt,
+  encodeGovernance,
+  type Governance,
+  type OpenMotion,
+} from '../state/governance-ssz.ts'
+import { type ChangeLog, encodeGovernanceDbKey } from '../state/image.ts'
+import { canMeasureTakeEffectEarly, type Measure } from '../state/measure.ts'
 import type { State } from '../state/state.ts'
-import { governance, nextBlock, protocolVersionAt } from '../state/state.ts'
+import { governance, nextBlockVersionContextOf, protocolVersionAt } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
-import { checkStep } from '../transactions/steps.ts'
+import { checkTransactionStepNumber } from '../transactions/steps.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Genesis } from '../types.ts'
 import { addAmendment, dropLapsedAmendments } from './acceptance.ts'
-import { checkPublication, withPublication } from './addresses.ts'
+import { applyAddressPublication, checkAddressPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
 import {
   checkMeasureContent,
-  checkNotTooFarAhead,
+  checkMeasureNotTooFarAhead,
   findOvertakenAmendments,
   isSame,
   noticeBlocks,
@@ -77,23 +82,27 @@ export function lastChance(genesis: Pick<Genesis, 'parameters'>, { from }: Measu
 
 /** Checks that the next block may contain this motion, by rules [G1] to [G5]. */
 function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckContext): Checked {
-  const isNewForm = motion.measure.kind === 'addresses' || isMovable(motion.measure)
-  if (isNewForm && !applies('membership', nextBlock(state)))
+  const isNewForm = motion.measure.kind === 'addresses' || canMeasureTakeEffectEarly(motion.measure)
+  if (isNewForm && !applies('membership', nextBlockVersionContextOf(state)))
     return refuse('wrong-version', 'new addresses and measures with a latest height need protocol version 5')
 
-  const index = findVotingValidator(state, motion.validator)
+  const index = requireUnconvictedValidator(state, motion.validator)
   if (!index.ok) return index
 
   const { decisions, motions } = governance(state)
   if (motion.decisions !== decisions)
     return refuse('stale-motion', `made for decision ${motion.decisions + 1}, the next is ${decisions + 1}`)
-  const step = checkStep(motion, motionStep(state.inside, state.head.height + 1, state.release))
+  const step = checkTransactionStepNumber(
+    motion,
+    motionStep(state.inside, state.head.height + 1, state.release),
+  )
   if (!step.ok) return step
 
-  if (motion.measure.kind === 'addresses') return checkPublication(state, motion.validator, motion.measure)
-  const measure = checkMeasure(state, motion.measure)
+  if (motion.measure.kind === 'addresses')
+    return checkAddressPublication(state, motion.validator, motion.measure)
+  const measure = checkGovernanceMeasure(state, motion.measure)
   if (!measure.ok) return measure
-  const near = checkDistanceIfRequired(motion.measure, at)
+  const near = checkMeasureLeadIfRequired(motion.measure, at)
   if (!near.ok) return near
 
   const same = motions.find((open) => isSame(open.measure, motion.measure))
@@ -117,7 +126,7 @@ export function motionStep(
   height: number,
   release?: Release,
 ): number {
-  const version = versionAt(decided.governance, height)
+  const version = decidedProtocolVersionAt(decided.governance, height)
   const block = release === undefined ? version : { versionRules: rulesOf(release, version) }
   if (!applies('steps', block)) return 0
   return decided.amendments.filter(
@@ -131,7 +140,7 @@ function checkApproval(
   { validator, motion }: TransactionOf<'approval'>,
   at: CheckContext,
 ): Checked {
-  const index = findVotingValidator(state, validator)
+  const index = requireUnconvictedValidator(state, validator)
   if (!index.ok) return index
 
   const open = governance(state).motions.find(({ id }) => equalBytes(id, motion))
@@ -140,20 +149,20 @@ function checkApproval(
   if (open.approvals.includes(index.value))
     return refuse('already-approved', 'this validator has approved this motion already')
 
-  const near = checkDistanceIfRequired(open.measure, at)
+  const near = checkMeasureLeadIfRequired(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
   // A change that the motion was to overtake may have moved before it [G7].
   return checkMeasureContent(state, governance(state), open.measure)
 }
 
-function checkDistanceIfRequired(measure: Measure, at: CheckContext): Checked {
+function checkMeasureLeadIfRequired(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
   return isPool || applies('overtaking', at)
-    ? checkNotTooFarAhead(state, measure, state.head.height + 1)
+    ? checkMeasureNotTooFarAhead(state, measure, state.head.height + 1)
     : ok(undefined)
 }
 
-function findVotingValidator(state: State, key: Uint8Array): Result<number, Rejection> {
+function requireUnconvictedValidator(state: State, key: Uint8Array): Result<number, Rejection> {
   const index = validatorsAt(state, state.head.height + 1).findIndex((other) => equalBytes(other, key))
   if (index < 0) return refuse('unknown-validator', `no validator has the key ${toHex(key)}`)
   return convictionOf(state, key) === undefined
@@ -162,7 +171,7 @@ function findVotingValidator(state: State, key: Uint8Array): Result<number, Reje
 }
 
 /** Checks that the next block may contain a motion for this measure [G2] [G5]. */
-function checkMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses' }>): Checked {
+function checkGovernanceMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses' }>): Checked {
   const height = state.head.height + 1
   const genesis = genesisAt(state, height)
   const { from } = measure
@@ -181,7 +190,7 @@ function checkMeasure(state: State, measure: Exclude<Measure, { kind: 'addresses
 }
 
 /** At the start of a block, activates an upgrade that is due and drops expired motions. */
-export function beginGovernance(before: State, log: ChangeLog): State {
+export function updateGovernanceAtBlockStart(before: State, log: ChangeLog): State {
   const state = dropLapsedAmendments(before, log)
   const { upgrade, ...rest } = governance(state)
   const height = state.head.height + 1
@@ -206,11 +215,17 @@ function applyMotion(
   { log }: ApplyContext,
   decoded: Decoded,
 ): State {
-  if (measure.kind === 'addresses') return withPublication(state, measure, log)
+  if (measure.kind === 'addresses') return applyAddressPublication(state, measure, log)
 
   const { motions, ...rest } = governance(state)
   const motion: OpenMotion = { id: decoded.hash, height: state.head.height + 1, measure, approvals: [] }
-  return countApproval(state, { ...rest, motions: [...motions, motion] }, motion, validator, log)
+  return addApprovalAndDecideAtQuorum(
+    state,
+    { ...rest, motions: [...motions, motion] },
+    motion,
+    validator,
+    log,
+  )
 }
 
 function applyApproval(
@@ -221,11 +236,11 @@ function applyApproval(
   const before = governance(state)
   const motion = before.motions.find((open) => equalBytes(open.id, id))
   assert(motion !== undefined, 'a checked approval names an open motion')
-  return countApproval(state, before, motion, validator, log)
+  return addApprovalAndDecideAtQuorum(state, before, motion, validator, log)
 }
 
 /** Counts an approval, and decides the measure if this approval completes a quorum [G3]. */
-function countApproval(
+function addApprovalAndDecideAtQuorum(
   state: State,
   before: Governance,
   motion: OpenMotion,
@@ -243,7 +258,9 @@ function countApproval(
 
   const { measure } = motion
   const decided = { ...before, decisions: before.decisions + 1, motions: [] }
-  const dropped = applies('overtaking', nextBlock(state)) ? findOvertakenAmendments(state, measure) : []
+  const dropped = applies('overtaking', nextBlockVersionContextOf(state))
+    ? findOvertakenAmendments(state, measure)
+    : []
   if (measure.kind !== 'upgrade')
     return addAmendment(storeGovernance(state, decided, log), measure, log, dropped)
   const { version, from } = measure
@@ -251,6 +268,6 @@ function countApproval(
 }
 
 function storeGovernance(state: State, next: Governance, log: ChangeLog): State {
-  log.put(governanceKey(), encodeGovernance(next))
+  log.put(encodeGovernanceDbKey(), encodeGovernance(next))
   return { ...state, inside: { ...state.inside, governance: next } }
 }

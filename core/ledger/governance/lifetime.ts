@@ -3,7 +3,7 @@ import { toHex } from '../../base/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_QUOTA_EVER } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { genesisAt } from '../state/amendments.ts'
-import { nextBlock, type State } from '../state/state.ts'
+import { nextBlockVersionContextOf, type State } from '../state/state.ts'
 
 /** The use of a limit that a busy network can reach. */
 export interface LifetimeUsage {
@@ -17,11 +17,11 @@ export interface LifetimeUsage {
 
 /** Returns how many amendments the state may have after the next block. */
 export function maxAmendments(state: State): number {
-  return applies('moreAmendments', nextBlock(state)) ? MAX_AMENDMENTS_EVER : MAX_AMENDMENTS
+  return applies('moreAmendments', nextBlockVersionContextOf(state)) ? MAX_AMENDMENTS_EVER : MAX_AMENDMENTS
 }
 
 /** Lists the limits that have a remedy. An administrator whose new key is decided is left out. */
-export function measureLifetimeUsage(state: State): readonly LifetimeUsage[] {
+export function measureLifetimeLimitUsage(state: State): readonly LifetimeUsage[] {
   const { amendments, usedPlaces } = state.inside
   const places = genesisAt(state, Number.POSITIVE_INFINITY).administrators.map(
     ({ name, publicKey }): LifetimeUsage => ({

@@ -13,7 +13,7 @@
  * - M5: Parameters stay within the limits of a genesis file.
  * - M6: From protocol version 6 on, a change of offices is checked against the offices at its own height. It
  *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
- * - M7: A change of offices takes effect within `maxOfficesAheadBlocks`, or together with a decided one, so that it can
+ * - M7: A change of offices takes effect within `maxOfficeChangeLeadBlocks`, or together with a decided one, so that it can
  *   undo an older distant admission. Mempools apply this rule in every protocol version.
  *
  * Validators that run different releases of Node.js must reach the same result, so the rules must not depend
@@ -25,7 +25,7 @@
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { isStrictPublicKey } from '../../crypto/index.ts'
-import { isAddress, parametersFault } from '../genesis.ts'
+import { isMultiaddrWithPeerId, parametersFault } from '../genesis.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -38,7 +38,7 @@ import {
 } from '../state/amendments.ts'
 import type { Governance } from '../state/governance-ssz.ts'
 import { type Amending, encodeMeasure, type Measure, type OfficeChange } from '../state/measure.ts'
-import { nextBlock, type State } from '../state/state.ts'
+import { nextBlockVersionContextOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
@@ -54,15 +54,19 @@ export function noticeBlocks({ parameters }: Pick<Genesis, 'parameters'>): numbe
 }
 
 /** Returns the maximum number of blocks between the motion for a change of offices and its effect [M7]. */
-export function maxOfficesAheadBlocks(genesis: Pick<Genesis, 'parameters'>): number {
+export function maxOfficeChangeLeadBlocks(genesis: Pick<Genesis, 'parameters'>): number {
   const notice = noticeBlocks(genesis)
   const blocksInMaxTime = Math.floor(limits.MAX_OFFICES_AHEAD_MS / genesis.parameters.heartbeatMs)
   return notice + Math.max(blocksInMaxTime, limits.APPROVAL_NOTICES * notice)
 }
 
 /** Checks that a change of offices is not too far ahead of the block at `height` [M7]. */
-export function checkNotTooFarAhead(network: Amended, { kind, from }: Measure, height: number): Checked {
-  const last = height + maxOfficesAheadBlocks(genesisAt(network, height))
+export function checkMeasureNotTooFarAhead(
+  network: Amended,
+  { kind, from }: Measure,
+  height: number,
+): Checked {
+  const last = height + maxOfficeChangeLeadBlocks(genesisAt(network, height))
   const joinsDecidedChange = network.inside.amendments.some(
     ({ measure }) => measure.kind === kind && measure.from === from,
   )
@@ -134,7 +138,9 @@ function checkOffices(state: State, measure: Offices): Checked {
     return refuseMeasure('one seat of a validator changes at a time')
 
   const nextHeight = state.head.height + 1
-  const until = applies('overtaking', nextBlock(state)) ? measure.from : Number.POSITIVE_INFINITY
+  const until = applies('overtaking', nextBlockVersionContextOf(state))
+    ? measure.from
+    : Number.POSITIVE_INFINITY
   const underway = state.inside.amendments.find(
     ({ measure: other }) => changesValidators(other) && other.from > nextHeight && other.from <= until,
   )
@@ -183,7 +189,7 @@ function findOfficeChangeError(
     return `some ${office} is called "${joining.name}" already`
   if (office === 'validator' && isConvicted(joining.publicKey))
     return 'the key was convicted of contradicting itself'
-  return findHolderError(office === 'validator', joining)
+  return findNewOfficeHolderError(office === 'validator', joining)
 }
 
 /** Control characters, invisible characters, and characters that change the direction of a text. */
@@ -198,7 +204,7 @@ export function isReadableName(name: string): boolean {
   return !UNREADABLE.test(name)
 }
 
-function findHolderError(
+function findNewOfficeHolderError(
   isValidator: boolean,
   { name, publicKey, addresses }: GenesisValidator,
 ): string | undefined {
@@ -206,5 +212,5 @@ function findHolderError(
     return `a name has 1 to ${limits.MAX_NAME_LENGTH} characters that can be read`
   if (!isStrictPublicKey(publicKey)) return `${toHex(publicKey)} is no key`
   if (!isValidator) return addresses.length === 0 ? undefined : 'only validators have addresses'
-  return addresses.every(isAddress) ? undefined : 'an address is not a multiaddr with a peer id'
+  return addresses.every(isMultiaddrWithPeerId) ? undefined : 'an address is not a multiaddr with a peer id'
 }

@@ -4,18 +4,22 @@
  */
 
 import { ok, refuse, toHex } from '../../base/index.ts'
-import { upgradeSafeguards } from '../drafts/safeguards.ts'
+import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
-import { seatOf } from '../record/registrars.ts'
-import { asLive, type ElectionEntry } from '../state/election-state.ts'
-import { phaseAt } from '../state/lifecycle.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
+import { type ElectionEntry, requireLiveElection } from '../state/election-state.ts'
+import { predictElectionPhaseAt } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
-import { createElectionFinder, nextRules } from '../state/state.ts'
+import { createElectionFinder, nextBlockRulesOf } from '../state/state.ts'
 import type { CheckContext, ElectionKind, StateContext } from '../transactions/kind.ts'
-import { checkInElection, checkNotRemoved, isRecordKind } from '../transactions/kind.ts'
+import {
+  checkKeyNotRemovedFromOffice,
+  findElectionAndRunCheck,
+  isRecordOnlyTransactionKind,
+} from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
-import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
+import { hasAuthorSignature, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'
 import { electionUuidOf, rulesOfKind } from './kinds.ts'
 
 /**
@@ -32,43 +36,43 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
     state,
     find: createElectionFinder(state),
     time,
-    versionRules: nextRules(state),
+    versionRules: nextBlockRulesOf(state),
     isPool: true,
   })
 }
 
 /** Runs the cheap checks on a transaction for the next block. */
 export function checkInContext(transaction: Transaction, context: CheckContext): Checked {
-  const version = checkVersion(transaction, context)
+  const version = checkVersionAllowsTransaction(transaction, context)
   if (!version.ok) return version
 
   const rules = rulesOfKind(transaction.kind)
   if (rules.phases === 'none') return rules.check(context.state, transaction, context)
-  return checkInElection(electionUuidOf(transaction), context, (election) =>
-    checkElectionRules(rules, upgradeSafeguards(election, context), transaction, context),
+  return findElectionAndRunCheck(electionUuidOf(transaction), context, (election) =>
+    checkTransactionAgainstElection(rules, addSafeguardsIfMissing(election, context), transaction, context),
   )
 }
 
-function checkVersion(transaction: Transaction, context: CheckContext): Checked {
+function checkVersionAllowsTransaction(transaction: Transaction, context: CheckContext): Checked {
   const { kind } = transaction
   if (context.versionRules?.takes(kind) !== true)
     return refuse('wrong-version', `the next block's protocol version knows no transaction of kind ${kind}`)
 
-  if (applies('longerForms', context) || !isInLongerForm(transaction)) return ok(undefined)
+  if (applies('longerForms', context) || !needsLongerTransactionEncoding(transaction)) return ok(undefined)
   return refuse(
     'wrong-version',
     'companions, details of paper totals, steps and proofs of factors need protocol version 4',
   )
 }
 
-function checkElectionRules(
+function checkTransactionAgainstElection(
   rules: ElectionKind<Transaction>,
   election: ElectionEntry,
   transaction: Transaction,
   context: CheckContext,
 ): Checked {
   const { phases, usesRecordedPhase, isReplacedByRequest, explainPhase } = rules
-  if ('registrar' in transaction && seatOf(election.record, transaction.registrar) < 0) {
+  if ('registrar' in transaction && registrarSeatOf(election.record, transaction.registrar) < 0) {
     const key = toHex(transaction.registrar)
     return refuse('unknown-registrar', `the election has no registrar with the key ${key}`)
   }
@@ -81,26 +85,29 @@ function checkElectionRules(
       `this election takes a request in place of ${transaction.kind}; install a newer psephos`,
     )
 
-  const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, context.time)
+  const phase = usesRecordedPhase ? election.record.phase : predictElectionPhaseAt(election, context.time)
   if (!phases.includes(phase)) {
     const explained = explainPhase?.(phase, election, transaction, context)
     if (explained?.ok === false) return explained
     return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
   }
 
-  return isRecordKind(rules)
+  return isRecordOnlyTransactionKind(rules)
     ? rules.check(election, transaction, context)
-    : rules.check(asLive(election), transaction, context)
+    : rules.check(requireLiveElection(election), transaction, context)
 }
 
 /**
  * Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has.
  */
 function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext): Checked {
-  if ('registrar' in transaction) return checkNotRemoved(state, 'registrar', transaction.registrar)
+  if ('registrar' in transaction)
+    return checkKeyNotRemovedFromOffice(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)
-    return checkNotRemoved(state, 'administrator', transaction.administrator)
-  return 'attempt' in transaction ? checkNotRemoved(state, 'trustee', transaction.trustee) : ok(undefined)
+    return checkKeyNotRemovedFromOffice(state, 'administrator', transaction.administrator)
+  return 'attempt' in transaction
+    ? checkKeyNotRemovedFromOffice(state, 'trustee', transaction.trustee)
+    : ok(undefined)
 }
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
@@ -118,5 +125,5 @@ export function verifyInContext(transaction: Transaction, context: StateContext)
 }
 
 function verifyAuthorIfAny({ networkId }: State, transaction: Transaction): Checked {
-  return hasAuthor(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
+  return hasAuthorSignature(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
 }

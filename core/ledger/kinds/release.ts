@@ -3,7 +3,7 @@
 import type { Release } from '../protocol-version.ts'
 import { OLDEST_VERSION, VERSIONS } from '../protocol-version.ts'
 import type { State } from '../state/state.ts'
-import { createFirstState } from '../state/state.ts'
+import { createGenesisState } from '../state/state.ts'
 import type { Genesis } from '../types.ts'
 import { rulesOfKind } from './kinds.ts'
 
@@ -17,5 +17,5 @@ export const RELEASE: Release = {
 
 /** Returns the state before the first block. */
 export function genesisState(genesis: Genesis, networkId: Uint8Array, release: Release = RELEASE): State {
-  return createFirstState(genesis, networkId, release)
+  return createGenesisState(genesis, networkId, release)
 }

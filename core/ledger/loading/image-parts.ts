@@ -17,12 +17,12 @@ export class DamagedImageError extends Error {
   override readonly name = 'Damage'
 }
 
-export function throwDamaged(detail: string): never {
+export function throwDamagedState(detail: string): never {
   throw new DamagedImageError(detail)
 }
 
-export function unwrapOrDamaged<T>(subject: string, decoded: Result<T, CodedError>): T {
-  return decoded.ok ? decoded.value : throwDamaged(`${subject}: ${decoded.error.detail}`)
+export function unwrapOrThrowDamagedState<T>(subject: string, decoded: Result<T, CodedError>): T {
+  return decoded.ok ? decoded.value : throwDamagedState(`${subject}: ${decoded.error.detail}`)
 }
 
 /** The stored entries of an election besides its lists. */
@@ -34,19 +34,22 @@ export interface EntryParts {
 }
 
 export function decodeStoredRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
-  const older = unwrapOrDamaged('record', decodeRecord(record ?? throwDamaged('no record')))
+  const older = unwrapOrThrowDamagedState('record', decodeRecord(record ?? throwDamagedState('no record')))
   if (turnout !== undefined && older.phase !== 'open')
-    throwDamaged('an election that is not open has a turnout')
+    throwDamagedState('an election that is not open has a turnout')
 
   const stored = turnout
-    ? withTurnout(older, unwrapOrDamaged('turnout', turnoutCodec.decode(turnout)))
+    ? withTurnout(older, unwrapOrThrowDamagedState('turnout', turnoutCodec.decode(turnout)))
     : older
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }
 }
 
 export function decodeStoredCeremony({ ceremony }: EntryParts): Ceremony {
-  return unwrapOrDamaged('the ceremony', decodeCeremony(ceremony ?? throwDamaged('no ceremony')))
+  return unwrapOrThrowDamagedState(
+    'the ceremony',
+    decodeCeremony(ceremony ?? throwDamagedState('no ceremony')),
+  )
 }
 
 export interface ElectionParts extends EntryParts {
@@ -78,31 +81,31 @@ export class BoardParts {
   readonly #pages = new Map<number, Uint8Array>()
   #length = 0
 
-  length(): number {
+  countBallots(): number {
     return this.#length
   }
 
-  put(position: number, ballots: Uint8Array): void {
+  putBallots(position: number, ballots: Uint8Array): void {
     const { length } = ballots
     if (length === 0 || length % BOARD_ENTRY_BYTES !== 0)
-      throwDamaged(`ballots on a board of ${length} bytes`)
+      throwDamagedState(`ballots on a board of ${length} bytes`)
     for (let i = 0; i < length / BOARD_ENTRY_BYTES; i++)
-      this.#put(position + i, ballots.subarray(i * BOARD_ENTRY_BYTES, (i + 1) * BOARD_ENTRY_BYTES))
+      this.#putBallot(position + i, ballots.subarray(i * BOARD_ENTRY_BYTES, (i + 1) * BOARD_ENTRY_BYTES))
   }
 
-  #put(position: number, ballot: Uint8Array): void {
+  #putBallot(position: number, ballot: Uint8Array): void {
     const pageIndex = Math.floor(position / PAGE_SLOTS)
     const page = this.#pages.get(pageIndex) ?? new Uint8Array(PAGE_SLOTS * SLOT_BYTES)
     this.#pages.set(pageIndex, page)
 
     const offset = (position % PAGE_SLOTS) * SLOT_BYTES
-    if (page[offset] === 1) throwDamaged(`two ballots at position ${position} of a board`)
+    if (page[offset] === 1) throwDamagedState(`two ballots at position ${position} of a board`)
     this.#length += 1
     page[offset] = 1
     page.set(ballot, offset + 1)
   }
 
-  at(position: number): { readonly id: Uint8Array; readonly rollIndex: number } | undefined {
+  findBallotAt(position: number): { readonly id: Uint8Array; readonly rollIndex: number } | undefined {
     const page = this.#pages.get(Math.floor(position / PAGE_SLOTS))
     const offset = (position % PAGE_SLOTS) * SLOT_BYTES
     if (page === undefined || page[offset] === 0) return undefined
@@ -121,46 +124,53 @@ export class ImageParts {
   amendments: Uint8Array | undefined
 
   /** Throws {@link DamagedImageError} if the entry cannot occur in a valid stored state. */
-  addEntry(key: Uint8Array, value: Uint8Array): void {
+  addStoredKeyValue(key: Uint8Array, value: Uint8Array): void {
     const kind = String.fromCharCode(key[0] ?? 0)
     const view = new DataView(key.buffer, key.byteOffset, key.length)
     const index = key.length < 5 ? -1 : view.getUint32(1)
 
     if (kind === 'h' && key.length === 1) {
       const decoded = headCodec.decode(value)
-      this.head = decoded.ok ? decoded.value : throwDamaged(`the head is malformed: ${decoded.error.detail}`)
+      this.head = decoded.ok
+        ? decoded.value
+        : throwDamagedState(`the head is malformed: ${decoded.error.detail}`)
     } else if (kind === 'g' && key.length === 1) this.governance = value
     else if (kind === 'a' && key.length === 1) this.amendments = value
     else if (kind === 'v' && key.length === 5) this.convictions.set(index, value)
-    else if (kind === 'r' && key.length === 5) this.election(index).record = value
-    else if (kind === 'u' && key.length === 5) this.election(index).turnout = value
+    else if (kind === 'r' && key.length === 5) this.getOrCreateElectionParts(index).record = value
+    else if (kind === 'u' && key.length === 5) this.getOrCreateElectionParts(index).turnout = value
     else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
-      this.election(index).companion = fromUtf8(value) ?? throwDamaged('a companion is not UTF-8')
-    else if (kind === 'k' && key.length === 5) this.election(index).ceremony = value
-    else if (kind === 'b' && key.length === 9) this.election(index).board.put(view.getUint32(5), value)
+      this.getOrCreateElectionParts(index).companion =
+        fromUtf8(value) ?? throwDamagedState('a companion is not UTF-8')
+    else if (kind === 'k' && key.length === 5) this.getOrCreateElectionParts(index).ceremony = value
+    else if (kind === 'b' && key.length === 9)
+      this.getOrCreateElectionParts(index).board.putBallots(view.getUint32(5), value)
     else if (
       kind === 's' &&
       key.length === 9 &&
       [STRIKERS_BYTES, WAITING_STRIKE_BYTES].includes(value.length)
     )
-      this.election(index).strikes.set(view.getUint32(5), value)
-    else if (kind === 'n' && key.length === 9) this.election(index).numbers.set(view.getUint32(5), value)
-    else if (kind === 't' && key.length === 9) this.election(index).tickets.set(view.getUint32(5), value)
-    else if (kind === 'm' && key.length === 9) this.election(index).mixed.set(view.getUint32(5), value)
+      this.getOrCreateElectionParts(index).strikes.set(view.getUint32(5), value)
+    else if (kind === 'n' && key.length === 9)
+      this.getOrCreateElectionParts(index).numbers.set(view.getUint32(5), value)
+    else if (kind === 't' && key.length === 9)
+      this.getOrCreateElectionParts(index).tickets.set(view.getUint32(5), value)
+    else if (kind === 'm' && key.length === 9)
+      this.getOrCreateElectionParts(index).mixed.set(view.getUint32(5), value)
     else if (kind === 'p' && key.length === 13) {
-      const { parts } = this.election(index)
+      const { parts } = this.getOrCreateElectionParts(index)
       const ofTrustee = parts.get(view.getUint32(5)) ?? new Map<number, Uint8Array>()
       parts.set(view.getUint32(5), ofTrustee.set(view.getUint32(9), value))
     } else if (kind === 'c' && key.length === 41) {
-      const { chunks } = this.election(index)
+      const { chunks } = this.getOrCreateElectionParts(index)
       const registrar = toHex(key.subarray(5, 37))
       const ofRegistrar = chunks.get(registrar) ?? new Map<number, Uint8Array>()
       chunks.set(registrar, ofRegistrar.set(view.getUint32(37), value))
-    } else throwDamaged(`an unknown key ${toHex(key)}`)
+    } else throwDamagedState(`an unknown key ${toHex(key)}`)
   }
 
   /** Returns the parts of an election that have been read so far. */
-  election(index: number): ElectionParts {
+  getOrCreateElectionParts(index: number): ElectionParts {
     const known = this.elections.get(index)
     if (known !== undefined) return known
 

@@ -5,30 +5,30 @@ import { decodeTally } from '../../election/index.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
 import { unpackStrikeEntry } from '../paper/paper.ts'
-import { countSeats } from '../paper/waiting-strikes.ts'
+import { countSeatsInMask } from '../paper/waiting-strikes.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
-import { hashRecord } from '../record/field-roots.ts'
+import { hashElectionRecordCached } from '../record/field-roots.ts'
 import { EMPTY_BIT_SET, withBits } from '../state/bit-set.ts'
 import {
+  createDraftElectionState,
   type ElectionEntry,
   type ElectionState,
-  newElection,
   STRUCK_OFF,
   updateRoots,
 } from '../state/election-state.ts'
-import { NO_FURTHER_BALLOTS, withFurtherBallots } from '../state/further-ballots.ts'
-import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
+import { NO_FURTHER_BALLOTS, withRevotesCounted } from '../state/further-ballots.ts'
+import { addChunkToPendingRoll, newPendingRoll, type PendingRoll } from '../state/pending-roll.ts'
 import { rebuildRecentBallots } from '../state/recent-ballots.ts'
 import {
   buildRoll,
+  buildRollChunkMerkleTree,
   ENTRY_BYTES,
   findIndexOnRoll,
   type HashedChunk,
-  hashChunk,
   rollEntryAt,
   type StoredRoll,
-  unpackWeight,
+  unpackVoterWeight,
 } from '../state/roll.ts'
 import {
   decodeNamedTicket,
@@ -37,38 +37,43 @@ import {
   type TicketBook,
   withTickets,
 } from '../state/ticket-book.ts'
-import { buildVoterIndexes } from '../state/voter-indexes.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withId } from '../trees/id-trie.ts'
+import { buildBallotToVoterIndexes } from '../state/voter-indexes.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
-import { type BoardParts, type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
+import {
+  type BoardParts,
+  type ElectionParts,
+  throwDamagedState,
+  unwrapOrThrowDamagedState,
+} from './image-parts.ts'
 import { rebuildCastCiphertexts, rebuildMixnet } from './load-mixnet.ts'
-import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
-export function* rebuildLists(
+export function* rebuildElectionLists(
   { index, record, ceremony }: ElectionEntry,
   parts: ElectionParts,
 ): SlicedWork<ElectionState> {
   const { draft, administrator, tally } = record
-  unwrapOrDamaged('the draft', checkDraftForm(draft))
+  unwrapOrThrowDamagedState('the draft', checkDraftForm(draft))
 
   const rolls = yield* rebuildRolls(record, parts)
   const lists: ElectionState = {
-    ...newElection(index, draft, administrator, ceremony),
+    ...createDraftElectionState(index, draft, administrator, ceremony),
     record,
     ...rolls,
     ...(yield* rebuildBoard(rolls.roll, parts, record)),
     ...(yield* rebuildCastCiphertexts(rolls.roll, parts)),
     tickets: yield* rebuildTicketBook(parts),
   }
-  const decodedTally = tally && unwrapOrDamaged('the tally', decodeTally(draft.questions, tally))
+  const decodedTally = tally && unwrapOrThrowDamagedState('the tally', decodeTally(draft.questions, tally))
   const loaded = withBeleniosElection(decodedTally === undefined ? lists : { ...lists, tally: decodedTally })
 
-  if (record.tickets === undefined && parts.tickets.size > 0) throwDamaged('tickets are named by nobody')
+  if (record.tickets === undefined && parts.tickets.size > 0) throwDamagedState('tickets are named by nobody')
   // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison
   // checks them all.
-  if (!equalBytes(hashRecord(record), hashRecord(updateRoots(loaded).record)))
-    throwDamaged('the record does not follow from the lists')
+  if (!equalBytes(hashElectionRecordCached(record), hashElectionRecordCached(updateRoots(loaded).record)))
+    throwDamagedState('the record does not follow from the lists')
   return yield* rebuildMixnet(loaded, parts)
 }
 
@@ -77,25 +82,25 @@ function* rebuildRolls(
   parts: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'rolls' | 'roll'>> {
   const expected = (record.roll === undefined ? 0 : 1) + record.rolls.length
-  if (parts.chunks.size !== expected) throwDamaged(`${parts.chunks.size} rolls, not ${expected}`)
+  if (parts.chunks.size !== expected) throwDamagedState(`${parts.chunks.size} rolls, not ${expected}`)
   const rolls = record.rolls.map((progress) => rebuildPendingRoll(progress, parts))
   if (record.roll === undefined) return { rolls }
 
   const { registrar, isWeighted } = record.roll
-  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamaged('the roll is missing')
+  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamagedState('the roll is missing')
   const ordered = Array.from(
     { length: chunks.size },
-    (_, i) => chunks.get(i) ?? throwDamaged(`chunk ${i} of the roll is missing`),
+    (_, i) => chunks.get(i) ?? throwDamagedState(`chunk ${i} of the roll is missing`),
   )
   const hashed: HashedChunk[] = []
   for (const [i, chunk] of ordered.entries()) {
     validateStoredChunk(chunk, i, { count: ordered.length, isWeighted })
-    hashed.push(hashChunk(chunk))
+    hashed.push(buildRollChunkMerkleTree(chunk))
     yield
   }
 
   const roll = buildRoll(hashed)
-  if (!equalBytes(roll.root, record.roll.root)) throwDamaged('the roll has another root')
+  if (!equalBytes(roll.root, record.roll.root)) throwDamagedState('the roll has another root')
   return { rolls, roll }
 }
 
@@ -112,22 +117,22 @@ function validateStoredChunk(
   const fullBytes = CHUNK_ENTRIES * ENTRY_BYTES
   const isShortLast = index === count - 1 && length > 0 && length < fullBytes && length % ENTRY_BYTES === 0
   if (index >= count || !(length === fullBytes || isShortLast))
-    throwDamaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
+    throwDamagedState(`chunk ${index} of ${count} of a roll has ${length} bytes`)
 
   const maxWeight = isWeighted ? MAX_TOTAL_WEIGHT : 1n
   for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
-    const weight = unpackWeight(bytes, entry)
-    if (weight < 1n || weight > maxWeight) throwDamaged(`a weight of ${weight} on a roll`)
+    const weight = unpackVoterWeight(bytes, entry)
+    if (weight < 1n || weight > maxWeight) throwDamagedState(`a weight of ${weight} on a roll`)
   }
 }
 
 function rebuildPendingRoll(progress: RollProgress, parts: ElectionParts): PendingRoll {
   const { registrar, hash, isWeighted, chunks: count, signers } = progress
-  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamaged('a roll without chunks')
+  const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamagedState('a roll without chunks')
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
   for (const [index, bytes] of chunks) {
     validateStoredChunk(bytes, index, { count, isWeighted })
-    pending = unwrapOrDamaged('a roll', withChunk(pending, index, bytes))
+    pending = unwrapOrThrowDamagedState('a roll', addChunkToPendingRoll(pending, index, bytes))
   }
   return pending
 }
@@ -147,22 +152,23 @@ function* rebuildBoard(
 
   /** By index on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const lastPositions = new Uint32Array(voters)
-  const rollIndexes = new Uint32Array(board.length())
+  const rollIndexes = new Uint32Array(board.countBallots())
   const repeatVoters: number[] = []
-  const ballots = yield* buildHashedList(BOARD_DEPTH, board.length(), (position) => {
-    const ballot = board.at(position) ?? throwDamaged(`ballot ${position} is missing`)
-    if (ballot.rollIndex >= voters) throwDamaged('a ballot is from nobody on the roll')
+  const ballots = yield* buildMerkleListInSlices(BOARD_DEPTH, board.countBallots(), (position) => {
+    const ballot = board.findBallotAt(position) ?? throwDamagedState(`ballot ${position} is missing`)
+    if (ballot.rollIndex >= voters) throwDamagedState('a ballot is from nobody on the roll')
     if (lastPositions[ballot.rollIndex] !== 0) repeatVoters.push(ballot.rollIndex)
     lastPositions[ballot.rollIndex] = position + 1
     rollIndexes[position] = ballot.rollIndex
     return ballot.id
   })
-  const idAt = (position: number): Uint8Array => board.at(position)!.id
+  const idAt = (position: number): Uint8Array => board.findBallotAt(position)!.id
   const seen = yield* rebuildIdTrie(board)
 
-  if (strikers.size > 0 && paper === undefined) throwDamaged('voters are struck off by nobody')
-  for (const voter of strikers.keys()) if (voter >= voters) throwDamaged('nobody on the roll is struck off')
-  const strikes = yield* buildHashedList(ROLL_DEPTH, voters, (voter) => {
+  if (strikers.size > 0 && paper === undefined) throwDamagedState('voters are struck off by nobody')
+  for (const voter of strikers.keys())
+    if (voter >= voters) throwDamagedState('nobody on the roll is struck off')
+  const strikes = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) => {
     const strike = strikers.get(voter)
     return strike && concat(strike, new Uint8Array(32 - strike.length))
   })
@@ -172,7 +178,7 @@ function* rebuildBoard(
     if (struckOff.add(rollIndex).size % SLICE_VALUES === 0) yield
   const lastBallotOf = (voter: number) =>
     lastPositions[voter] === 0 ? undefined : idAt(lastPositions[voter]! - 1)
-  const counting = yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
+  const counting = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) =>
     struckOff.has(voter) ? STRUCK_OFF : lastBallotOf(voter),
   )
 
@@ -181,17 +187,17 @@ function* rebuildBoard(
     ballots,
     seen,
     counting,
-    voters: buildVoterIndexes(board.length(), voterAt),
+    voters: buildBallotToVoterIndexes(board.countBallots(), voterAt),
     recent: rebuildRecentBallots(
       safeguards?.minute ?? 0,
       safeguards?.minuteFrom ?? 0,
-      board.length(),
+      board.countBallots(),
       voterAt,
     ),
     voted: withBits(EMPTY_BIT_SET, iterateVotedIndexes(lastPositions)),
-    further: withFurtherBallots(NO_FURTHER_BALLOTS, repeatVoters),
+    further: withRevotesCounted(NO_FURTHER_BALLOTS, repeatVoters),
     strikes,
-    withdrawn: yield* buildHashedList(ROLL_DEPTH, voters, (voter) =>
+    withdrawn: yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) =>
       struckOff.has(voter) ? lastBallotOf(voter) : undefined,
     ),
   }
@@ -200,8 +206,8 @@ function* rebuildBoard(
 /** Builds the trie of a complete board. It adds ids by their first byte, so each part is hashed only once. */
 function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
   const byFirstByte: (number[] | undefined)[] = []
-  for (let position = 0; position < board.length(); position++) {
-    const firstByte = board.at(position)!.id[0]!
+  for (let position = 0; position < board.countBallots(); position++) {
+    const firstByte = board.findBallotAt(position)!.id[0]!
     byFirstByte[firstByte] ??= []
     byFirstByte[firstByte].push(position)
     if (position % SLICE_VALUES === 0) yield
@@ -211,9 +217,10 @@ function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
   for (const positions of byFirstByte) {
     if (positions === undefined) continue
     for (const [i, position] of positions.entries()) {
-      const { id } = board.at(position)!
-      if (findIdPosition(seen, id) !== undefined) throwDamaged(`ballot ${position} is on the board twice`)
-      seen = withId(seen, id, position)
+      const { id } = board.findBallotAt(position)!
+      if (findIdPosition(seen, id) !== undefined)
+        throwDamagedState(`ballot ${position} is on the board twice`)
+      seen = withIdInTrie(seen, id, position)
       if (i % SLICE_VALUES === 0) yield
     }
     trieRoot(seen)
@@ -229,11 +236,11 @@ function* iterateStruckOffIndexes(
 ): Generator<number> {
   const findRollIndex = (credential: Uint8Array | undefined): number =>
     (credential && findIndexOnRoll(roll, credential)) ??
-    throwDamaged('a change of voters does not fit the roll')
+    throwDamagedState('a change of voters does not fit the roll')
   for (const { request } of madeChanges(record))
     if ('credential' in request.change) yield findRollIndex(request.change.credential)
   for (const [firstIndex, strike] of strikers)
-    if (countSeats(unpackStrikeEntry(strike).seats) >= record.draft.registrarThreshold)
+    if (countSeatsInMask(unpackStrikeEntry(strike).seats) >= record.draft.registrarThreshold)
       yield findRollIndex(currentCredential(record, rollEntryAt(roll, firstIndex).credential))
 }
 
@@ -248,10 +255,10 @@ function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> 
   for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
     const entries: [number, NamedTicket][] = []
     for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
-      const bytes = tickets.get(number) ?? throwDamaged(`named ticket ${number} is missing`)
-      const entry = unwrapOrDamaged(`named ticket ${number}`, decodeNamedTicket(bytes))
+      const bytes = tickets.get(number) ?? throwDamagedState(`named ticket ${number} is missing`)
+      const entry = unwrapOrThrowDamagedState(`named ticket ${number}`, decodeNamedTicket(bytes))
       const ticketHex = toHex(entry.ticket)
-      if (knownTickets.has(ticketHex)) throwDamaged(`ticket ${number} is there twice`)
+      if (knownTickets.has(ticketHex)) throwDamagedState(`ticket ${number} is there twice`)
       knownTickets.add(ticketHex)
       entries.push([number, entry])
     }
@@ -264,6 +271,7 @@ function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> 
 function withBeleniosElection(election: ElectionState): ElectionState {
   const { record, roll, ceremony } = election
   if (record.electionHash === undefined) return election
-  if (roll === undefined || ceremony.step !== 'done') throwDamaged('frozen without all keys and the roll')
-  return { ...election, election: electionOf(record) ?? throwDamaged('another election hash') }
+  if (roll === undefined || ceremony.step !== 'done')
+    throwDamagedState('frozen without all keys and the roll')
+  return { ...election, election: electionOf(record) ?? throwDamagedState('another election hash') }
 }

@@ -8,16 +8,16 @@ import { sha256 } from '../../crypto/index.ts'
 import type { PartialDecryption } from '../../election/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
 import { ROLL_DEPTH } from '../limits.ts'
-import { extendPartsDigest } from '../mixing/mixing.ts'
-import { collectSortedRows } from '../mixing/mixnet.ts'
+import { extendMixingPartsHashChain } from '../mixing/mixing.ts'
+import { collectSortedCiphertexts } from '../mixing/mixnet.ts'
 import { hasFinalTally } from '../record/course.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
-import { NO_NUMBERS, withCiphertextsAt } from '../state/cast-numbers.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
+import { NO_NUMBERS, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { StoredRoll } from '../state/roll.ts'
 import type { Mixing } from '../types.ts'
-import { type ElectionParts, throwDamaged, unwrapOrDamaged } from './image-parts.ts'
-import { buildHashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
+import { type ElectionParts, throwDamagedState, unwrapOrThrowDamagedState } from './image-parts.ts'
+import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /**
  * Collects the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
@@ -29,11 +29,11 @@ export function* rebuildCastCiphertexts(
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
   for (const rollIndex of numbers.keys())
-    if (rollIndex >= voters) throwDamaged('nobody on the roll has ranked anything')
+    if (rollIndex >= voters) throwDamagedState('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
-  if (sizes.size > 1) throwDamaged('the encrypted rankings differ in size')
+  if (sizes.size > 1) throwDamagedState('the encrypted rankings differ in size')
 
-  const numbersHashes = yield* buildHashedList(ROLL_DEPTH, voters, (rollIndex) => {
+  const numbersHashes = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (rollIndex) => {
     const bytes = numbers.get(rollIndex)
     return bytes === undefined ? undefined : sha256(bytes)
   })
@@ -41,7 +41,7 @@ export function* rebuildCastCiphertexts(
   const entries = [...numbers]
   let table = NO_NUMBERS
   for (let from = 0; from < entries.length; from += SLICE_VALUES) {
-    table = withCiphertextsAt(table, entries.slice(from, from + SLICE_VALUES))
+    table = withVoterCiphertexts(table, entries.slice(from, from + SLICE_VALUES))
     yield
   }
   return { numbers: table, numbersHashes }
@@ -56,30 +56,30 @@ export function* rebuildMixnet(
   const { mixing, draft, decryptions, voted } = record
   const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
   if (!isMixed || tally === undefined) {
-    if (mixed.size > 0 || parts.size > 0) throwDamaged('there are shuffles of no mixnet')
+    if (mixed.size > 0 || parts.size > 0) throwDamagedState('there are shuffles of no mixnet')
     return election
   }
 
-  const rows = countMixedQuestions(draft)
+  const rows = countMixnetQuestions(draft)
   const asksForNumbers = draft.questions.map(isNumbers)
   const lengths = tally.ciphertexts.map(({ length }, i) => (asksForNumbers[i] ? voted : length))
   const requireStored = (number: number, hash: Uint8Array): Uint8Array => {
     const bytes = mixed.get(number)
     return bytes !== undefined && equalBytes(sha256(bytes), hash)
       ? bytes
-      : throwDamaged(`shuffle or decryption ${number} is missing or changed`)
+      : throwDamagedState(`shuffle or decryption ${number} is missing or changed`)
   }
 
   const shuffles: Shuffle[] = []
   for (const [i, { hash }] of mixing.shuffles.entries()) {
-    shuffles.push(unwrapOrDamaged('a shuffle', decodeShuffle(requireStored(i, hash), rows, voted)))
+    shuffles.push(unwrapOrThrowDamagedState('a shuffle', decodeShuffle(requireStored(i, hash), rows, voted)))
     yield
   }
 
   const decrypted: PartialDecryption[] = []
   for (const [i, { decryption }] of decryptions.entries()) {
     decrypted.push(
-      unwrapOrDamaged(
+      unwrapOrThrowDamagedState(
         'a decryption',
         decodeLongDecryption(requireStored(shuffles.length + i, decryption), lengths),
       ),
@@ -87,32 +87,32 @@ export function* rebuildMixnet(
     yield
   }
 
-  const pending = collectPendingParts(mixing.publications, parts)
+  const pending = rebuildPendingMixingParts(mixing.publications, parts)
   return {
     ...election,
-    mixnet: { rows: collectSortedRows(election), shuffles, parts: pending, decryptions: decrypted },
+    mixnet: { rows: collectSortedCiphertexts(election), shuffles, parts: pending, decryptions: decrypted },
   }
 }
 
-function collectPendingParts(
+function rebuildPendingMixingParts(
   publications: Mixing['publications'],
   storedParts: ElectionParts['parts'],
 ): ReadonlyMap<number, readonly Uint8Array[]> {
-  if (storedParts.size !== publications.length) throwDamaged('there are parts of no shuffle')
+  if (storedParts.size !== publications.length) throwDamagedState('there are parts of no shuffle')
   return new Map(
     publications.map(({ owner, parts, digest }) => {
       const ofTrustee = storedParts.get(owner)
       const ordered = Array.from(
         { length: parts },
-        (_, i) => ofTrustee?.get(i) ?? throwDamaged('a part is missing'),
+        (_, i) => ofTrustee?.get(i) ?? throwDamagedState('a part is missing'),
       )
       const computedDigest = ordered.reduce<Uint8Array | undefined>(
-        (before, part) => extendPartsDigest(before, part),
+        (before, part) => extendMixingPartsHashChain(before, part),
         undefined,
       )
       return computedDigest !== undefined && equalBytes(computedDigest, digest) && ofTrustee?.size === parts
         ? [owner, ordered]
-        : throwDamaged('the parts of a shuffle have another digest')
+        : throwDamagedState('the parts of a shuffle have another digest')
     }),
   )
 }

@@ -12,11 +12,23 @@ import type { Release } from '../protocol-version.ts'
 import { ceremonyRoot } from '../record/ceremony-ssz.ts'
 import { decodeAmendments } from '../state/amendments.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
-import { isEvictable, withLists } from '../state/eviction.ts'
+import { canEvictElectionLists, withElectionListsRestored } from '../state/eviction.ts'
 import { decodeConviction } from '../state/evidence-ssz.ts'
 import { decodeGovernance } from '../state/governance-ssz.ts'
-import { headRange, type KeyRange, listRanges, rangesBesideLists } from '../state/image.ts'
-import { findEntry, type State, stateRoot, withConviction, withElection, withKeysAt } from '../state/state.ts'
+import {
+  buildElectionListDbKeyRanges,
+  buildHeadDbKeyRange,
+  buildNonListDbKeyRanges,
+  type KeyRange,
+} from '../state/image.ts'
+import {
+  findElectionEntry,
+  type State,
+  stateRoot,
+  withConviction,
+  withElection,
+  withOfficerKeyRootsAt,
+} from '../state/state.ts'
 import { iterateElements } from '../trees/vector.ts'
 import type { Genesis } from '../types.ts'
 import {
@@ -25,12 +37,12 @@ import {
   decodeStoredRecord,
   type ElectionParts,
   ImageParts,
-  throwDamaged,
-  unwrapOrDamaged,
+  throwDamagedState,
+  unwrapOrThrowDamagedState,
 } from './image-parts.ts'
-import { rebuildLists } from './load-lists.ts'
-import { runAtOnce, runInSlices } from './slices.ts'
-import { restoreCachedEntry, type StartCacheItem } from './start-cache.ts'
+import { rebuildElectionLists } from './load-lists.ts'
+import { runInSlices, runSlicesWithoutPause } from './slices.ts'
+import { restoreElectionFromStartCache, type StartCacheItem } from './start-cache.ts'
 
 type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
@@ -46,10 +58,10 @@ export function loadState(
 ): Loaded {
   const parts = new ImageParts()
   try {
-    for (const [key, value] of entries) parts.addEntry(key, value)
-    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addWithLists))
+    for (const [key, value] of entries) parts.addStoredKeyValue(key, value)
+    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
   } catch (error) {
-    return refuseIfDamaged(error)
+    return toDamageRefusalOrRethrow(error)
   }
 }
 
@@ -65,10 +77,10 @@ export async function loadStateFrom(
 ): Promise<Loaded> {
   const parts = new ImageParts()
   try {
-    for await (const [key, value] of entries) parts.addEntry(key, value)
-    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addWithLists))
+    for await (const [key, value] of entries) parts.addStoredKeyValue(key, value)
+    return ok(rebuildState(genesisState(genesis, networkId, release), parts, addStoredElectionWithLists))
   } catch (error) {
-    return refuseIfDamaged(error)
+    return toDamageRefusalOrRethrow(error)
   }
 }
 
@@ -79,7 +91,7 @@ export type ReadImage = (range: KeyRange) => AsyncIterable<readonly [Uint8Array,
  * Loads the state with its ended elections evicted (state/eviction.ts). It reads and checks every entry
  * except their lists. Errors thrown by `read` are not caught.
  */
-export async function loadLiveState(
+export async function loadStateWithoutEndedLists(
   genesis: Genesis,
   networkId: Uint8Array,
   read: ReadImage,
@@ -87,22 +99,26 @@ export async function loadLiveState(
   cache: readonly StartCacheItem[] = [],
 ): Promise<Loaded> {
   try {
-    const { head } = await readImageParts([headRange()], read)
-    const parts = await readImageParts(rangesBesideLists(head?.elections ?? 0), read)
-    let state = rebuildState(genesisState(genesis, networkId, release), parts, createAdderWithoutLists(cache))
+    const { head } = await readStoredStateRanges([buildHeadDbKeyRange()], read)
+    const parts = await readStoredStateRanges(buildNonListDbKeyRanges(head?.elections ?? 0), read)
+    let state = rebuildState(
+      genesisState(genesis, networkId, release),
+      parts,
+      createListlessElectionAdder(cache),
+    )
 
     for (const entry of iterateElements(state.inside.elections)) {
-      if (isEvictable(state, entry)) continue
-      const lists = await loadLists(state, entry.record.draft.uuid, read)
+      if (canEvictElectionLists(state, entry)) continue
+      const lists = await loadElectionLists(state, entry.record.draft.uuid, read)
       if (!lists.ok) return lists
-      state = withLists(state, lists.value)
+      state = withElectionListsRestored(state, lists.value)
     }
     return ok(state)
   } catch (error) {
     // A fault of the cache must not be taken for one of the database.
     if (error instanceof DamagedImageError && cache.length > 0)
-      return loadLiveState(genesis, networkId, read, release)
-    return refuseIfDamaged(error)
+      return loadStateWithoutEndedLists(genesis, networkId, read, release)
+    return toDamageRefusalOrRethrow(error)
   }
 }
 
@@ -110,36 +126,37 @@ export async function loadLiveState(
  * Loads the lists of an election in `state`, and checks them against its record. Awaits `pause` after each
  * slice of the work. Errors thrown by `read` or `pause` are not caught.
  */
-export async function loadLists(
+export async function loadElectionLists(
   state: State,
   uuid: string,
   read: ReadImage,
   pause?: () => Promise<void>,
 ): Promise<Loaded<ElectionState>> {
-  const entry = findEntry(state, uuid)
+  const entry = findElectionEntry(state, uuid)
   assert(entry !== undefined, 'only an existing election has lists')
   try {
-    const parts = await readImageParts(listRanges(entry.index), read)
-    const work = rebuildLists(entry, parts.election(entry.index))
-    return ok(pause === undefined ? runAtOnce(work) : await runInSlices(work, pause))
+    const parts = await readStoredStateRanges(buildElectionListDbKeyRanges(entry.index), read)
+    const work = rebuildElectionLists(entry, parts.getOrCreateElectionParts(entry.index))
+    return ok(pause === undefined ? runSlicesWithoutPause(work) : await runInSlices(work, pause))
   } catch (error) {
-    return refuseIfDamaged(withElectionPrefix(entry.index, error))
+    return toDamageRefusalOrRethrow(prefixErrorWithElectionIndex(entry.index, error))
   }
 }
 
-async function readImageParts(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
+async function readStoredStateRanges(ranges: readonly KeyRange[], read: ReadImage): Promise<ImageParts> {
   const parts = new ImageParts()
-  for (const range of ranges) for await (const [key, value] of read(range)) parts.addEntry(key, value)
+  for (const range of ranges)
+    for await (const [key, value] of read(range)) parts.addStoredKeyValue(key, value)
   return parts
 }
 
-function withElectionPrefix(index: number, error: unknown): unknown {
+function prefixErrorWithElectionIndex(index: number, error: unknown): unknown {
   return error instanceof DamagedImageError
     ? new DamagedImageError(`election ${index}: ${error.message}`)
     : error
 }
 
-function refuseIfDamaged(error: unknown): Loaded<never> {
+function toDamageRefusalOrRethrow(error: unknown): Loaded<never> {
   if (error instanceof DamagedImageError) return refuse('state-damaged', error.message)
   throw error
 }
@@ -152,35 +169,40 @@ function rebuildState(
   let state = firstState
   if (head === undefined) {
     if (elections.size > 0 || convictions.size > 0 || governance !== undefined || amendments !== undefined)
-      throwDamaged('there are elections, convictions or motions and no head')
+      throwDamagedState('there are elections, convictions or motions and no head')
     return state
   }
 
   for (let index = 0; index < head.elections; index++) {
-    const parts = elections.get(index) ?? throwDamaged(`election ${index} is missing`)
+    const parts = elections.get(index) ?? throwDamagedState(`election ${index} is missing`)
     try {
       state = addElection(state, index, parts)
     } catch (error) {
-      throw withElectionPrefix(index, error)
+      throw prefixErrorWithElectionIndex(index, error)
     }
   }
-  if (elections.size !== head.elections) throwDamaged(`${elections.size} elections, not ${head.elections}`)
+  if (elections.size !== head.elections)
+    throwDamagedState(`${elections.size} elections, not ${head.elections}`)
 
   const { height, id, time } = head
   if (amendments !== undefined)
-    state = withInside(state, { amendments: unwrapOrDamaged('amendments', decodeAmendments(amendments)) })
-  state = restoreConvictions(withKeysAt(state, height + 1), convictions)
+    state = withStateInternals(state, {
+      amendments: unwrapOrThrowDamagedState('amendments', decodeAmendments(amendments)),
+    })
+  state = restoreConvictions(withOfficerKeyRootsAt(state, height + 1), convictions)
   // Motions and approvals are not checked again, because the state root covers them.
   if (governance !== undefined)
-    state = withInside(state, { governance: unwrapOrDamaged('governance', decodeGovernance(governance)) })
+    state = withStateInternals(state, {
+      governance: unwrapOrThrowDamagedState('governance', decodeGovernance(governance)),
+    })
 
-  if (height < 1 || time <= firstState.genesis.time) throwDamaged('the head is not after the genesis')
+  if (height < 1 || time <= firstState.genesis.time) throwDamagedState('the head is not after the genesis')
   if (!equalBytes(stateRoot(state), head.stateRoot))
-    throwDamaged(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
+    throwDamagedState(`the state root is ${toHex(stateRoot(state))}, not ${toHex(head.stateRoot)}`)
   return { ...state, head: { height, id, time } }
 }
 
-function withInside(state: State, changes: Partial<State['inside']>): State {
+function withStateInternals(state: State, changes: Partial<State['inside']>): State {
   return { ...state, inside: { ...state.inside, ...changes } }
 }
 
@@ -189,40 +211,44 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
  * key may be in no amendment, because a decision can drop an accepted admission [M6].
  */
 function restoreConvictions(state: State, stored: ReadonlyMap<number, Uint8Array>): State {
-  if (stored.size > MAX_VALIDATORS) throwDamaged(`there are ${stored.size} convictions`)
+  if (stored.size > MAX_VALIDATORS) throwDamagedState(`there are ${stored.size} convictions`)
 
   let next = state
   for (let index = 0; index < stored.size; index++) {
-    const bytes = stored.get(index) ?? throwDamaged(`conviction ${index} is missing`)
-    const conviction = unwrapOrDamaged(`conviction ${index}`, decodeConviction(bytes))
+    const bytes = stored.get(index) ?? throwDamagedState(`conviction ${index} is missing`)
+    const conviction = unwrapOrThrowDamagedState(`conviction ${index}`, decodeConviction(bytes))
     if (convictionOf(next, conviction.validator) !== undefined)
-      throwDamaged(`conviction ${index} is of a key that is convicted already`)
+      throwDamagedState(`conviction ${index} is of a key that is convicted already`)
     next = withConviction(next, conviction)
   }
   return next
 }
 
 /** Decodes record and ceremony without verifying their content again, because the state root covers them. */
-function decodeEntry(index: number, parts: ElectionParts): ElectionEntry {
+function decodeStoredElection(index: number, parts: ElectionParts): ElectionEntry {
   const [record, ceremony] = [decodeStoredRecord(parts), decodeStoredCeremony(parts)]
-  if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)) throwDamaged('the ceremony has another root')
+  if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot))
+    throwDamagedState('the ceremony has another root')
   return { index, record, ceremony, rolls: [] }
 }
 
 /** Adds the next election to a state. */
 type AddElection = (state: State, index: number, parts: ElectionParts) => State
 
-function addWithLists(state: State, index: number, parts: ElectionParts): State {
-  return withElection(state, runAtOnce(rebuildLists(decodeEntry(index, parts), parts)))
+function addStoredElectionWithLists(state: State, index: number, parts: ElectionParts): State {
+  return withElection(
+    state,
+    runSlicesWithoutPause(rebuildElectionLists(decodeStoredElection(index, parts), parts)),
+  )
 }
 
-function createAdderWithoutLists(cache: readonly StartCacheItem[]): AddElection {
+function createListlessElectionAdder(cache: readonly StartCacheItem[]): AddElection {
   const items = new Map(cache.map((item) => [item.index, item]))
   return (state, index, parts) => {
     const item = items.get(index)
-    const entry = item && restoreCachedEntry(item, parts)
+    const entry = item && restoreElectionFromStartCache(item, parts)
     return item && entry
       ? withElection(state, entry, item.root)
-      : withElection(state, decodeEntry(index, parts))
+      : withElection(state, decodeStoredElection(index, parts))
   }
 }

@@ -4,22 +4,28 @@
  */
 import { decodeRecord, encodeRecord } from '../record/record.ts'
 import { turnoutCodec, withTurnout } from '../record/turnout.ts'
-import { electionIndexOfKey, recordKey, turnoutKey, turnoutRange } from '../state/image.ts'
+import {
+  buildTurnoutDbKeyRange,
+  electionIndexOfDbKey,
+  encodeElectionRecordDbKey,
+  encodeTurnoutDbKey,
+} from '../state/image.ts'
 import type { Change } from '../types.ts'
 import type { ReadImage } from './load.ts'
 
 /** Yields for each stored turnout the changes that merge it, which must be stored together. Skips damage. */
-export async function* mergeTurnouts(read: ReadImage): AsyncIterable<readonly Change[]> {
+export async function* readTurnoutMergeChanges(read: ReadImage): AsyncIterable<readonly Change[]> {
   const turnouts = new Map<number, Uint8Array>()
-  for await (const [key, value] of read(turnoutRange())) turnouts.set(electionIndexOfKey(key), value)
+  for await (const [key, value] of read(buildTurnoutDbKeyRange()))
+    turnouts.set(electionIndexOfDbKey(key), value)
   if (turnouts.size === 0) return
 
   const range = {
-    from: recordKey(Math.min(...turnouts.keys())),
-    to: recordKey(Math.max(...turnouts.keys()) + 1),
+    from: encodeElectionRecordDbKey(Math.min(...turnouts.keys())),
+    to: encodeElectionRecordDbKey(Math.max(...turnouts.keys()) + 1),
   }
   for await (const [key, record] of read(range)) {
-    const index = electionIndexOfKey(key)
+    const index = electionIndexOfDbKey(key)
     const turnout = turnouts.get(index)
     if (turnout === undefined) continue
 
@@ -27,7 +33,7 @@ export async function* mergeTurnouts(read: ReadImage): AsyncIterable<readonly Ch
     if (!older.ok || !newer.ok) continue
     yield [
       { key, value: encodeRecord(withTurnout(older.value, newer.value)) },
-      { key: turnoutKey(index), value: undefined },
+      { key: encodeTurnoutDbKey(index), value: undefined },
     ]
   }
 }

@@ -1,5 +1,10 @@
 /** Cuts the work of loading into slices, so that a running node can do other work between them. */
-import { type ListTree, listRoot, withValues, zeroList } from '../trees/list-tree.ts'
+import {
+  computeMerkleListRoot,
+  createZeroMerkleList,
+  type ListTree,
+  withListValues,
+} from '../trees/list-tree.ts'
 
 /** A computation that yields after each slice of its work. */
 export type SlicedWork<T> = Generator<void, T, void>
@@ -8,7 +13,7 @@ export type SlicedWork<T> = Generator<void, T, void>
 export const SLICE_VALUES = 1024
 
 /** Runs all slices without a pause. */
-export function runAtOnce<T>(work: SlicedWork<T>): T {
+export function runSlicesWithoutPause<T>(work: SlicedWork<T>): T {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value
@@ -24,21 +29,21 @@ export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<v
   }
 }
 
-/** Makes a list like `buildList`, and hashes it as it grows. */
-export function* buildHashedList(
+/** Makes a list like `buildMerkleList`, and hashes it as it grows. */
+export function* buildMerkleListInSlices(
   depth: number,
   length: number,
   getValue: (index: number) => Uint8Array | undefined,
 ): SlicedWork<ListTree> {
-  let list = zeroList(depth, length)
+  let list = createZeroMerkleList(depth, length)
   for (let from = 0; from < length; from += SLICE_VALUES) {
     const values: [number, Uint8Array][] = []
     for (let index = from; index < Math.min(length, from + SLICE_VALUES); index++) {
       const value = getValue(index)
       if (value !== undefined) values.push([index, value])
     }
-    list = withValues(list, values)
-    listRoot(list)
+    list = withListValues(list, values)
+    computeMerkleListRoot(list)
     yield
   }
   return list

@@ -12,10 +12,10 @@ import { sha256 } from '../../crypto/index.ts'
 import { MAX_ELECTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
-import { briefOf, createLazyEntry, type ElectionBrief } from '../state/brief.ts'
-import { type ElectionEntry, hasLists } from '../state/election-state.ts'
+import { createLazilyDecodedElection, type ElectionBrief, summariseElection } from '../state/brief.ts'
+import { type ElectionEntry, hasElectionListsLoaded } from '../state/election-state.ts'
 import type { State } from '../state/state.ts'
-import { valueAt } from '../trees/list-tree.ts'
+import { copyListValueAt } from '../trees/list-tree.ts'
 import { ROOT_BYTES, ZERO_ROOT } from '../trees/merkle.ts'
 import { iterateElements } from '../trees/vector.ts'
 import { decodeStoredCeremony, decodeStoredRecord, type EntryParts } from './image-parts.ts'
@@ -60,17 +60,17 @@ const ITEMS: ssz.SszCodec<readonly StartCacheItem[]> = ssz.codecOf(
 
 export const encodeStartCache: ssz.SszEncode<readonly StartCacheItem[]> = (items) => {
   const bytes = ITEMS.encode(items)
-  return concat(computeChecksum(bytes), bytes)
+  return concat(computeStartCacheChecksum(bytes), bytes)
 }
 
 export const decodeStartCache: ssz.SszDecode<readonly StartCacheItem[]> = (file) => {
   const bytes = file.subarray(ROOT_BYTES)
-  return equalBytes(file.subarray(0, ROOT_BYTES), computeChecksum(bytes))
+  return equalBytes(file.subarray(0, ROOT_BYTES), computeStartCacheChecksum(bytes))
     ? ITEMS.decode(bytes)
     : refuse('malformed', 'the checksum differs')
 }
 
-function computeChecksum(bytes: Uint8Array): Uint8Array {
+function computeStartCacheChecksum(bytes: Uint8Array): Uint8Array {
   return sha256(concat(utf8(FORMAT), bytes))
 }
 
@@ -81,30 +81,30 @@ export function buildStartCache({ inside: { elections, records } }: State): read
   const createItem = (entry: ElectionEntry): StartCacheItem => {
     const { index, ceremony } = entry
     const { companion, ...stored } = entry.record
-    const digest = hashEntryParts({
+    const digest = hashStoredElectionBytes({
       record: encodeRecord(stored),
       ceremony: encodeCeremony(ceremony),
       companion,
     })
-    const item = { ...briefOf(entry), index, root: valueAt(records, index), digest }
+    const item = { ...summariseElection(entry), index, root: copyListValueAt(records, index), digest }
     itemsByEntry.set(entry, item)
     return item
   }
 
   return [...iterateElements(elections)].flatMap((entry) =>
-    hasLists(entry) ? [] : (itemsByEntry.get(entry) ?? createItem(entry)),
+    hasElectionListsLoaded(entry) ? [] : (itemsByEntry.get(entry) ?? createItem(entry)),
   )
 }
 
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
-export function restoreCachedEntry(
+export function restoreElectionFromStartCache(
   item: StartCacheItem,
   { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {
   const parts = { record, ceremony, companion }
-  if (turnout !== undefined || !equalBytes(hashEntryParts(parts), item.digest)) return undefined
+  if (turnout !== undefined || !equalBytes(hashStoredElectionBytes(parts), item.digest)) return undefined
 
-  const entry = createLazyEntry(item.index, item, {
+  const entry = createLazilyDecodedElection(item.index, item, {
     record: () => decodeStoredRecord(parts),
     ceremony: () => decodeStoredCeremony(parts),
   })
@@ -112,7 +112,7 @@ export function restoreCachedEntry(
   return entry
 }
 
-function hashEntryParts({ record, ceremony, companion }: EntryParts): Uint8Array {
+function hashStoredElectionBytes({ record, ceremony, companion }: EntryParts): Uint8Array {
   const parts = [record, ceremony, companion === undefined ? undefined : utf8(companion)]
   return sha256(concat(...parts.map((part) => (part === undefined ? ZERO_ROOT : sha256(part)))))
 }

@@ -6,9 +6,9 @@
  */
 
 import { FREE_ATTEMPTS } from '../limits.ts'
-import { type ElectionState, withRecord } from '../state/election-state.ts'
+import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Review } from '../types.ts'
-import { reviewOf, turnMs } from './turns.ts'
+import { computeShuffleTurnMs, countReviewOf } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
 export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: number): boolean {
@@ -16,20 +16,22 @@ export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: numb
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function countAttempt(
+export function addAnnouncementAttempt(
   election: ElectionState,
   owner: number,
   moment: BlockMoment,
 ): Review['attempts'] {
-  const { attempts } = reviewOf(election.record)
+  const { attempts } = countReviewOf(election.record)
   const times = (attempts.find((attempt) => attempt.owner === owner)?.times ?? 0) + 1
   const pausedUntil =
-    times < FREE_ATTEMPTS ? 0 : moment.time + turnMs(election, moment) * 2 ** (times - FREE_ATTEMPTS)
+    times < FREE_ATTEMPTS
+      ? 0
+      : moment.time + computeShuffleTurnMs(election, moment) * 2 ** (times - FREE_ATTEMPTS)
   return [...attempts.filter((attempt) => attempt.owner !== owner), { owner, times, pausedUntil }]
 }
 
 /** Ends the pauses that have run out. Returns the same object if nothing changes. */
-export function endExpiredPauses(election: ElectionState, moment: BlockMoment): ElectionState {
+export function endExpiredTrusteePauses(election: ElectionState, moment: BlockMoment): ElectionState {
   const { review, mixing } = election.record
   if (review === undefined || mixing === undefined) return election
 
@@ -41,6 +43,9 @@ export function endExpiredPauses(election: ElectionState, moment: BlockMoment): 
   )
   // The turn begins again, because the rest of it could be too short for the pieces after every pause.
   const hasTurn = ended.some(({ owner }) => owner === mixing.turn)
-  const deadline = hasTurn ? moment.time + turnMs(election, moment) : mixing.deadline
-  return withRecord(election, { review: { ...review, attempts }, mixing: { ...mixing, deadline } })
+  const deadline = hasTurn ? moment.time + computeShuffleTurnMs(election, moment) : mixing.deadline
+  return withElectionRecordFields(election, {
+    review: { ...review, attempts },
+    mixing: { ...mixing, deadline },
+  })
 }

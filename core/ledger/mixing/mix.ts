@@ -23,8 +23,8 @@ import {
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
-import { type FlatRows, flatRows, insertMixedRows, splitRows } from './mixnet.ts'
-import { type ReviewJob, runReview } from './review-job.ts'
+import { type FlatRows, flatRows, insertMixedRows, splitRowsIntoCiphertexts } from './mixnet.ts'
+import { type ReviewJob, runCountReviewJob } from './review-job.ts'
 
 /**
  * A job for {@link mix}. `election` is the election's JSON. `rows` are the ciphertexts after the latest
@@ -65,7 +65,7 @@ export function mix(job: MixJob, random: Random): Uint8Array {
 
   switch (job.kind) {
     case 'review':
-      return runReview(election.value, job)
+      return runCountReviewJob(election.value, job)
     case 'shuffle':
       return makeShuffle(election.value, rows, random)
     case 'check':
@@ -75,13 +75,18 @@ export function mix(job: MixJob, random: Random): Uint8Array {
     case 'ticket-decryption':
       return createTicketDecryption(election.value, rows[0] ?? new Uint8Array(0), takeAndWipeKey(job), random)
     default:
-      return decryptRows(election.value, rows, job, random)
+      return partiallyDecryptMixedTally(election.value, rows, job, random)
   }
 }
 
 type DecryptionJob = Extract<MixJob, { kind: 'decryption' | 'proved-decryption' | 'reviewed-decryption' }>
 
-function decryptRows(election: AnyElection, rows: FlatRows, job: DecryptionJob, random: Random): Uint8Array {
+function partiallyDecryptMixedTally(
+  election: AnyElection,
+  rows: FlatRows,
+  job: DecryptionJob,
+  random: Random,
+): Uint8Array {
   const { questions } = election
   const sums = decodeTally(questions, job.tally)
   assert(sums.ok, 'a finalised tally is well-formed')
@@ -90,7 +95,7 @@ function decryptRows(election: AnyElection, rows: FlatRows, job: DecryptionJob, 
   if (job.kind === 'reviewed-decryption')
     return makeDecryption(election, flatTally(questions, sums.value, rows), key, random)
 
-  const tally = insertMixedRows(questions, sums.value, splitRows(rows))
+  const tally = insertMixedRows(questions, sums.value, splitRowsIntoCiphertexts(rows))
   const decryption = createPartialDecryption(election, tally, key, random)
   const encoded = encodeLongDecryption(decryption)
   if (job.kind === 'decryption') return encoded
@@ -112,7 +117,7 @@ function verifyAndCompactShuffle(
   const isValid =
     ciphertexts.length === rows.length &&
     proofs.length === rows.length &&
-    splitRows(rows).every(
+    splitRowsIntoCiphertexts(rows).every(
       (row, i) => questionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
     )
   return isValid ? encodeShuffle(shuffle.value) : undefined

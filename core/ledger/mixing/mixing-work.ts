@@ -9,14 +9,14 @@ import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../../election/index.ts
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { allTrustees, ownerOf, placeOfOwner, trusteePlace } from '../record/trustees.ts'
 import type { Mixnet } from '../state/election-state.ts'
-import { findElection, type State } from '../state/state.ts'
+import { findElectionWithLists, type State } from '../state/state.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import { atStep } from '../transactions/steps.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 import { transactionId, type Unsigned } from '../transactions/transaction-ssz.ts'
 import type { AcceptedShuffle, Ceremony, ElectionRecord, ReviewedWork } from '../types.ts'
 import { buildTallyToDecrypt } from './mixing.ts'
-import { latestRowsOf } from './mixnet.ts'
+import { lastShuffledCiphertextsOf } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
 /** The ciphertexts of a mixnet, with one row for each ranking or grading question. */
@@ -27,8 +27,8 @@ export type MixedRows = Mixnet['rows']
  * has not begun, or validators review the count.
  */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
-  const mixnet = findElection(state, uuid)?.mixnet
-  return mixnet && latestRowsOf(mixnet)
+  const mixnet = findElectionWithLists(state, uuid)?.mixnet
+  return mixnet && lastShuffledCiphertextsOf(mixnet)
 }
 
 /**
@@ -36,7 +36,7 @@ export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined
  * mixnet, mixing has not begun, or validators review the count.
  */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   return election?.mixnet && buildTallyToDecrypt(election)
 }
 

@@ -15,12 +15,12 @@ import {
 import { anyTallyJson, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { iterateCiphertexts, withCiphertextsAt } from '../state/cast-numbers.ts'
-import { type ElectionState, isLeftOut, type Mixnet } from '../state/election-state.ts'
-import { type ChangeLog, numbersKey } from '../state/image.ts'
-import { withValues } from '../trees/list-tree.ts'
+import { iterateCiphertexts, withVoterCiphertexts } from '../state/cast-numbers.ts'
+import { type ElectionState, isVoterLeftOutOfCount, type Mixnet } from '../state/election-state.ts'
+import { type ChangeLog, encodeVoterCiphertextsDbKey } from '../state/image.ts'
+import { withListValues } from '../trees/list-tree.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
@@ -33,7 +33,7 @@ export function flatRows(rows: Mixnet['rows'] | FlatRows): FlatRows {
 }
 
 /** Reverses {@link flatRows}. */
-export function splitRows(rows: FlatRows): Mixnet['rows'] {
+export function splitRowsIntoCiphertexts(rows: FlatRows): Mixnet['rows'] {
   return rows.map((row) =>
     Array.from({ length: row.length / CIPHERTEXT_BYTES }, (_, i) => {
       const middle = i * CIPHERTEXT_BYTES + POINT_BYTES
@@ -49,14 +49,14 @@ export function splitRows(rows: FlatRows): Mixnet['rows'] {
 export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguards'>): number {
   const { draft } = record
   const reviewed = Math.min(MAX_REVIEWED, MAX_REVIEWED_BY_ALL / allTrustees(draft).length)
-  return Math.floor((applies('largeCounts', record) ? reviewed : MAX_MIXED) / countMixedQuestions(draft))
+  return Math.floor((applies('largeCounts', record) ? reviewed : MAX_MIXED) / countMixnetQuestions(draft))
 }
 
 /**
  * Stores the encrypted rankings and grades from a block's ballots, keyed by each voter's index on the roll.
  * They replace those from the voter's previous ballot.
  */
-export function withBallotCiphertexts(
+export function storeCiphertextsToMix(
   election: ElectionState,
   cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
   log: ChangeLog,
@@ -71,34 +71,34 @@ export function withBallotCiphertexts(
         isNumbersAnswer(answer) ? [answer.choices.alpha, answer.choices.beta] : [],
       ),
     )
-    log.put(numbersKey(election.index, rollIndex), bytes)
+    log.put(encodeVoterCiphertextsDbKey(election.index, rollIndex), bytes)
     added.push([rollIndex, bytes])
     hashes.push([rollIndex, sha256(bytes)])
   }
 
   hashes.sort(([a], [b]) => a - b)
-  const numbers = withCiphertextsAt(election.numbers, added)
-  return { ...election, numbers, numbersHashes: withValues(election.numbersHashes, hashes) }
+  const numbers = withVoterCiphertexts(election.numbers, added)
+  return { ...election, numbers, numbersHashes: withListValues(election.numbersHashes, hashes) }
 }
 
 /**
  * Returns the encrypted rankings and grades of all ballots that count: a row for each question, sorted as
  * Belenios requires.
  */
-export function collectSortedRows(election: ElectionState): Mixnet['rows'] {
-  return splitRows(collectUnsortedRows(election).map((row) => sortRow(row)))
+export function collectSortedCiphertexts(election: ElectionState): Mixnet['rows'] {
+  return splitRowsIntoCiphertexts(collectUnsortedCiphertexts(election).map((row) => sortRow(row)))
 }
 
-/** Returns the ciphertexts of {@link collectSortedRows} in the order of the roll. */
-export function collectUnsortedRows(election: ElectionState): FlatRows {
+/** Returns the ciphertexts of {@link collectSortedCiphertexts} in the order of the roll. */
+export function collectUnsortedCiphertexts(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
   const rows = Array.from(
-    { length: countMixedQuestions(draft) },
+    { length: countMixnetQuestions(draft) },
     () => new Uint8Array(voted * CIPHERTEXT_BYTES),
   )
   let count = 0
   for (const [rollIndex, bytes] of iterateCiphertexts(election.numbers)) {
-    if (isLeftOut(election, rollIndex)) continue
+    if (isVoterLeftOutOfCount(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
       row.set(bytes.subarray(i * CIPHERTEXT_BYTES, (i + 1) * CIPHERTEXT_BYTES), count * CIPHERTEXT_BYTES)
@@ -132,13 +132,13 @@ export function formatUnshuffledTally(election: ElectionState): string {
   const isMixed = record.mixing !== undefined
   return anyTallyJson(
     questions,
-    isMixed ? insertMixedRows(questions, tally, mixnet?.rows ?? collectSortedRows(election)) : tally,
+    isMixed ? insertMixedRows(questions, tally, mixnet?.rows ?? collectSortedCiphertexts(election)) : tally,
   )
 }
 
 /**
  * Returns the ciphertexts of the last shuffle, or the ballots' own ciphertexts if there is no shuffle yet.
  */
-export function latestRowsOf({ rows, shuffles }: Mixnet): Mixnet['rows'] {
+export function lastShuffledCiphertextsOf({ rows, shuffles }: Mixnet): Mixnet['rows'] {
   return shuffles.at(-1)?.ciphertexts ?? rows
 }

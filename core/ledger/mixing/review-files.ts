@@ -2,22 +2,22 @@
 import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
 import { computeVerificationKey } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { CIPHERTEXT_BYTES, collectUnsortedRows } from './mixnet.ts'
+import { CIPHERTEXT_BYTES, collectUnsortedCiphertexts } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
-import { reviewOf } from './turns.ts'
+import { countReviewOf } from './turns.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
-export async function* loadReviewedFiles(
+export async function* loadReviewedTallyingFiles(
   found: ElectionState,
   load: LoadPiece,
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {
   const { record, ceremony, election } = found
   const { questions } = record.draft
-  const rows = countMixedQuestions(record.draft)
+  const rows = countMixnetQuestions(record.draft)
 
   const buildTally = (ciphertexts: belenios.StoredBytes): belenios.FlatTally =>
     belenios.flatTally(questions, found.tally!, belenios.equalParts(ciphertexts, rows))
@@ -31,9 +31,11 @@ export async function* loadReviewedFiles(
     return belenios.decryptionText(questions, tally, belenios.compactDecryption(election!, key, whole))
   }
   const loadBytes = async (work: ReviewedWork): Promise<Uint8Array> =>
-    work.kind === 'tally' ? concatAll(collectUnsortedRows(found).map(belenios.sortRow)) : loadWork(work, load)
+    work.kind === 'tally'
+      ? concatAll(collectUnsortedCiphertexts(found).map(belenios.sortRow))
+      : loadWork(work, load)
 
-  for (const work of reviewOf(record).accepted) {
+  for (const work of countReviewOf(record).accepted) {
     const { hash, length } = work.outcome!
     yield [
       work,
@@ -41,7 +43,7 @@ export async function* loadReviewedFiles(
         kind: 'long',
         hash,
         length,
-        texts: decodeAsciiParts(formatFile(work, await loadWorkIntoSharedMemory(work, loadBytes))),
+        texts: decodeAsciiParts(formatFile(work, await loadMixingWorkCached(work, loadBytes))),
       },
     ]
   }
@@ -54,7 +56,7 @@ function createZeroBytes(length: number): belenios.StoredBytes {
 /** The works that some reader still holds. All readers of an archive share them. */
 const loadedWorks = new WeakMap<ReviewedWork, Promise<Uint8Array> | WeakRef<Uint8Array>>()
 
-async function loadWorkIntoSharedMemory(
+async function loadMixingWorkCached(
   work: ReviewedWork,
   load: (work: ReviewedWork) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {

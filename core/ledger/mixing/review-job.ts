@@ -1,6 +1,6 @@
 /**
  * Computes what a validator states in a finding (review.ts). `reviewInput` and `reviewJob` gather the input,
- * `runReview` does the slow work on another thread, and `reviewedBy` reads its answer.
+ * `runCountReviewJob` does the slow work on another thread, and `reviewedBy` reads its answer.
  */
 import {
   assert,
@@ -17,10 +17,10 @@ import * as belenios from '../../election/internal.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { outcomeCodec } from '../record/review-ssz.ts'
 import { buildBeleniosTrustees, computeVerificationKey } from '../record/trustees.ts'
-import { findElection, type State } from '../state/state.ts'
+import { findElectionWithLists, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
-import { collectUnsortedRows, type FlatRows } from './mixnet.ts'
+import { collectUnsortedCiphertexts, type FlatRows } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
 /** Returns the content of the final `mixingPiece` with this id. */
@@ -89,7 +89,7 @@ export function reviewJob(
   rows: FlatRows,
   input: belenios.StoredBytes,
 ): ReviewJob {
-  const found = findElection(state, uuid)
+  const found = findElectionWithLists(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
 
   const { draft, decryptions, votedWeight, tally } = found.record
@@ -101,27 +101,27 @@ export function reviewJob(
     ceremony: found.ceremony,
     tally,
     work,
-    rows: work.kind === 'tally' ? collectUnsortedRows(found) : rows,
+    rows: work.kind === 'tally' ? collectUnsortedCiphertexts(found) : rows,
     input,
   }
 }
 
 const INVALID: Reviewed = { output: [] }
 
-function reviewWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
+function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.StoredBytes> {
   const { record, ceremony, work, input } = job
   const { questions } = election
   const rows = work.kind === 'tally' ? job.rows.map((row) => belenios.sortRow(row)) : job.rows
   const tally = belenios.flatTally(questions, unwrap(decodeTally(questions, job.tally)), rows)
   if (work.kind === 'tally')
-    return { outcome: hashOutcomeText(belenios.tallyText(questions, tally)), output: rows }
+    return { outcome: hashFileIntoWorkOutcome(belenios.tallyText(questions, tally)), output: rows }
   if (work.kind === 'result') return computeResult(election, job, tally)
   if (!matchesAnnouncedHash(work, input)) return INVALID
 
   if (work.kind === 'shuffle') {
     if (belenios.shuffleError(election, rows, input) !== undefined) return INVALID
     return {
-      outcome: hashOutcomeText(belenios.shuffleText(input, rows.length)),
+      outcome: hashFileIntoWorkOutcome(belenios.shuffleText(input, rows.length)),
       output: belenios.shuffledRows(input, rows.length),
     }
   }
@@ -129,7 +129,7 @@ function reviewWork(election: AnyElection, job: ReviewJob): Reviewed<belenios.St
   const key = computeVerificationKey(record.draft, ceremony, work.owner)
   if (belenios.decryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
-  return { outcome: hashOutcomeText(belenios.decryptionText(questions, tally, compact)), output: [] }
+  return { outcome: hashFileIntoWorkOutcome(belenios.decryptionText(questions, tally, compact)), output: [] }
 }
 
 function computeResult(
@@ -145,7 +145,7 @@ function computeResult(
 
   const { counts, votes } = result.value
   const pieces = mixingPieces(record.draft.uuid, work, votes).map(transactionId)
-  const outcome = { ...hashOutcomeText(belenios.resultText(questions, result.value)), counts, pieces }
+  const outcome = { ...hashFileIntoWorkOutcome(belenios.resultText(questions, result.value)), counts, pieces }
   return { outcome, output: [votes] }
 }
 
@@ -161,30 +161,30 @@ export function rowsAfter(shuffle: Uint8Array, rows: number): FlatRows {
   return belenios.shuffledRows(shuffle, rows).map(belenios.wholeOf)
 }
 
-function hashOutcomeText(text: Iterable<Uint8Array>): WorkOutcome {
+function hashFileIntoWorkOutcome(text: Iterable<Uint8Array>): WorkOutcome {
   let length = 0
-  function* measureParts(): Iterable<Uint8Array> {
+  function* yieldChunksAndSumLengths(): Iterable<Uint8Array> {
     for (const part of text) {
       length += part.length
       yield part
     }
   }
 
-  const hash = fromHex(sha256HexOf(measureParts()))!
+  const hash = fromHex(sha256HexOf(yieldChunksAndSumLengths()))!
   return { hash, length, counts: [], pieces: [] }
 }
 
 const LENGTH_BYTES = 4
 
 /** Runs a job. The answer is the outcome and the outputs, each after its length; empty for invalid work. */
-export function runReview(election: AnyElection, job: ReviewJob): Uint8Array {
-  const { outcome, output } = reviewWork(election, job)
+export function runCountReviewJob(election: AnyElection, job: ReviewJob): Uint8Array {
+  const { outcome, output } = verifyOrComputeTallyingWork(election, job)
   const parts = outcome === undefined ? [] : [outcomeCodec.encode(outcome), ...output]
   const withLengths = parts.flatMap((part) => [toBigEndian(BigInt(part.length), LENGTH_BYTES), part])
   return belenios.wholeOf(belenios.joined(withLengths))
 }
 
-/** Splits the answer of {@link runReview} without copying. */
+/** Splits the answer of {@link runCountReviewJob} without copying. */
 export function reviewedBy(answer: Uint8Array): Reviewed {
   const parts: Uint8Array[] = []
   for (let rest = answer; rest.length > 0; ) {

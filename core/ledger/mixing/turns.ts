@@ -6,21 +6,21 @@ import { assert, present } from '../../base/index.ts'
 import { nextEvent, ownedDecryptionJson, payloadHash, sizedTallyJson } from '../../election/index.ts'
 import { shuffleBytes } from '../../election/internal.ts'
 import { FURTHER_MIXING_MS, MAX_MIXED, MAX_MIXING_PART_BYTES, MIXING_MS } from '../limits.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
 import { neededOwners, placeOfOwner } from '../record/trustees.ts'
-import { type ElectionState, withRecord } from '../state/election-state.ts'
-import { type ChangeLog, partKey } from '../state/image.ts'
+import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
+import { type ChangeLog, encodeMixingPartDbKey } from '../state/image.ts'
 import { withFactorProof, withSafeguards } from '../state/update.ts'
-import { advanceMixingStep } from '../transactions/steps.ts'
+import { incrementMixingStepNumber } from '../transactions/steps.ts'
 import type { BlockMoment, ElectionRecord, Mixing, MixingFaultKind, Parameters, Review } from '../types.ts'
 
-function mixingOf({ record }: ElectionState): Mixing {
+function mixingProgressOf({ record }: ElectionState): Mixing {
   assert(record.mixing !== undefined, 'the ballots of this election are mixed')
   return record.mixing
 }
 
 /** Returns the review of an election whose count the validators review. */
-export function reviewOf({ review }: ElectionRecord): Review {
+export function countReviewOf({ review }: ElectionRecord): Review {
   assert(review !== undefined, 'the validators review this count')
   return review
 }
@@ -30,27 +30,29 @@ export function appendTallyEvents(election: ElectionState, file: Uint8Array): El
   const { voted, votedWeight, board } = election.record
   const sized = sizedTallyJson(voted, votedWeight, file)
   const end = nextEvent(board, 'EndBallots').head
-  return withRecord(election, { board: nextEvent(end, 'EncryptedTally', payloadHash(sized)).head })
+  return withElectionRecordFields(election, {
+    board: nextEvent(end, 'EncryptedTally', payloadHash(sized)).head,
+  })
 }
 
 /** Gives the turn to the next trustee, or ends the shuffling if enough trustees have shuffled. */
-export function beginNextTurn(election: ElectionState, moment: BlockMoment): ElectionState {
-  const mixing = mixingOf(election)
+export function beginNextShuffleTurn(election: ElectionState, moment: BlockMoment): ElectionState {
+  const mixing = mixingProgressOf(election)
   const { record, ceremony } = election
   const countFaults = (owner: number): number =>
     mixing.faults.reduce((sum, fault) => sum + (fault.owner === owner ? fault.times : 0), 0)
   const needed = neededOwners({ draft: record.draft, decryptions: mixing.shuffles }, ceremony)
   const [turn = 0] = [...needed].sort((a, b) => countFaults(a) - countFaults(b) || a - b)
 
-  const deadline = turn === 0 ? 0 : moment.time + turnMs(election, moment)
+  const deadline = turn === 0 ? 0 : moment.time + computeShuffleTurnMs(election, moment)
   const board = turn === 0 ? nextEvent(record.board, 'EndShuffles').head : record.board
-  return withRecord(election, { ...present({ board }), mixing: { ...mixing, turn, deadline } })
+  return withElectionRecordFields(election, { ...present({ board }), mixing: { ...mixing, turn, deadline } })
 }
 
 /** Returns the length of a turn in this election. */
-export function turnMs({ record }: ElectionState, { bounds }: BlockMoment): number {
+export function computeShuffleTurnMs({ record }: ElectionState, { bounds }: BlockMoment): number {
   assert(bounds !== undefined, 'protocol versions with a mixnet bound its steps')
-  return mixingTurnMs(countMixedQuestions(record.draft), record.voted, bounds)
+  return mixingTurnMs(countMixnetQuestions(record.draft), record.voted, bounds)
 }
 
 /**
@@ -69,7 +71,7 @@ export function mixingTurnMs(
 }
 
 /** Skips a trustee whose turn has run out. Returns the same object if nothing changes. */
-export function enforceTurnDeadline(
+export function enforceShuffleDeadline(
   election: ElectionState,
   moment: BlockMoment & { readonly stalledMs: number },
   log: ChangeLog,
@@ -78,49 +80,62 @@ export function enforceTurnDeadline(
   if (mixing === undefined || mixing.turn === 0 || review?.waiting[0] !== undefined) return election
 
   const deadline = mixing.deadline + moment.stalledMs
-  if (moment.time >= deadline) return skipTrustee(election, 'silent', moment, log)
-  return moment.stalledMs === 0 ? election : withRecord(election, { mixing: { ...mixing, deadline } })
+  if (moment.time >= deadline) return recordFaultAndSkipShuffler(election, 'silent', moment, log)
+  return moment.stalledMs === 0
+    ? election
+    : withElectionRecordFields(election, { mixing: { ...mixing, deadline } })
 }
 
 /** Notes a fault of the trustee whose turn it is, and begins the next turn. */
-export function skipTrustee(
+export function recordFaultAndSkipShuffler(
   election: ElectionState,
   kind: MixingFaultKind,
   moment: BlockMoment,
   log: ChangeLog,
 ): ElectionState {
-  const { turn } = mixingOf(election)
+  const { turn } = mixingProgressOf(election)
   const trusteeIndex = placeOfOwner(election.record.draft, election.ceremony, turn)
-  const cleared = advanceMixingStep(dropIncompleteWork(election, turn, log), trusteeIndex)
-  return beginNextTurn(withFault(cleared, turn, kind), moment)
+  const cleared = incrementMixingStepNumber(dropIncompleteMixingUpload(election, turn, log), trusteeIndex)
+  return beginNextShuffleTurn(recordMixingFault(cleared, turn, kind), moment)
 }
 
-export function withFault(election: ElectionState, owner: number, kind: MixingFaultKind): ElectionState {
-  const mixing = mixingOf(election)
+export function recordMixingFault(
+  election: ElectionState,
+  owner: number,
+  kind: MixingFaultKind,
+): ElectionState {
+  const mixing = mixingProgressOf(election)
   const isSameFault = (fault: Mixing['faults'][number]): boolean =>
     fault.owner === owner && fault.kind === kind
   const times = (mixing.faults.find(isSameFault)?.times ?? 0) + 1
   const faults = [...mixing.faults.filter((fault) => !isSameFault(fault)), { owner, kind, times }]
-  return withRecord(election, { mixing: { ...mixing, faults } })
+  return withElectionRecordFields(election, { mixing: { ...mixing, faults } })
 }
 
 /** Drops a trustee's incomplete shuffle or decryption. */
-export function dropIncompleteWork(election: ElectionState, owner: number, log: ChangeLog): ElectionState {
+export function dropIncompleteMixingUpload(
+  election: ElectionState,
+  owner: number,
+  log: ChangeLog,
+): ElectionState {
   const { mixnet, record } = election
   if (record.review !== undefined) {
     const arriving = record.review.arriving.filter((work) => work.owner !== owner)
-    return withRecord(election, { review: { ...record.review, arriving } })
+    return withElectionRecordFields(election, { review: { ...record.review, arriving } })
   }
 
   const dropped = mixnet?.parts.get(owner)
   if (mixnet === undefined || dropped === undefined) return election
 
-  for (const index of dropped.keys()) log.remove(partKey(election.index, owner, index))
+  for (const index of dropped.keys()) log.remove(encodeMixingPartDbKey(election.index, owner, index))
   const parts = new Map(mixnet.parts)
   parts.delete(owner)
-  const mixing = mixingOf(election)
+  const mixing = mixingProgressOf(election)
   const publications = mixing.publications.filter((work) => work.owner !== owner)
-  return withRecord({ ...election, mixnet: { ...mixnet, parts } }, { mixing: { ...mixing, publications } })
+  return withElectionRecordFields(
+    { ...election, mixnet: { ...mixnet, parts } },
+    { mixing: { ...mixing, publications } },
+  )
 }
 
 /** The SHA-256 hashes of valid work: of its compact form, and of its JSON file. */
@@ -135,16 +150,16 @@ export function acceptShuffle(
   { hash, file, signature, step }: Hashed & { readonly signature: Uint8Array; readonly step: number },
   moment: BlockMoment,
 ): ElectionState {
-  const mixing = mixingOf(election)
+  const mixing = mixingProgressOf(election)
   const { turn: owner, shuffles } = mixing
   const noted = withSafeguards(election, ({ shuffleSteps }) => ({
     shuffleSteps: [...shuffleSteps, { owner, step }],
   }))
-  const next = withRecord(noted, {
+  const next = withElectionRecordFields(noted, {
     board: nextEvent(election.record.board, 'Shuffle', payloadHash(ownedDecryptionJson(owner, file))).head,
     mixing: { ...mixing, shuffles: [...shuffles, { owner, hash, signature }] },
   })
-  return beginNextTurn(next, moment)
+  return beginNextShuffleTurn(next, moment)
 }
 
 /** Accepts a trustee's decryption. */
@@ -154,7 +169,7 @@ export function acceptDecryption(
 ): ElectionState {
   const { owner, hash, file, factorProof } = work
   const { decryptions, board } = election.record
-  return withRecord(withFactorProof(election, owner, factorProof), {
+  return withElectionRecordFields(withFactorProof(election, owner, factorProof), {
     decryptions: [...decryptions, { owner, decryption: hash }],
     board: nextEvent(board, 'PartialDecryption', payloadHash(ownedDecryptionJson(owner, file))).head,
   })

@@ -2,7 +2,7 @@
  * Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures.
  */
 import { applies } from '../protocol-version.ts'
-import { countMadeStrikes } from '../record/course.ts'
+import { countFullySignedStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'
 import type { ElectionRecord } from '../types.ts'
 import { agreedTotals } from './paper-totals.ts'
@@ -20,10 +20,10 @@ export interface UncertainBallots {
 }
 
 /** Compares one election's agreed paper totals with its strikes. Without totals, there is no difference. */
-export function uncertainBallots(record: ElectionRecord): UncertainBallots {
+export function countUncertainBallots(record: ElectionRecord): UncertainBallots {
   const { roll, tickets, reconciliation } = record
   const totals = agreedTotals(record)
-  const difference = totals === undefined ? 0 : totals.ballots - countMadeStrikes(record)
+  const difference = totals === undefined ? 0 : totals.ballots - countFullySignedStrikes(record)
 
   const details = tickets?.waiting ? undefined : totals?.details
   const weightDifference =
@@ -41,12 +41,12 @@ export function uncertainBallots(record: ElectionRecord): UncertainBallots {
 }
 
 export function hasUncertainBallots(record: ElectionRecord): boolean {
-  const { surplus, missing, sealed, weightDifference = 0n } = uncertainBallots(record)
+  const { surplus, missing, sealed, weightDifference = 0n } = countUncertainBallots(record)
   return surplus + missing + sealed > 0 || weightDifference !== 0n
 }
 
-/** Whether a record allows voiding its result. For an electorate, `findScopeError` looks at the whole poll. */
-export function canBeVoided(record: ElectionRecord): boolean {
+/** Whether a record allows voiding its result. For an electorate, `findRequestScopeError` looks at the whole poll. */
+export function canResultBeVoided(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record) || statusOf(record) !== 'tallied') return false
   return record.ending?.electorates !== undefined || hasUncertainBallots(record)
 }

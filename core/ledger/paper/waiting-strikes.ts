@@ -8,9 +8,9 @@
  * voter may have voted on paper, so the record counts it until it is made or retracted.
  */
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
-import { currentOrFormerSeatOf, successionsOf } from '../record/registrars.ts'
+import { currentOrFormerRegistrarSeatOf, successionsOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { withRequests } from '../state/update.ts'
+import { withRegistrarRequests } from '../state/update.ts'
 import type { ElectionRecord, Requests, WaitingStrike } from '../types.ts'
 
 /** The group in which a record counts all strikes that have lapsed. */
@@ -33,18 +33,18 @@ export interface SignedStrike {
   readonly waiting?: WaitingStrike
 }
 
-export function countSeats(seatMask: number): number {
+export function countSeatsInMask(seatMask: number): number {
   let count = 0
   for (let rest = seatMask >>> 0; rest !== 0; rest >>>= 1) count += rest & 1
   return count
 }
 
-export function hasSeat(seats: number, seat: number): boolean {
+export function isSeatInMask(seats: number, seat: number): boolean {
   return (seats & (1 << seat)) !== 0
 }
 
 /** Returns the seats whose signatures under a waiting strike still hold, or can be retracted. */
-function findValidSeats(
+function computeValidStrikeSignerMask(
   record: ElectionRecord,
   waiting: WaitingStrike | undefined,
   by: StrikeSigner,
@@ -54,7 +54,7 @@ function findValidSeats(
   const laterSuccessions = successionsOf(record).slice(waiting.successions)
   const passedOn = laterSuccessions
     .filter(({ office }) => office === 'registrar')
-    .map((succession) => currentOrFormerSeatOf(record, succession.joining))
+    .map((succession) => currentOrFormerRegistrarSeatOf(record, succession.joining))
   return [...passedOn, ...by.vacant].reduce((seats, seat) => seats & ~(1 << seat), waiting.seats) >>> 0
 }
 
@@ -64,11 +64,11 @@ export function applyStrikeSignature(
   before: WaitingStrike | undefined,
   by: StrikeSigner,
 ): SignedStrike | undefined {
-  const valid = findValidSeats(record, before, by)
-  if (hasSeat(valid, by.seat) !== by.isRetraction) return undefined
+  const valid = computeValidStrikeSignerMask(record, before, by)
+  if (isSeatInMask(valid, by.seat) !== by.isRetraction) return undefined
 
   const seats = (valid ^ (1 << by.seat)) >>> 0
-  const isMade = countSeats(seats) >= record.draft.registrarThreshold
+  const isMade = countSeatsInMask(seats) >= record.draft.registrarThreshold
   if (isMade || seats === 0) return { seats, isMade }
 
   const newLapse = Math.ceil((by.time + MAX_REQUEST_MS) / STRIKE_LAPSE_STEP_MS) * STRIKE_LAPSE_STEP_MS
@@ -84,7 +84,7 @@ export function updateWaitingStrikeCounts(
 ): ElectionState {
   if (before?.lapsesAt === after?.lapsesAt) return election
 
-  return withRequests(election, ({ strikes }) => {
+  return withRegistrarRequests(election, ({ strikes }) => {
     const groupOf = ({ lapsesAt }: WaitingStrike): number =>
       strikes.some((group) => group.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
     const removed = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]

@@ -6,19 +6,24 @@
  */
 import { equalBytes, present, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
-import { boardPosition } from '../state/election-state.ts'
-import { buildRollBranch, findRollLowerBound, isOnRoll, rollEntryAt } from '../state/roll.ts'
+import { findBallotPositionOnBoard } from '../state/election-state.ts'
+import { buildRollBranch, findRollLowerBound, isProvedOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildUuidsBranch,
-  findElection,
-  findEntry,
+  findElectionEntry,
+  findElectionWithLists,
   hashUuid,
   STATE_DEPTH,
   type State,
   UUIDS_FIELD,
 } from '../state/state.ts'
-import { type AbsenceProof, computeAbsenceRoot, isProvedAbsent, proveAbsence } from '../trees/id-trie.ts'
-import { checkProved, isValidBranch, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
+import {
+  type AbsenceProof,
+  computeRootFromAbsenceProof,
+  isIdProvedAbsentFromTrie,
+  proveIdAbsentFromTrie,
+} from '../trees/id-trie.ts'
+import { isValidBranch, type ProofResult, ROOT_BYTES, toProofResult } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /**
@@ -45,9 +50,9 @@ export interface NotOnRollProof {
 }
 
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
-  if (findEntry(state, uuid) !== undefined) return undefined
+  if (findElectionEntry(state, uuid) !== undefined) return undefined
   const { places } = state.inside
-  return { ...proveAbsence(places, hashUuid(uuid)), branch: buildUuidsBranch(state) }
+  return { ...proveIdAbsentFromTrie(places, hashUuid(uuid)), branch: buildUuidsBranch(state) }
 }
 
 export function verifyNoElection(
@@ -55,8 +60,8 @@ export function verifyNoElection(
   uuid: string,
   { branch, ...path }: NoElectionProof,
 ): ProofResult {
-  const root = computeAbsenceRoot(path, hashUuid(uuid))
-  return checkProved(
+  const root = computeRootFromAbsenceProof(path, hashUuid(uuid))
+  return toProofResult(
     root !== undefined && isValidBranch(stateRoot, STATE_DEPTH, UUIDS_FIELD, root, branch),
     'the state root does not commit to the absence of this election',
   )
@@ -73,9 +78,9 @@ export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof)
 }
 
 export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
-  const election = findElection(state, uuid)
-  if (election === undefined || boardPosition(election, ballotId) !== undefined) return undefined
-  return proveAbsence(election.seen, ballotId)
+  const election = findElectionWithLists(state, uuid)
+  if (election === undefined || findBallotPositionOnBoard(election, ballotId) !== undefined) return undefined
+  return proveIdAbsentFromTrie(election.seen, ballotId)
 }
 
 /** Verifies a proof that this ballot is not on the board. The election's record must already be verified. */
@@ -84,8 +89,8 @@ export function verifyNotOnBoard(
   ballotId: Uint8Array,
   proof: AbsenceProof,
 ): ProofResult {
-  const isProved = isProvedAbsent(idsRoot, ballotId, proof)
-  return checkProved(isProved, 'the record does not commit to the absence of this ballot')
+  const isProved = isIdProvedAbsentFromTrie(idsRoot, ballotId, proof)
+  return toProofResult(isProved, 'the record does not commit to the absence of this ballot')
 }
 
 export function proveNotOnRoll(
@@ -93,7 +98,7 @@ export function proveNotOnRoll(
   uuid: string,
   credential: Uint8Array,
 ): NotOnRollProof | undefined {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }
@@ -121,12 +126,12 @@ export function verifyNotOnRoll(
 ): ProofResult {
   const { place, before, behind } = proof
   const isEmptyProof = place === 0 && before === undefined && behind === undefined
-  const isProved = roll === undefined ? isEmptyProof : isBetweenNeighbours(roll, credential, proof)
-  return checkProved(isProved, 'the record does not commit to the absence of this credential')
+  const isProved = roll === undefined ? isEmptyProof : isProvedBetweenRollNeighbours(roll, credential, proof)
+  return toProofResult(isProved, 'the record does not commit to the absence of this credential')
 }
 
 /** Whether the proof shows adjacent entries of the roll between which the credential would be sorted. */
-function isBetweenNeighbours(
+function isProvedBetweenRollNeighbours(
   { root, voters }: NonNullable<ElectionRecord['roll']>,
   credential: Uint8Array,
   { place, before, behind }: NotOnRollProof,
@@ -135,7 +140,7 @@ function isBetweenNeighbours(
     return false
 
   const isEntryAt = (entry: RollEntryProof | undefined, index: number): entry is RollEntryProof =>
-    entry !== undefined && isOnRoll(root, entry, index, entry.branch)
+    entry !== undefined && isProvedOnRoll(root, entry, index, entry.branch)
   const isLowerBoundProved =
     place === 0
       ? before === undefined

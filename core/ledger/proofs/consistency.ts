@@ -10,9 +10,15 @@
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
-import { findElection, type State } from '../state/state.ts'
-import { buildListBranch, valueAt } from '../trees/list-tree.ts'
-import { computeBranchRoot, encodeLength, isInList, type ProofResult, ZERO_ROOT } from '../trees/merkle.ts'
+import { findElectionWithLists, type State } from '../state/state.ts'
+import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
+import {
+  computeBranchRoot,
+  encodeSszLengthChunk,
+  isProvedInMerkleList,
+  type ProofResult,
+  ZERO_ROOT,
+} from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>
@@ -30,10 +36,10 @@ export interface GrowthProof {
  * if the board has not grown since then.
  */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
-  const board = findElection(state, uuid)?.ballots
+  const board = findElectionWithLists(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
     return undefined
-  return { ballotId: valueAt(board, ballots), branch: buildListBranch(board, ballots) }
+  return { ballotId: copyListValueAt(board, ballots), branch: buildListBranch(board, ballots) }
 }
 
 /**
@@ -51,11 +57,14 @@ export function verifyExtends(
   if (later.ballots <= ballots)
     return ok(later.ballots === ballots && equalBytes(earlier.ballotsRoot, later.ballotsRoot))
 
-  if (proof === undefined || !isInList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch))
+  if (
+    proof === undefined ||
+    !isProvedInMerkleList(later.ballotsRoot, BOARD_DEPTH, ballots, proof.ballotId, proof.branch)
+  )
     return refuse('bad-proof', 'the record does not commit to what would follow the earlier board')
 
   const earlierBranch = proof.branch.map((sibling, level) => {
-    if (level === BOARD_DEPTH) return encodeLength(ballots)
+    if (level === BOARD_DEPTH) return encodeSszLengthChunk(ballots)
     const isLeftSibling = Math.floor(ballots / 2 ** level) % 2 === 1
     return isLeftSibling ? sibling : zeroHash(level)
   })

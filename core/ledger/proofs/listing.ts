@@ -11,7 +11,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { ELECTIONS_DEPTH } from '../limits.ts'
 import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
-import { encodeLength, type ProofResult } from '../trees/merkle.ts'
+import { encodeSszLengthChunk, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
@@ -36,7 +36,7 @@ export const LIVE_FROM: number = 2 ** 32
  * Returns the number to add to the start position to ask for a selection (selection.ts): the current
  * elections if `newest` is 0, and otherwise the recent ones. Nodes of earlier releases refuse such a request.
  */
-export function selectionOffsetOf(newest: number): number {
+export function computeElectionListingOffset(newest: number): number {
   return (2 + newest) * LIVE_FROM
 }
 
@@ -60,7 +60,7 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
   const absence = elections.length === 0 ? proveNoElection(state, '') : undefined
   if (absence !== undefined) yield { absence }
 
-  for (const index of listRequestedIndexes(state, from)) {
+  for (const index of iterateRequestedElectionIndexes(state, from)) {
     const outline = proveOutline(state, elementAt(elections, index).record.draft.uuid, SUMMARY_FIELDS)
     if (outline !== undefined) yield { outline }
   }
@@ -70,7 +70,7 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
  * Yields the positions of the elections to list. A selection always ends with the network's last election,
  * even if that election is not selected. This tells the client that the answer ends there.
  */
-function* listRequestedIndexes(state: State, from: number): Generator<number> {
+function* iterateRequestedElectionIndexes(state: State, from: number): Generator<number> {
   const last = state.inside.elections.length - 1
   const selection = Math.floor(from / LIVE_FROM)
   if (selection === 0) {
@@ -79,12 +79,12 @@ function* listRequestedIndexes(state: State, from: number): Generator<number> {
   }
 
   const start = from % LIVE_FROM
-  const beforeLast = selectElections(state, selection).filter((index) => index < last)
+  const beforeLast = selectElectionsForListing(state, selection).filter((index) => index < last)
   yield* [...beforeLast, last].filter((index) => index >= start)
 }
 
-/** `selection` is the multiple of `LIVE_FROM` that the client has added; see {@link selectionOffsetOf}. */
-function selectElections(state: State, selection: number): readonly number[] {
+/** `selection` is the multiple of `LIVE_FROM` that the client has added; see {@link computeElectionListingOffset}. */
+function selectElectionsForListing(state: State, selection: number): readonly number[] {
   if (selection === 1) return state.inside.live
   return selection === 2 ? selectCurrentElections(state) : selectRecentElections(state, selection - 2)
 }
@@ -110,7 +110,7 @@ export function verifyListed(
   // this level. The branch has been verified, so the length can be trusted.
   const chunk = outline.branch[ELECTIONS_DEPTH]!
   const length = new DataView(chunk.buffer, chunk.byteOffset).getUint32(0, true)
-  const isValidLength = equalBytes(encodeLength(length), chunk) && index < length
+  const isValidLength = equalBytes(encodeSszLengthChunk(length), chunk) && index < length
   if (!isValidLength) return refuse('bad-proof', 'the list of elections has no such length')
 
   return ok({ length, election: election.value, administrator: outline.roots[ADMINISTRATOR_FIELD]! })

@@ -11,12 +11,18 @@ import { assert, concatAll, equalBytes, memoize, ok, refuse } from '../../base/i
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'
-import { withReason } from '../record/ending-ssz.ts'
-import { hashFields } from '../record/field-roots.ts'
+import { withReasonTextFromCause } from '../record/ending-ssz.ts'
+import { computeRecordFieldRoots } from '../record/field-roots.ts'
 
 import { countEncodedFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
-import { buildRecordBranch, findEntry, isRecordIn, RECORD_BRANCH_LENGTH, type State } from '../state/state.ts'
-import { isWellFormedBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
+import {
+  buildRecordBranch,
+  findElectionEntry,
+  isRecordProvedInStateRoot,
+  RECORD_BRANCH_LENGTH,
+  type State,
+} from '../state/state.ts'
+import { isWellFormedBranch, isZeroRoot, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
 
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
@@ -72,13 +78,13 @@ interface Field<T> {
   readonly codec: ssz.SszCodec<unknown>
 }
 
-function listFields<T>(schemas: ssz.SszFields<T>, maxBytes: number): readonly Field<T>[] {
+function listSszFieldsWithCodecs<T>(schemas: ssz.SszFields<T>, maxBytes: number): readonly Field<T>[] {
   const entries = Object.entries(schemas) as [keyof T & string, ssz.SszSchema<unknown>][]
   return entries.map(([name, schema], index) => ({ name, index, codec: ssz.codecOf(schema, maxBytes) }))
 }
 
-const OF_RECORD = listFields<AnnexedRecord>(RECORD_FIELDS, MAX_RECORD_BYTES)
-const OF_DRAFT = listFields<ElectionDraft>(DRAFT_FIELDS, MAX_DRAFT_BYTES)
+const OF_RECORD = listSszFieldsWithCodecs<AnnexedRecord>(RECORD_FIELDS, MAX_RECORD_BYTES)
+const OF_DRAFT = listSszFieldsWithCodecs<ElectionDraft>(DRAFT_FIELDS, MAX_DRAFT_BYTES)
 const DRAFT_INDEX = OF_RECORD.findIndex(({ name }) => name === 'draft')
 assert(
   OF_DRAFT.every(({ name }) => !(name in RECORD_FIELDS)),
@@ -107,14 +113,14 @@ export function proveOutline(
   uuid: string,
   fields: readonly OutlineField[],
 ): OutlineProof | undefined {
-  const election = findEntry(state, uuid)
+  const election = findElectionEntry(state, uuid)
   if (election === undefined) return undefined
 
   const { index } = election
   const record = toAnnexedRecord(election.record)
-  const roots = splitRoots(hashFields(record))
-  const recordFields = selectFields(OF_RECORD, fields, roots.length)
-  const draftFields = selectFields(OF_DRAFT, fields)
+  const roots = splitRoots(computeRecordFieldRoots(record))
+  const recordFields = selectOutlineFields(OF_RECORD, fields, roots.length)
+  const draftFields = selectOutlineFields(OF_DRAFT, fields)
 
   return {
     roots,
@@ -138,26 +144,28 @@ export function verifyOutline<F extends OutlineField>(
   fields: readonly F[],
 ): ProofResult<Outline<F>> {
   const { roots, draftRoots, values } = proof
-  const recordFields = selectFields(OF_RECORD, fields, roots.length)
-  const draftFields = selectFields(OF_DRAFT, fields)
+  const recordFields = selectOutlineFields(OF_RECORD, fields, roots.length)
+  const draftFields = selectOutlineFields(OF_DRAFT, fields)
   if (
-    !areRecordRootsWellFormed(roots) ||
+    !areFieldRootsWellFormed(roots) ||
     !isWellFormedBranch(draftRoots, draftFields.length === 0 ? 0 : OF_DRAFT.length) ||
     values.length !== recordFields.length + draftFields.length
   )
     return refuse('bad-proof', 'the outline has not the fields that were asked for')
 
-  if (draftFields.length > 0 && !equalBytes(hashFieldRoots(draftRoots), roots[DRAFT_INDEX]!))
+  if (draftFields.length > 0 && !equalBytes(merkleizeFieldRoots(draftRoots), roots[DRAFT_INDEX]!))
     return refuse('bad-proof', "the draft's fields do not make the draft")
-  if (!isRecordIn(stateRoot, hashFieldRoots(roots), proof))
+  if (!isRecordProvedInStateRoot(stateRoot, merkleizeFieldRoots(roots), proof))
     return refuse('bad-proof', 'the state root does not commit to this outline')
 
-  const record = verifyFieldValues(recordFields, roots, values.slice(0, recordFields.length))
+  const record = decodeAndVerifyOutlineFields(recordFields, roots, values.slice(0, recordFields.length))
   if (!record.ok) return record
-  const draft = verifyFieldValues(draftFields, draftRoots, values.slice(recordFields.length))
+  const draft = decodeAndVerifyOutlineFields(draftFields, draftRoots, values.slice(recordFields.length))
   if (!draft.ok) return draft
 
-  const asked = Object.entries(withReason(record.value)).filter(([name]) => fields.includes(name as F))
+  const asked = Object.entries(withReasonTextFromCause(record.value)).filter(([name]) =>
+    fields.includes(name as F),
+  )
   return ok({ ...Object.fromEntries(asked), ...draft.value } as Outline<F>)
 }
 
@@ -165,17 +173,17 @@ export function verifyOutline<F extends OutlineField>(
  * A record omits trailing optional fields that are absent. So if the last root belongs to an optional field,
  * it must not be all zeros.
  */
-function areRecordRootsWellFormed(roots: readonly Uint8Array[]): boolean {
+function areFieldRootsWellFormed(roots: readonly Uint8Array[]): boolean {
   const { length } = roots
   if (length < MIN_FIELDS || length > OF_RECORD.length || !isWellFormedBranch(roots, length)) return false
-  return length === MIN_FIELDS || !isZero(roots[length - 1]!)
+  return length === MIN_FIELDS || !isZeroRoot(roots[length - 1]!)
 }
 
 /**
  * Returns the fields that an outline carries, among the first `count`. From protocol version 5 on, `reason`
  * follows from `ending`.
  */
-function selectFields<T>(
+function selectOutlineFields<T>(
   fields: readonly Field<T>[],
   asked: readonly string[],
   count = fields.length,
@@ -185,7 +193,7 @@ function selectFields<T>(
 }
 
 /** Decodes one value for each field, and compares it with that field's root. */
-function verifyFieldValues<T>(
+function decodeAndVerifyOutlineFields<T>(
   fields: readonly Field<T>[],
   roots: readonly Uint8Array[],
   values: readonly Uint8Array[],
@@ -208,7 +216,7 @@ function splitRoots(roots: Uint8Array): readonly Uint8Array[] {
 }
 
 /** Computes the `hash_tree_root` of a container from the roots of its fields. */
-export function hashFieldRoots(roots: readonly Uint8Array[]): Uint8Array {
+export function merkleizeFieldRoots(roots: readonly Uint8Array[]): Uint8Array {
   let width = 2
   while (width < roots.length) width *= 2
   let nodes = new Uint8Array(width * ROOT_BYTES)

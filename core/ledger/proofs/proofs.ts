@@ -5,7 +5,7 @@
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../record/ceremony-ssz.ts'
-import { decodeRecord, encodeRecord, recordRoot } from '../record/record.ts'
+import { computeElectionRecordRoot, decodeRecord, encodeRecord } from '../record/record.ts'
 import {
   type Amendment,
   amendmentsRoot,
@@ -13,7 +13,7 @@ import {
   encodeAmendments,
   validatorsAt,
 } from '../state/amendments.ts'
-import { boardPosition, STRUCK_OFF } from '../state/election-state.ts'
+import { findBallotPositionOnBoard, STRUCK_OFF } from '../state/election-state.ts'
 import {
   type Conviction,
   convictionsRoot,
@@ -26,22 +26,29 @@ import {
   type Governance,
   governanceRoot,
 } from '../state/governance-ssz.ts'
-import { buildRollBranch, findIndexOnRoll, isOnRoll, rollEntryAt } from '../state/roll.ts'
+import { buildRollBranch, findIndexOnRoll, isProvedOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildConvictionsBranch,
   buildGovernanceBranch,
   buildRecordBranch,
   CONVICTIONS_FIELD,
-  findElection,
-  findEntry,
+  findElectionEntry,
+  findElectionWithLists,
   GOVERNANCE_NODE,
-  isRecordIn,
+  isRecordProvedInStateRoot,
   STATE_DEPTH,
   type State,
   validatorsRoot,
 } from '../state/state.ts'
-import { buildListBranch, valueAt } from '../trees/list-tree.ts'
-import { checkProved, hashPair, isInList, isValidBranch, isZero, type ProofResult } from '../trees/merkle.ts'
+import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
+import {
+  hashPair,
+  isProvedInMerkleList,
+  isValidBranch,
+  isZeroRoot,
+  type ProofResult,
+  toProofResult,
+} from '../trees/merkle.ts'
 import type {
   BlockHeader,
   BoardProof,
@@ -53,7 +60,7 @@ import type {
 } from '../types.ts'
 
 export function proveRecord(state: State, uuid: string): RecordProof | undefined {
-  const election = findEntry(state, uuid)
+  const election = findElectionEntry(state, uuid)
   if (election === undefined) return undefined
   const { index, record } = election
   return { record: encodeRecord(record), index, branch: buildRecordBranch(state, index) }
@@ -62,7 +69,7 @@ export function proveRecord(state: State, uuid: string): RecordProof | undefined
 export function verifyRecord(stateRoot: Uint8Array, proof: RecordProof): ProofResult<ElectionRecord> {
   const record = decodeRecord(proof.record)
   if (!record.ok) return refuse('bad-proof', `the record is malformed: ${record.error.detail}`)
-  return isRecordIn(stateRoot, recordRoot(record.value), proof)
+  return isRecordProvedInStateRoot(stateRoot, computeElectionRecordRoot(record.value), proof)
     ? record
     : refuse('bad-proof', 'the state root does not commit to this record')
 }
@@ -151,7 +158,7 @@ export function verifyGovernance(
 }
 
 export function proveCeremony(state: State, uuid: string): Uint8Array | undefined {
-  const election = findEntry(state, uuid)
+  const election = findElectionEntry(state, uuid)
   return election === undefined ? undefined : encodeCeremony(election.ceremony)
 }
 
@@ -172,8 +179,8 @@ export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Proof
  * ballot is not on the board.
  */
 export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
-  const election = findElection(state, uuid)
-  const position = election && boardPosition(election, ballotId)
+  const election = findElectionWithLists(state, uuid)
+  const position = election && findBallotPositionOnBoard(election, ballotId)
   if (election === undefined || position === undefined) return undefined
   return { ballotId, position, branch: buildListBranch(election.ballots, position) }
 }
@@ -186,8 +193,9 @@ export function verifyOnBoard(
   proof: BoardProof,
 ): ProofResult {
   const { ballotId, position, branch } = proof
-  return checkProved(
-    position < record.ballots && isInList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
+  return toProofResult(
+    position < record.ballots &&
+      isProvedInMerkleList(record.ballotsRoot, BOARD_DEPTH, position, ballotId, branch),
     'the record does not commit to this ballot at this position',
   )
 }
@@ -197,7 +205,7 @@ export function verifyOnBoard(
  * an accepted roll that contains the credential.
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   if (election?.roll === undefined) return undefined
   const { roll, counting } = election
   const voterIndex = findIndexOnRoll(roll, credential)
@@ -207,7 +215,7 @@ export function proveCounting(state: State, uuid: string, credential: Uint8Array
     entry: rollEntryAt(roll, voterIndex),
     place: voterIndex,
     rollBranch: buildRollBranch(roll, voterIndex),
-    ballotId: valueAt(counting, voterIndex),
+    ballotId: copyListValueAt(counting, voterIndex),
     countingBranch: buildListBranch(counting, voterIndex),
   }
 }
@@ -224,11 +232,13 @@ export function verifyCounting(
   const { entry, place, rollBranch, ballotId, countingBranch } = proof
   if (roll === undefined || place >= roll.voters)
     return refuse('bad-proof', 'the record has no such place on its roll')
-  if (!isOnRoll(roll.root, entry, place, rollBranch))
+  if (!isProvedOnRoll(roll.root, entry, place, rollBranch))
     return refuse('bad-proof', 'the record does not commit to this entry of the roll')
-  return checkProved(
-    isInList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
-    isZero(ballotId) ? 'some ballot may count for this voter' : 'this ballot does not count for this voter',
+  return toProofResult(
+    isProvedInMerkleList(countingRoot, ROLL_DEPTH, place, ballotId, countingBranch),
+    isZeroRoot(ballotId)
+      ? 'some ballot may count for this voter'
+      : 'this ballot does not count for this voter',
   )
 }
 
@@ -238,5 +248,5 @@ export function countedBallotIn({ ballotId }: Pick<CountingProof, 'ballotId'>): 
   readonly isStruckOff: boolean
 } {
   if (equalBytes(ballotId, STRUCK_OFF)) return { isStruckOff: true }
-  return isZero(ballotId) ? { isStruckOff: false } : { isStruckOff: false, ballotId }
+  return isZeroRoot(ballotId) ? { isStruckOff: false } : { isStruckOff: false, ballotId }
 }

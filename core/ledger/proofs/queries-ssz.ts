@@ -11,16 +11,20 @@ import { OUTLINE } from './outline.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
 import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
 
-const hashList = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
+const createHashListSchema = (limit: number): ssz.SszSchema<readonly Uint8Array[]> =>
+  ssz.listOf(ssz.BYTES32, limit)
 
-const PATH = { siblings: hashList(MAX_TRIE_SIBLINGS), bucket: hashList(MAX_BUCKET_IDS) }
+const PATH = {
+  siblings: createHashListSchema(MAX_TRIE_SIBLINGS),
+  bucket: createHashListSchema(MAX_BUCKET_IDS),
+}
 const ENTRY = { credential: ssz.BYTES32, weight: ssz.BIG_UINT64 }
 const NEIGHBOUR = ssz.optional(
-  ssz.container<RollEntryProof>({ ...ENTRY, branch: hashList(limits.ROLL_DEPTH + 1) }),
+  ssz.container<RollEntryProof>({ ...ENTRY, branch: createHashListSchema(limits.ROLL_DEPTH + 1) }),
 )
 const OUTLINED: ssz.SszFields<SummaryProof> = {
   outline: ssz.optional(OUTLINE),
-  absence: ssz.optional(ssz.container({ ...PATH, branch: hashList(STATE_DEPTH) })),
+  absence: ssz.optional(ssz.container({ ...PATH, branch: createHashListSchema(STATE_DEPTH) })),
 }
 
 const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
@@ -29,7 +33,7 @@ const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
       ssz.container({
         record: ssz.bytesUpTo(limits.MAX_RECORD_BYTES),
         index: ssz.UINT32,
-        branch: hashList(RECORD_BRANCH_LENGTH),
+        branch: createHashListSchema(RECORD_BRANCH_LENGTH),
       }),
     ),
     ceremony: ssz.optional(ssz.bytesUpTo(limits.MAX_CEREMONY_BYTES)),
@@ -48,7 +52,7 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
       ssz.container({
         ballotId: ssz.BYTES32,
         position: ssz.UINT32,
-        branch: hashList(limits.BOARD_DEPTH + 1),
+        branch: createHashListSchema(limits.BOARD_DEPTH + 1),
       }),
     ),
     notOnBoard: ssz.optional(ssz.container(PATH)),
@@ -56,9 +60,9 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
       ssz.container({
         entry: ssz.container(ENTRY),
         place: ssz.UINT32,
-        rollBranch: hashList(limits.ROLL_DEPTH + 1),
+        rollBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
         ballotId: ssz.BYTES32,
-        countingBranch: hashList(limits.ROLL_DEPTH + 1),
+        countingBranch: createHashListSchema(limits.ROLL_DEPTH + 1),
       }),
     ),
     notOnRoll: ssz.optional(ssz.container({ place: ssz.UINT32, before: NEIGHBOUR, behind: NEIGHBOUR })),
@@ -68,24 +72,26 @@ const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
 const growths: ssz.SszCodec<BoardGrowthProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,
-    growth: ssz.optional(ssz.container({ ballotId: ssz.BYTES32, branch: hashList(limits.BOARD_DEPTH + 1) })),
+    growth: ssz.optional(
+      ssz.container({ ballotId: ssz.BYTES32, branch: createHashListSchema(limits.BOARD_DEPTH + 1) }),
+    ),
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
 const validators: ssz.SszCodec<ValidatorsProof> = ssz.codecOf(
   ssz.container({
-    keys: hashList(limits.MAX_VALIDATORS),
+    keys: createHashListSchema(limits.MAX_VALIDATORS),
     convictions: ssz.bytesUpTo(limits.MAX_SMALL_PROOF_BYTES),
-    branch: hashList(STATE_DEPTH),
+    branch: createHashListSchema(STATE_DEPTH),
   }),
   limits.MAX_SMALL_PROOF_BYTES,
 )
 const governances: ssz.SszCodec<GovernanceProof> = ssz.codecOf(
   ssz.container({
-    keys: hashList(limits.MAX_VALIDATORS),
+    keys: createHashListSchema(limits.MAX_VALIDATORS),
     governance: ssz.bytesUpTo(limits.MAX_GOVERNANCE_BYTES),
     amendments: ssz.bytesUpTo(limits.MAX_AMENDMENTS_BYTES),
-    branch: hashList(STATE_DEPTH - 1),
+    branch: createHashListSchema(STATE_DEPTH - 1),
   }),
   limits.MAX_GOVERNANCE_PROOF_BYTES,
 )

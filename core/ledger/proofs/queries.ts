@@ -93,7 +93,7 @@ export interface SummaryProof {
 }
 
 export function proveSummary(state: State, uuid: string): SummaryProof {
-  return proveFields(state, uuid, SUMMARY_FIELDS)
+  return proveElectionFields(state, uuid, SUMMARY_FIELDS)
 }
 
 export function verifySummary(
@@ -101,16 +101,16 @@ export function verifySummary(
   uuid: string,
   proof: SummaryProof,
 ): ProofResult<ElectionSummary | undefined> {
-  return verifyFields(stateRoot, uuid, proof, SUMMARY_FIELDS)
+  return verifyElectionFields(stateRoot, uuid, proof, SUMMARY_FIELDS)
 }
 
-function proveFields(state: State, uuid: string, fields: readonly OutlineField[]): SummaryProof {
+function proveElectionFields(state: State, uuid: string, fields: readonly OutlineField[]): SummaryProof {
   const absence = proveNoElection(state, uuid)
   if (absence !== undefined) return { absence }
   return present({ outline: proveOutline(state, uuid, fields) })
 }
 
-function verifyFields<F extends OutlineField>(
+function verifyElectionFields<F extends OutlineField>(
   stateRoot: Uint8Array,
   uuid: string,
   { outline, absence }: SummaryProof,
@@ -170,7 +170,7 @@ const outlineCacheOf = memoize((_: State) => new LruMap<SummaryProof>(MAX_CACHED
 
 export function proveBallot(state: State, { uuid, ballotId, credential }: BallotQuestion): BallotProof {
   const cache = outlineCacheOf(state)
-  const election = cache.get(uuid) ?? proveFields(state, uuid, BALLOT_FIELDS)
+  const election = cache.get(uuid) ?? proveElectionFields(state, uuid, BALLOT_FIELDS)
   cache.set(uuid, election)
   if (election.outline === undefined) return election
   const counting = credential && proveCounting(state, uuid, credential)
@@ -188,22 +188,24 @@ export function verifyBallot(
   { uuid, ballotId, credential }: BallotQuestion,
   proof: BallotProof,
 ): ProofResult<BallotStanding | undefined> {
-  const outline = verifyFields(stateRoot, uuid, proof, BALLOT_FIELDS)
+  const outline = verifyElectionFields(stateRoot, uuid, proof, BALLOT_FIELDS)
   if (!outline.ok) return outline
   const election = outline.value
   if (election === undefined) return ok(undefined)
 
-  const onBoard = ballotId === undefined ? ok(undefined) : verifyBoardAnswer(election, ballotId, proof)
+  const onBoard =
+    ballotId === undefined ? ok(undefined) : verifyBallotOnBoardOrAbsent(election, ballotId, proof)
   if (!onBoard.ok) return refuse('bad-proof', `board: ${onBoard.error.detail}`)
 
-  const counting = credential === undefined ? ok(undefined) : verifyRollAnswer(election, credential, proof)
+  const counting =
+    credential === undefined ? ok(undefined) : verifyCredentialOnRollOrAbsent(election, credential, proof)
   if (!counting.ok) return refuse('bad-proof', `roll: ${counting.error.detail}`)
 
   return ok(present({ election, onBoard: onBoard.value, counting: counting.value }))
 }
 
 /** Returns the ballot's position, or undefined if the proof shows that the ballot is not on the board. */
-function verifyBoardAnswer(
+function verifyBallotOnBoardOrAbsent(
   election: Outline<BallotField>,
   ballotId: Uint8Array,
   { onBoard, notOnBoard }: BallotProof,
@@ -219,7 +221,7 @@ function verifyBoardAnswer(
 }
 
 /** Returns the credential's entry, or undefined if the proof shows that the credential is not on the roll. */
-function verifyRollAnswer(
+function verifyCredentialOnRollOrAbsent(
   election: Outline<BallotField>,
   credential: Uint8Array,
   { counting, notOnRoll }: BallotProof,
@@ -248,7 +250,10 @@ export interface BoardGrowthProof extends SummaryProof {
 }
 
 export function proveBoardGrowth(state: State, uuid: string, ballots: number): BoardGrowthProof {
-  return present({ ...proveFields(state, uuid, BOARD_FIELDS), growth: proveExtends(state, uuid, ballots) })
+  return present({
+    ...proveElectionFields(state, uuid, BOARD_FIELDS),
+    growth: proveExtends(state, uuid, ballots),
+  })
 }
 
 export interface BoardGrowth {
@@ -266,7 +271,7 @@ export function verifyBoardGrowth(
   earlier: BoardSize,
   { growth, ...proof }: BoardGrowthProof,
 ): ProofResult<BoardGrowth | undefined> {
-  const board = verifyFields(stateRoot, uuid, proof, BOARD_FIELDS)
+  const board = verifyElectionFields(stateRoot, uuid, proof, BOARD_FIELDS)
   if (!board.ok) return board
   if (board.value === undefined) return ok(undefined)
   const doesExtend = verifyExtends(earlier, board.value, growth)

@@ -8,9 +8,9 @@ import { companionOf } from '../record/companion.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { memberUuids, seriesIdIn } from '../record/series.ts'
-import { briefOf } from '../state/brief.ts'
+import { summariseElection } from '../state/brief.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { findEntry, type State } from '../state/state.ts'
+import { findElectionEntry, type State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -39,7 +39,8 @@ export function selectRecentElections(state: State, newest: number): readonly nu
   const firstNewest = length <= SHORT_LIST_MAX ? 0 : length - Math.min(newest, NEWEST_MAX)
   const indexes = [...live]
   for (let index = Math.max(0, length - RECENT_SCANNED_MAX); index < length; index++)
-    if (index >= firstNewest || isRecent(elementAt(elections, index), state.head.time)) indexes.push(index)
+    if (index >= firstNewest || isElectionRecent(elementAt(elections, index), state.head.time))
+      indexes.push(index)
 
   const seenGroups = new Set<string>()
   return addRelatedElections(state, indexes, (record) => {
@@ -47,12 +48,12 @@ export function selectRecentElections(state: State, newest: number): readonly nu
     const id = seriesIdIn(uuid) ?? pollIdIn(uuid)
     if (id === undefined || seenGroups.has(id)) return listLinkedUuids(state, record)
     seenGroups.add(id)
-    return [...listLinkedUuids(state, record), id, ...listGroupUuids(state, record, id)]
+    return [...listLinkedUuids(state, record), id, ...iterateElectionGroupUuids(state, record, id)]
   })
 }
 
-function isRecent(election: ElectionEntry, now: number): boolean {
-  const { status, isExchange, endsAt } = briefOf(election)
+function isElectionRecent(election: ElectionEntry, now: number): boolean {
+  const { status, isExchange, endsAt } = summariseElection(election)
   const awaitsDeclaration = status === 'tallied' && !isExchange && election.record.ending !== undefined
   return awaitsDeclaration || endsAt >= now - RECENT_MS
 }
@@ -64,15 +65,19 @@ function listLinkedUuids(state: State, record: ElectionRecord): readonly (string
     companionOf(record).corrects,
     course?.successor,
     exchangeIn(draft.questions)?.election,
-    ...exchangeUuidsWhile(draft.uuid, (uuid) => findEntry(state, uuid) !== undefined),
+    ...exchangeUuidsWhile(draft.uuid, (uuid) => findElectionEntry(state, uuid) !== undefined),
   ]
 }
 
 /** Yields the uuids of the members of the series or poll `id`. */
-function* listGroupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
+function* iterateElectionGroupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
   const { series } = companionOf(record)
   if (series !== undefined) return yield* memberUuids(id, series)
-  for (let number = 0; number < MAX_ELECTORATES && findEntry(state, electorateUuid(id, number)); number++)
+  for (
+    let number = 0;
+    number < MAX_ELECTORATES && findElectionEntry(state, electorateUuid(id, number));
+    number++
+  )
     yield electorateUuid(id, number)
 }
 
@@ -85,7 +90,7 @@ function addRelatedElections(
   const found = new Set(indexes)
   for (const index of found)
     for (const uuid of listRelatedUuids(elementAt(state.inside.elections, index).record)) {
-      const entry = uuid === undefined ? undefined : findEntry(state, uuid)
+      const entry = uuid === undefined ? undefined : findElectionEntry(state, uuid)
       if (entry !== undefined) found.add(entry.index)
     }
   return [...found].sort((a, b) => a - b)

@@ -10,7 +10,7 @@ import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
 import { MAX_REGISTRARS } from '../limits.ts'
 import type { ElectionRecord, PaperDetails, PaperTotals, Pieces } from '../types.ts'
 import { memoizeByDraft } from './companion.ts'
-import { withoutReason } from './ending-ssz.ts'
+import { withoutDerivedReasonText } from './ending-ssz.ts'
 import { PAPER_DETAILS } from './paper-details.ts'
 
 interface Annex {
@@ -43,7 +43,7 @@ const wrapCompanion = memoizeByDraft(({ companion }) =>
  * Returns a record as it is encoded: with its annex unless that would be empty, and without a derived reason.
  */
 export function toAnnexedRecord(whole: ElectionRecord): AnnexedRecord {
-  const record = withoutReason(whole)
+  const record = withoutDerivedReasonText(whole)
   const details = listPaperTotals(record).map((totals) => totals.details)
   const { companion, pieces } = record
   if (isAnnexEmpty(companion, pieces, details)) return record

@@ -10,26 +10,33 @@ import type { Act } from '../types/requests.ts'
 /** Maximum size of a change: its kind and two credentials. */
 const MAX_CHANGE_BYTES = 65
 
-const bodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
-  ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
+const createPlanChangeBodyCodec = <T extends object>(
+  fields: ssz.SszFields<Omit<T, 'kind'>>,
+): ssz.SszCodec<object> => ssz.codecOf(ssz.container<object>(fields), MAX_CHANGE_BYTES - 1)
 export const WITHDRAWAL_FIELDS: ssz.SszFields<Omit<types.Withdrawal, 'kind'>> = {
   question: ssz.UINT16,
   answer: ssz.UINT16,
   candidate: ssz.optional(ssz.UINT16),
 }
-const REPLACEMENT = bodyCodec<types.Replacement>({ credential: ssz.BYTES32, spare: ssz.BYTES32 })
+const REPLACEMENT = createPlanChangeBodyCodec<types.Replacement>({
+  credential: ssz.BYTES32,
+  spare: ssz.BYTES32,
+})
 
 /** The body of each kind of change, if it has one. The order gives the first byte, so never change it. */
 const BODIES: Readonly<Record<types.PlanChange['kind'], ssz.SszCodec<object> | undefined>> = {
   cancel: undefined,
   open: undefined,
   close: undefined,
-  move: bodyCodec<{ from: number; to: number }>({ from: ssz.SAFE_UINT64, to: ssz.SAFE_UINT64 }),
+  move: createPlanChangeBodyCodec<{ from: number; to: number }>({
+    from: ssz.SAFE_UINT64,
+    to: ssz.SAFE_UINT64,
+  }),
   replace: REPLACEMENT,
   proxy: REPLACEMENT,
-  add: bodyCodec<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
-  remove: bodyCodec<types.Removal>({ credential: ssz.BYTES32 }),
-  withdraw: bodyCodec<types.Withdrawal>(WITHDRAWAL_FIELDS),
+  add: createPlanChangeBodyCodec<types.Addition>({ spare: ssz.BYTES32, person: ssz.BYTES32 }),
+  remove: createPlanChangeBodyCodec<types.Removal>({ credential: ssz.BYTES32 }),
+  withdraw: createPlanChangeBodyCodec<types.Withdrawal>(WITHDRAWAL_FIELDS),
 }
 const KINDS = Object.keys(BODIES) as readonly types.PlanChange['kind'][]
 

@@ -8,7 +8,7 @@ import { DEFAULT_COUNT_MS, DEFAULT_RELEASE_MS } from '../limits.ts'
 import type { MadeChange, PendingChange, Withdrawal } from '../types/changes.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
-import { isVoided } from './status.ts'
+import { isCancelledAfterCount } from './status.ts'
 
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'>
 /** An election's record or summary. */
@@ -49,7 +49,7 @@ export function eligibleOf({
 export function hasFinalTally(
   election: Pick<ElectionRecord, 'phase' | 'board' | 'course' | 'ending'>,
 ): boolean {
-  if (isVoided(election)) return true
+  if (isCancelledAfterCount(election)) return true
 
   const { phase, board, course, ending } = election
   if (board === undefined || course?.cancelledAt !== undefined) return false
@@ -76,13 +76,13 @@ export function withdrawalsOf(election: Pick<ElectionRecord, 'changes' | 'ending
 }
 
 /** Returns how long the count may wait after the closing. The default never cuts short the time to reopen. */
-export function releaseMsOf(election: WithCompanion): number {
+export function maxWaitBeforeCountMsOf(election: WithCompanion): number {
   const { releaseMs, closing } = provisionsOf(election)
   return releaseMs ?? Math.max(DEFAULT_RELEASE_MS, closing?.reopenMs ?? 0)
 }
 
 /** Returns when a waiting count begins at the latest; undefined if it does not wait, or needs its release. */
-export function countDeadlineOf(
+export function latestCountStartOf(
   election: Pick<ElectionRecord, 'course' | 'reconciliation'>,
 ): number | undefined {
   return election.reconciliation?.hasNoDeadline ? undefined : election.course?.heldUntil
@@ -97,7 +97,7 @@ export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' |
 }
 
 /** Counts the strikes that enough registrars have signed, including tickets that are not opened yet. */
-export function countMadeStrikes(record: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+export function countFullySignedStrikes(record: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
   return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
 }
 
@@ -109,7 +109,7 @@ export function countLeftOutBallots(
 }
 
 /** Returns how long the count may take, while the network runs. */
-export function countMsOf(election: WithCompanion): number {
+export function maxCountDurationMsOf(election: WithCompanion): number {
   return provisionsOf(election).countMs ?? DEFAULT_COUNT_MS
 }
 

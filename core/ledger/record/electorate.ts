@@ -8,6 +8,9 @@ export function isNamedAsElectorate({ uuid, name }: Pick<ElectionDraft, 'uuid' |
 }
 
 /** Whether an election of protocol version 5 or later is an electorate of a poll that is not complete. */
-export function awaitsItsPoll({ draft, ending }: Pick<ElectionRecord, 'draft' | 'ending'>): boolean {
+export function isElectorateOfIncompletePoll({
+  draft,
+  ending,
+}: Pick<ElectionRecord, 'draft' | 'ending'>): boolean {
   return isNamedAsElectorate(draft) && ending !== undefined && ending.electorates === undefined
 }

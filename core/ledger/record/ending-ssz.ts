@@ -1,7 +1,13 @@
 /** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
-import { type Cause, type CauseCode, formatCauseInEnglish, truncateReason, valueNamesOf } from '../reasons.ts'
+import {
+  type Cause,
+  type CauseCode,
+  formatCauseInEnglish,
+  listCausePlaceholders,
+  truncateReason,
+} from '../reasons.ts'
 import type {
   CountAwaits,
   Declaration,
@@ -32,7 +38,7 @@ const MAX_CAUSE_DEPTH = 4
 
 /** A cause is the JSON array of its code and its values, without blanks. */
 const CAUSE: ssz.SszSchema<Cause> = ssz.converted(ssz.textUpTo(MAX_CAUSE_BYTES), encodeCause, (text) => {
-  const cause = causeFromJson(parseJson(text), MAX_CAUSE_DEPTH)
+  const cause = causeFromJson(parseCauseJson(text), MAX_CAUSE_DEPTH)
   if (encodeCause(cause) !== text) throw new ssz.SszDecodeError('a cause is not in its canonical form')
   return cause
 })
@@ -45,7 +51,7 @@ function causeToJson({ code, values }: Cause): unknown {
   return [code, ...values.map((value) => (typeof value === 'string' ? value : value.map(causeToJson)))]
 }
 
-function parseJson(text: string): unknown {
+function parseCauseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -55,7 +61,7 @@ function parseJson(text: string): unknown {
 
 function causeFromJson(json: unknown, depth: number): Cause {
   const [code, ...values]: unknown[] = Array.isArray(json) && depth > 0 ? json : []
-  if (typeof code !== 'string' || valueNamesOf(code)?.length !== values.length)
+  if (typeof code !== 'string' || listCausePlaceholders(code)?.length !== values.length)
     throw new ssz.SszDecodeError('an unknown cause')
 
   const parseValue = (value: unknown): Cause['values'][number] =>
@@ -100,13 +106,13 @@ export const UNSTRIKES: ssz.SszSchema<readonly MadeUnstrike[]> = ssz.listOf(
 type Ended = Pick<ElectionRecord, 'ending' | 'reason'>
 
 /** Adds the `reason` that follows from the cause of a record or an outline, if it has one. */
-export function withReason<T extends Ended>(record: T): T {
+export function withReasonTextFromCause<T extends Ended>(record: T): T {
   const cause = record.ending?.cause
   return cause === undefined ? record : { ...record, reason: truncateReason(formatCauseInEnglish(cause)) }
 }
 
-/** Reverses {@link withReason}. */
-export function withoutReason(record: ElectionRecord): ElectionRecord {
+/** Reverses {@link withReasonTextFromCause}. */
+export function withoutDerivedReasonText(record: ElectionRecord): ElectionRecord {
   if (record.ending?.cause === undefined) return record
   const { reason: _, ...stored } = record
   return stored

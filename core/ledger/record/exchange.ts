@@ -65,8 +65,9 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
     if (terms === undefined || exchangeFault(found.record, election) !== undefined) continue
 
     const exchange = { ...terms, found }
-    if (!hasCommonTimes(exchange, counting) || !isUsableReserve(exchange, counting)) continue
-    if (hasRoomInGroup(exchange, counting)) counting.push(exchange)
+    if (!hasSameTimesAsEarlierExchanges(exchange, counting) || !isUsableReserveExchange(exchange, counting))
+      continue
+    if (hasGroupRoomForExchange(exchange, counting)) counting.push(exchange)
   }
   return counting
 }
@@ -89,7 +90,7 @@ type Found = ExchangeTerms & { readonly found: { readonly record: Drafted } }
  * rule, the administrator could shut out all voters with a certain weight by keeping their exchange open only
  * briefly. Reserve exchanges are compared only with other reserves.
  */
-function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
+function hasSameTimesAsEarlierExchanges({ isReserve, found }: Found, earlier: readonly Found[]): boolean {
   const { opensAt, closesAt } = found.record.draft
   const first = earlier.find((other) => other.isReserve === isReserve)?.found.record.draft
   return first === undefined || (first.opensAt === opensAt && first.closesAt === closesAt)
@@ -99,7 +100,7 @@ function hasCommonTimes({ isReserve, found }: Found, earlier: readonly Found[]):
  * Whether a reserve exchange opens late enough and stays open long enough for its voters. Reserves drafted
  * before protocol version 4 always pass, because earlier releases drafted reserves of any length.
  */
-function isUsableReserve(exchange: Found, earlier: readonly Found[]): boolean {
+function isUsableReserveExchange(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
   const first = earlier.find((other) => isReserveOf(exchange, other))
   if (first === undefined || !applies('strictReserves', record)) return true
@@ -123,7 +124,7 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
  * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
  * number of groups.
  */
-function hasRoomInGroup(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
+function hasGroupRoomForExchange(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
   const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)
@@ -144,7 +145,8 @@ export function exchangeFault(exchange: Drafted, election: Drafted): string | un
   // and then delay the roll.
   if (isDraftedAfter(exchange, election)) return 'it was drafted after the election'
 
-  if (formatRegistrars(exchange.draft) === formatRegistrars(election.draft)) return undefined
+  if (formatRegistrarsForComparison(exchange.draft) === formatRegistrarsForComparison(election.draft))
+    return undefined
   return 'it has other registrars, or another number of them must sign'
 }
 
@@ -157,7 +159,8 @@ export function findExchangeErrorInVersion3(exchange: Drafted, election: Drafted
   const { uuid, opensAt } = election.draft
   if (exchangeIn(questions)?.election !== uuid) return 'it is no exchange for this election'
   if (!equalBytes(exchange.administrator, election.administrator)) return 'another administrator drafted it'
-  if (formatTrustees(exchange.draft) !== formatTrustees(election.draft)) return 'it has other trustees'
+  if (formatTrusteesForComparison(exchange.draft) !== formatTrusteesForComparison(election.draft))
+    return 'it has other trustees'
   return closesAt < opensAt ? undefined : 'it closes after the election has opened'
 }
 
@@ -166,11 +169,15 @@ export function isDraftedAfter(record: Drafted, other: Drafted): boolean {
   return draftedAt(record) > draftedAt(other)
 }
 
-function formatRegistrars({ registrars, registrarThreshold }: ElectionDraft): string {
+function formatRegistrarsForComparison({ registrars, registrarThreshold }: ElectionDraft): string {
   return JSON.stringify([registrars.map(toHex).sort(), registrarThreshold])
 }
 
-function formatTrustees({ mandatoryTrustees, trustees, trusteeThreshold }: ElectionDraft): string {
+function formatTrusteesForComparison({
+  mandatoryTrustees,
+  trustees,
+  trusteeThreshold,
+}: ElectionDraft): string {
   const keysOf = (parties: readonly Party[]): readonly string[] =>
     parties.map(({ publicKey }) => toHex(publicKey))
   return JSON.stringify([keysOf(mandatoryTrustees), keysOf(trustees), trusteeThreshold])

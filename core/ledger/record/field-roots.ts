@@ -25,7 +25,7 @@ const FIELDS = /* @__PURE__ */ Object.entries(RECORD_FIELDS) as [keyof AnnexedRe
 const NODES: Uint8Array = /* @__PURE__ */ new Uint8Array(LEAVES * ROOT_BYTES)
 
 /** Returns the roots of a record's fields, one after the other. They are valid only until the next call. */
-export function hashFields(record: AnnexedRecord): Uint8Array {
+export function computeRecordFieldRoots(record: AnnexedRecord): Uint8Array {
   const hashed = lastHashed.get(record.draft) ?? { values: [], roots: new Uint8Array(NODES.length) }
   lastHashed.set(record.draft, hashed)
 
@@ -41,9 +41,9 @@ export function hashFields(record: AnnexedRecord): Uint8Array {
   return roots.subarray(0, count * ROOT_BYTES)
 }
 
-/** Computes the same root as `recordRoot`, which hashes all fields. */
-export function hashRecord(record: ElectionRecord): Uint8Array {
-  const roots = hashFields(toAnnexedRecord(record))
+/** Computes the same root as `computeElectionRecordRoot`, which hashes all fields. */
+export function hashElectionRecordCached(record: ElectionRecord): Uint8Array {
+  const roots = computeRecordFieldRoots(toAnnexedRecord(record))
   assert(2 * roots.length > NODES.length, 'every form of a record fills more than half of the leaves')
   // A node keeps its ended elections for ever, and seldom hashes them again.
   if (hasEnded(record)) lastHashed.delete(record.draft)

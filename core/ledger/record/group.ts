@@ -12,12 +12,15 @@ import { membershipOf, memberUuids } from './series.ts'
 
 export type FindRecord = (uuid: string) => ElectionRecord | undefined
 
-export function isCopy(election: WithCompanion): boolean {
+export function isCorrectedElectionCopy(election: WithCompanion): boolean {
   return companionOf(election).corrects !== undefined
 }
 
 /** Returns the election that a copy corrects, then the election that this one corrects, and so on. */
-export function listOriginals(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+export function listOriginalsOfElectionCopy(
+  record: ElectionRecord,
+  find: FindRecord,
+): readonly ElectionRecord[] {
   const originals: ElectionRecord[] = []
   for (;;) {
     const { corrects } = companionOf(originals.at(-1) ?? record)
@@ -28,12 +31,12 @@ export function listOriginals(record: ElectionRecord, find: FindRecord): readonl
 }
 
 /** Returns the first election in a chain of corrected copies. */
-export function findFirstOriginal(record: ElectionRecord, find: FindRecord): ElectionRecord {
-  return listOriginals(record, find).at(-1) ?? record
+export function findFirstOriginalElection(record: ElectionRecord, find: FindRecord): ElectionRecord {
+  return listOriginalsOfElectionCopy(record, find).at(-1) ?? record
 }
 
 /** Returns the last election in a chain of corrected copies with accepted rolls. */
-export function findLatestCopy(record: ElectionRecord, find: FindRecord): ElectionRecord {
+export function findLatestElectionCopy(record: ElectionRecord, find: FindRecord): ElectionRecord {
   for (let latest = record; ; ) {
     const uuid = latest.course?.successor
     const copy = uuid === undefined ? undefined : find(uuid)
@@ -46,13 +49,13 @@ export function findLatestCopy(record: ElectionRecord, find: FindRecord): Electi
  * Returns the members of the complete poll in which an election or its original is; none if there is none.
  */
 export function listElectorates(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
-  const { draft, ending } = findFirstOriginal(record, find)
+  const { draft, ending } = findFirstOriginalElection(record, find)
   const pollId = pollIdIn(draft.uuid)
   if (pollId === undefined) return []
 
   const length = ending?.electorates ?? 0
   const uuids = Array.from({ length }, (_, number) => electorateUuid(pollId, number))
-  return findLatestCopies(uuids, find)
+  return findLatestElectionCopies(uuids, find)
 }
 
 export const INCOMPLETE_POLL = 'the administrator has not drafted all electorates of this poll'
@@ -62,24 +65,24 @@ export function listElectionsCountedWith(
   record: ElectionRecord,
   find: FindRecord,
 ): readonly ElectionRecord[] {
-  const member = membershipOf(findFirstOriginal(record, find))
+  const member = membershipOf(findFirstOriginalElection(record, find))
   const members =
     member?.series.kind === 'papers'
-      ? findLatestCopies(memberUuids(member.id, member.series), find)
+      ? findLatestElectionCopies(memberUuids(member.id, member.series), find)
       : listElectorates(record, find)
   return members.length > 0 ? members : [record]
 }
 
-function findLatestCopies(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
-  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => findLatestCopy(record, find))
+function findLatestElectionCopies(uuids: readonly string[], find: FindRecord): readonly ElectionRecord[] {
+  return uuids.flatMap((uuid) => find(uuid) ?? []).map((record) => findLatestElectionCopy(record, find))
 }
 
 /**
  * Returns a text that is the same for all elections that one request may name: those of one series or poll,
  * and their copies. The poll need not be complete.
  */
-export function groupKeyOf(record: ElectionRecord, find: FindRecord): string {
-  const origin = findFirstOriginal(record, find)
+export function computeElectionGroupKey(record: ElectionRecord, find: FindRecord): string {
+  const origin = findFirstOriginalElection(record, find)
   const { uuid } = origin.draft
   return membershipOf(origin)?.id ?? `${pollIdIn(uuid) ?? `/${uuid}`}/${toHex(origin.administrator)}`
 }

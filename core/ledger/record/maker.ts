@@ -11,17 +11,17 @@ type Seated = WithCompanion & Pick<ElectionRecord, 'requests'>
 export const MAKER_SEAT = 0
 
 /** Returns the key that holds the maker's seat now; undefined if the draft names no maker. */
-export function namedMakerOf(election: Seated): Uint8Array | undefined {
+export function findNamedCodeMaker(election: Seated): Uint8Array | undefined {
   return provisionsOf(election).maker && registrarsOf(election)[MAKER_SEAT]
 }
 
-export function isNamedMaker(election: Seated, registrar: Uint8Array): boolean {
-  const maker = namedMakerOf(election)
+export function isNamedCodeMaker(election: Seated, registrar: Uint8Array): boolean {
+  const maker = findNamedCodeMaker(election)
   return maker !== undefined && equalBytes(maker, registrar)
 }
 
 /** Whether the draft names a maker whose signature stands under no roll, so that no other can sign. */
-export function lacksMakersSignature(record: ElectionRecord): boolean {
+export function lacksCodeMakerRollSignature(record: ElectionRecord): boolean {
   if (!provisionsOf(record).maker || record.roll !== undefined) return false
-  return !record.rolls.some(({ signers }) => signers.some((key) => isNamedMaker(record, key)))
+  return !record.rolls.some(({ signers }) => signers.some((key) => isNamedCodeMaker(record, key)))
 }

@@ -35,7 +35,7 @@ export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
 const { encode } = ssz.codecOf(PAPER_DETAILS, MAX_TRANSACTION_BYTES)
 
 /** Whether two statements have the same details, or both have none. */
-export function areSameDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
+export function areSamePaperDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
   return a === undefined || b === undefined ? a === b : equalBytes(encode(a), encode(b))
 }
 
@@ -89,25 +89,35 @@ export function unbalancedQuestion(
     const valid = details.weight - (details.invalid[i] ?? 0n)
     if (valid < 0n || valid > details.weight) return true
     if (isNumbers(question))
-      return sumOf((details.numbers[i] ?? []).map(({ count }) => BigInt(count))) !== valid
+      return sumBigInts((details.numbers[i] ?? []).map(({ count }) => BigInt(count))) !== valid
     const row = counts[i] ?? []
-    return isLists(question) ? !fitsLists(question, row, valid) : !fitsAnswers(question, row, valid)
+    return isLists(question)
+      ? !arePaperListCountsPossible(question, row, valid)
+      : !arePaperAnswerCountsPossible(question, row, valid)
   })
   return index < 0 ? undefined : index
 }
 
 /** Whether each valid ballot can be blank, or have from `min` to `max` different answers. */
-function fitsAnswers({ blank, min, max }: Question, row: readonly bigint[], valid: bigint): boolean {
+function arePaperAnswerCountsPossible(
+  { blank, min, max }: Question,
+  row: readonly bigint[],
+  valid: bigint,
+): boolean {
   const marked = blank ? valid - (row[0] ?? 0n) : valid
   const votes = blank ? row.slice(1) : row
-  const sum = sumOf(votes)
+  const sum = sumBigInts(votes)
   return votes.every((count) => count <= marked) && sum >= BigInt(min) * marked && sum <= BigInt(max) * marked
 }
 
 /**
  * Whether each valid ballot can have one list, and only that list's candidates. On paper it may have none.
  */
-function fitsLists({ answers }: ListsQuestion, row: readonly bigint[], valid: bigint): boolean {
+function arePaperListCountsPossible(
+  { answers }: ListsQuestion,
+  row: readonly bigint[],
+  valid: bigint,
+): boolean {
   const rest = [...row]
   let sum = 0n
   for (const { length } of answers) {
@@ -118,6 +128,6 @@ function fitsLists({ answers }: ListsQuestion, row: readonly bigint[], valid: bi
   return sum === valid
 }
 
-function sumOf(counts: readonly bigint[]): bigint {
+function sumBigInts(counts: readonly bigint[]): bigint {
   return counts.reduce((sum, count) => sum + count, 0n)
 }

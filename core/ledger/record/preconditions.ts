@@ -2,7 +2,7 @@
 
 import { isNumbers } from '../../election/index.ts'
 import { applies } from '../protocol-version.ts'
-import { type Cause, causeOf } from '../reasons.ts'
+import { type Cause, createFailureCause } from '../reasons.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { provisionsOf } from './course.ts'
 
@@ -27,14 +27,14 @@ export function awaitsTickets({ tickets }: Pick<ElectionRecord, 'tickets'>): boo
 export function findBallotShortage(record: ElectionRecord): Cause | undefined {
   const { leastBallots: least = 0 } = provisionsOf(record)
   const ballots = record.voted
-  return ballots > 0 && ballots < least ? causeOf('tooFewBallots', { ballots, least }) : undefined
+  return ballots > 0 && ballots < least ? createFailureCause('tooFewBallots', { ballots, least }) : undefined
 }
 
 /**
  * Whether too few ballots would stay sealed, and not make the count fail. They do if paper ballots or other
  * electorates can still decide.
  */
-export function sealsFewBallots(record: ElectionRecord): boolean {
+export function canKeepTooFewBallotsSealed(record: ElectionRecord): boolean {
   if (!applies('reconciliation', record)) return false
 
   const { paper, tickets, ending } = record
@@ -45,10 +45,10 @@ export function sealsFewBallots(record: ElectionRecord): boolean {
 
 /** Says why a count would fail for lack of ballots; undefined if it can go on. */
 export function findFatalBallotShortage(record: ElectionRecord): Cause | undefined {
-  return sealsFewBallots(record) ? undefined : findBallotShortage(record)
+  return canKeepTooFewBallotsSealed(record) ? undefined : findBallotShortage(record)
 }
 
 /** Counts the ranking and grading questions. */
-export function countMixedQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
+export function countMixnetQuestions({ questions }: Pick<ElectionDraft, 'questions'>): number {
   return questions.filter(isNumbers).length
 }

@@ -25,7 +25,7 @@ import type {
 } from '../types.ts'
 import { ANNEX, type AnnexedRecord, fromAnnexedRecord, toAnnexedRecord } from './annex.ts'
 import { CHANGES, COURSE } from './changes-ssz.ts'
-import { ENDING, RECONCILIATION, UNSTRIKES, withReason } from './ending-ssz.ts'
+import { ENDING, RECONCILIATION, UNSTRIKES, withReasonTextFromCause } from './ending-ssz.ts'
 import { COUNTS } from './paper-details.ts'
 import { QUESTIONS } from './questions-ssz.ts'
 import { REQUESTS } from './requests-ssz.ts'
@@ -268,12 +268,12 @@ assert(
   'one byte tells the forms apart',
 )
 
-const codecFor = (record: AnnexedRecord): ssz.SszCodec<AnnexedRecord> =>
+const selectElectionRecordCodec = (record: AnnexedRecord): ssz.SszCodec<AnnexedRecord> =>
   FORMS[countEncodedFields(record) - FIRST_FIELDS]!.codec
 
 export const encodeRecord: ssz.SszEncode<ElectionRecord> = (record) => {
   const annexed = toAnnexedRecord(record)
-  return codecFor(annexed).encode(annexed)
+  return selectElectionRecordCodec(annexed).encode(annexed)
 }
 
 export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
@@ -282,12 +282,13 @@ export const decodeRecord: ssz.SszDecode<ElectionRecord> = (bytes) => {
   if (!record.ok) return record
   if (record.value.ending !== undefined && record.value.reason !== undefined)
     return refuse('malformed', 'a record with an ending has a sentence')
-  if (codecFor(record.value) !== codec) return refuse('malformed', 'a last field that is there and empty')
+  if (selectElectionRecordCodec(record.value) !== codec)
+    return refuse('malformed', 'a last field that is there and empty')
 
-  return fromAnnexedRecord(withReason(record.value))
+  return fromAnnexedRecord(withReasonTextFromCause(record.value))
 }
 
-export function recordRoot(record: ElectionRecord): Uint8Array {
+export function computeElectionRecordRoot(record: ElectionRecord): Uint8Array {
   const annexed = toAnnexedRecord(record)
-  return codecFor(annexed).root(annexed)
+  return selectElectionRecordCodec(annexed).root(annexed)
 }

@@ -33,16 +33,16 @@ export function registrarsOf(election: Seated): readonly Uint8Array[] {
 }
 
 /** Returns the seat that a registrar holds now, which is an index in the draft's list; -1 if it has none. */
-export function seatOf(election: Seated, registrar: Uint8Array): number {
+export function registrarSeatOf(election: Seated, registrar: Uint8Array): number {
   return registrarsOf(election).findIndex((key) => equalBytes(key, registrar))
 }
 
 /** Returns the seat that a registrar holds or once held; -1 if it never had one. */
-export function currentOrFormerSeatOf(election: Seated, registrar: Uint8Array): number {
+export function currentOrFormerRegistrarSeatOf(election: Seated, registrar: Uint8Array): number {
   let key = registrar
   for (const { office, leaving, joining } of successionsOf(election))
     if (office === 'registrar' && equalBytes(leaving, key)) key = joining
-  return seatOf(election, key)
+  return registrarSeatOf(election, key)
 }
 
 export function administratorOf(election: Seated & Pick<ElectionRecord, 'administrator'>): Uint8Array {
@@ -54,7 +54,7 @@ export function administratorOf(election: Seated & Pick<ElectionRecord, 'adminis
  * Returns the draft with the present holders of its seats. A later motion or a copy must name these. The
  * election's own shares stay with the trustees of its draft.
  */
-export function draftWithSuccessors(election: Seated): ElectionDraft {
+export function buildDraftWithCurrentOfficers(election: Seated): ElectionDraft {
   const successorOrSelf = (trustee: Party): Party => {
     const last = findLastSuccession(election, 'trustee', trustee.publicKey)
     return last === undefined ? trustee : { name: last.name, publicKey: last.joining }

@@ -24,35 +24,40 @@ const SEAT_CHANGE: ssz.SszFields<Omit<types.SuccessionAct, 'kind'>> = {
   joining: ssz.BYTES32,
 }
 
-const bodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
+const createActBodyCodec = <T extends object>(fields: ssz.SszFields<Omit<T, 'kind'>>): ssz.SszCodec<object> =>
   ssz.codecOf(ssz.container<object>(fields), limits.MAX_TRANSACTION_BYTES)
 const VOTERS = ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES)
-const STRIKE = bodyCodec<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
+const STRIKE = createActBodyCodec<types.Strike>({ voters: VOTERS, step: ssz.UINT32 })
 
 type OtherKind = Exclude<types.Act, PlanChange>['kind']
 
 /** The body of each other act. The order gives the first byte, so never change it. */
 const BODIES: Readonly<Record<OtherKind, ssz.SszCodec<object>>> = {
-  roll: bodyCodec<types.RollAct>({ step: ssz.UINT32 }),
+  roll: createActBodyCodec<types.RollAct>({ step: ssz.UINT32 }),
   strike: STRIKE,
   ticketStrike: STRIKE,
-  totals: bodyCodec<types.TotalsAct>({
+  totals: createActBodyCodec<types.TotalsAct>({
     totals: ssz.container({ ballots: ssz.UINT32, counts: COUNTS, details: ssz.optional(PAPER_DETAILS) }),
   }),
-  release: bodyCodec<types.CountRelease>({ figures: ssz.BYTES32 }),
-  declare: bodyCodec<Omit<types.DeclarationAct, 'acceptsDifference'>>({ figures: ssz.BYTES32, lots: LOTS }),
-  succeed: bodyCodec<types.SuccessionAct>(SEAT_CHANGE),
-  unstrike: bodyCodec<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
+  release: createActBodyCodec<types.CountRelease>({ figures: ssz.BYTES32 }),
+  declare: createActBodyCodec<Omit<types.DeclarationAct, 'acceptsDifference'>>({
+    figures: ssz.BYTES32,
+    lots: LOTS,
+  }),
+  succeed: createActBodyCodec<types.SuccessionAct>(SEAT_CHANGE),
+  unstrike: createActBodyCodec<types.Unstrike>({ voters: VOTERS, tickets: VOTERS, step: ssz.UINT32 }),
 }
 const KINDS = Object.keys(BODIES) as readonly OtherKind[]
 
-export function encodeAct(act: types.Act): Uint8Array {
+export function encodeRegistrarAct(act: types.Act): Uint8Array {
   if (isPlanChange(act)) return encodePlanChange(act)
-  const number = acceptsUncertainBallots(act) ? ACCEPTING_NUMBER : FIRST_NUMBER + KINDS.indexOf(act.kind)
+  const number = isDeclarationAcceptingDifference(act)
+    ? ACCEPTING_NUMBER
+    : FIRST_NUMBER + KINDS.indexOf(act.kind)
   return concat(Uint8Array.of(number), BODIES[act.kind].encode(act))
 }
 
-function decodeAct(bytes: Uint8Array): types.Act {
+function decodeRegistrarAct(bytes: Uint8Array): types.Act {
   const acceptsDifference = bytes[0] === ACCEPTING_NUMBER
   const kind = acceptsDifference ? 'declare' : KINDS[(bytes[0] ?? 0) - FIRST_NUMBER]
   if (kind === undefined) return decodePlanChange(bytes)
@@ -63,28 +68,28 @@ function decodeAct(bytes: Uint8Array): types.Act {
   return (acceptsDifference ? { ...act, acceptsDifference } : act) as types.Act
 }
 
-export function isSameAct(a: types.Act, b: types.Act): boolean {
-  return a.kind === b.kind && equalBytes(encodeAct(a), encodeAct(b))
+export function isSameRegistrarAct(a: types.Act, b: types.Act): boolean {
+  return a.kind === b.kind && equalBytes(encodeRegistrarAct(a), encodeRegistrarAct(b))
 }
 
-export function acceptsUncertainBallots(act: types.Act): boolean {
+export function isDeclarationAcceptingDifference(act: types.Act): boolean {
   return act.kind === 'declare' && act.acceptsDifference === true
 }
 
 /** Whether a request for this act must state a public reason. */
-export function needsReason(act: types.Act): boolean {
-  return isPlanChange(act) || act.kind === 'unstrike' || acceptsUncertainBallots(act)
+export function doesActNeedPublicReason(act: types.Act): boolean {
+  return isPlanChange(act) || act.kind === 'unstrike' || isDeclarationAcceptingDifference(act)
 }
 
-export function isStrike(act: types.Act): act is types.Strike {
+export function isStrikeOffAct(act: types.Act): act is types.Strike {
   return act.kind === 'strike' || act.kind === 'ticketStrike'
 }
 
 export function isWholeAct(act: types.Act): act is types.WholeAct {
-  return !isStrike(act) && act.kind !== 'roll'
+  return !isStrikeOffAct(act) && act.kind !== 'roll'
 }
 
-const ACT = ssz.converted(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), encodeAct, decodeAct)
+const ACT = ssz.converted(ssz.bytesUpTo(limits.MAX_TRANSACTION_BYTES), encodeRegistrarAct, decodeRegistrarAct)
 const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
   ACT,
   (act) => act,

@@ -8,7 +8,10 @@ import type { Counts } from '../../election/index.ts'
 import { type AnyResult, isNumbers } from '../../election/internal.ts'
 import type { ElectionRecord } from '../types.ts'
 
-export function splitResult(result: AnyResult): { readonly counts: Counts; readonly votes: Uint8Array } {
+export function splitResultIntoCountsAndVotes(result: AnyResult): {
+  readonly counts: Counts
+  readonly votes: Uint8Array
+} {
   const counts = result.map((row) => row.flatMap((value) => (typeof value === 'bigint' ? [value] : [])))
   const votes = result.flat().flatMap((value) => (typeof value === 'bigint' ? [] : value))
   return { counts, votes: Uint8Array.from(votes) }

@@ -48,13 +48,13 @@ export function seriesId(
   officers: Officers,
   series: ElectionSeries,
 ): string {
-  const members = series.kind === 'papers' ? listPaperFacts(series) : series.motions
+  const members = series.kind === 'papers' ? listBallotPapersWithAudiences(series) : series.motions
   const facts = JSON.stringify([officersText(administrator, officers), series.name, series.nonce, members])
   const hash = sha256(concat(utf8('psephos/series/1'), networkId, utf8(facts)))
   return PREFIX + base58Digits(bigEndian(hash), HASH_LENGTH)
 }
 
-function listPaperFacts({ papers, audiences }: PaperSeries): readonly unknown[] {
+function listBallotPapersWithAudiences({ papers, audiences }: PaperSeries): readonly unknown[] {
   return papers.map((name, number) => [name, audiences?.[number]?.column, audiences?.[number]?.values])
 }
 
@@ -96,7 +96,7 @@ export function isRoster(election: WithCompanion): boolean {
 }
 
 /** Whether an election is a motion of a meeting. */
-export function isMotion(election: WithCompanion): boolean {
+export function isMeetingMotion(election: WithCompanion): boolean {
   const member = membershipOf(election)
   return member?.series.kind === 'meeting' && member.number > 0
 }

@@ -81,85 +81,88 @@ export function statusOf(election: WithStatus): ElectionStatus {
 }
 
 /** No fact is true of a missing election. */
-function hasFact(election: WithStatus | undefined, fact: Fact): boolean {
+function hasElectionStatusFact(election: WithStatus | undefined, fact: Fact): boolean {
   return election !== undefined && FACTS[statusOf(election)].includes(fact)
 }
 
 /** Whether the election still waits for its key or its roll. */
 export function isDraft(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'draft')
+  return hasElectionStatusFact(election, 'draft')
 }
 
 /** Whether the voting is still to begin. */
 export function isUpcoming(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'upcoming')
+  return hasElectionStatusFact(election, 'upcoming')
 }
 
 /** Whether the voting is running or still to begin. */
 export function isBeforeClosing(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'beforeClosing')
+  return hasElectionStatusFact(election, 'beforeClosing')
 }
 
 /** Whether the count is still to begin. Until then the election may get ballots, if only by a reopening. */
 export function isBeforeCount(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'beforeCount')
+  return hasElectionStatusFact(election, 'beforeCount')
 }
 
 /** Whether the voting has begun, and the count has not. */
-export function isUnderWay(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'underWay')
+export function isOpenOrAwaitingCount(election: WithStatus | undefined): boolean {
+  return hasElectionStatusFact(election, 'underWay')
 }
 
 /** Whether voters can vote now. */
 export function takesBallots(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'ballots')
+  return hasElectionStatusFact(election, 'ballots')
 }
 
 /** Whether registrars can strike voters off the roll now. */
-export function takesStrikes(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'strikes')
+export function canStrikeVotersOff(election: WithStatus | undefined): boolean {
+  return hasElectionStatusFact(election, 'strikes')
 }
 
 /** Whether the voting has ended, and the count waits. */
 export function awaitsCount(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'held')
+  return hasElectionStatusFact(election, 'held')
 }
 
 /** Whether the count is running or has given a result. */
 export function hasCountBegun(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'countBegun')
+  return hasElectionStatusFact(election, 'countBegun')
 }
 
 /** Whether the count has begun, and has left out the ballots of the voters who were struck off. */
-export function isSorted(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'sorted')
+export function isDecryptingOrTallied(election: WithStatus | undefined): boolean {
+  return hasElectionStatusFact(election, 'sorted')
 }
 
 /** Whether the electronic ballots are counted. */
 export function hasResult(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'result')
+  return hasElectionStatusFact(election, 'result')
 }
 
 /** Whether the election has ended without a result, so that none of its ballots counts. */
-export function isVoid(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'void')
+export function hasEndedWithoutResult(election: WithStatus | undefined): boolean {
+  return hasElectionStatusFact(election, 'void')
 }
 
 /** Whether the registrars cancelled the election after its count. Its record still has the figures. */
-export function isVoided({ course, ending }: Pick<ElectionRecord, 'course' | 'ending'>): boolean {
+export function isCancelledAfterCount({
+  course,
+  ending,
+}: Pick<ElectionRecord, 'course' | 'ending'>): boolean {
   return course?.cancelledAt !== undefined && ending?.count !== undefined
 }
 
 /** Whether the election has a result or will never have one. */
 export function hasEnded(election: WithStatus | undefined): boolean {
-  return hasFact(election, 'ended')
+  return hasElectionStatusFact(election, 'ended')
 }
 
 /**
  * Returns a text that changes with an election's status, times and successor, and when its roll is accepted.
  * It leaves out the number of voters, because a whole hall would read again for each late arrival.
  */
-export function formatCourseKey(
+export function formatStatusAndTimesKey(
   election: Pick<ElectionRecord, 'phase' | 'course' | 'ending' | 'roll'>,
 ): string {
   const { awaitsOpening, openedAt, closesAt, heldUntil, successor } = election.course ?? {}

@@ -12,7 +12,7 @@
 import { assert, equalBytes, memoize, toHex, unwrap } from '../../base/index.ts'
 import { type Point, pointToHex } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
-import { type Cause, causeOf } from '../reasons.ts'
+import { type Cause, createFailureCause } from '../reasons.ts'
 import type { Ceremony, CeremonyMember, ElectionDraft, ElectionRecord, Party } from '../types.ts'
 
 export function allTrustees({ mandatoryTrustees, trustees }: ElectionDraft): readonly Party[] {
@@ -76,12 +76,16 @@ export function buildBeleniosTrustees(
     assert(key !== undefined, 'every mandatory trustee has published a key')
     return { kind: 'single', key: unwrap(belenios.decodeTrusteeKey(key)) }
   })
-  const structure = ceremony.members.length === 0 ? singles : [...singles, buildPedersenItem(draft, ceremony)]
+  const structure =
+    ceremony.members.length === 0 ? singles : [...singles, buildPedersenTrusteeGroup(draft, ceremony)]
   structures.set(ceremony, structure)
   return structure
 }
 
-function buildPedersenItem({ trusteeThreshold }: ElectionDraft, { members }: Ceremony): belenios.TrusteeKind {
+function buildPedersenTrusteeGroup(
+  { trusteeThreshold }: ElectionDraft,
+  { members }: Ceremony,
+): belenios.TrusteeKind {
   const parts = members.map((member) => {
     const { key } = member
     assert(key !== undefined, 'every member went through the ceremony')
@@ -112,11 +116,11 @@ export function findTrusteeKeyConflict(draft: ElectionDraft, ceremony: Ceremony)
     if (earlierPlace === undefined) placeByKey.set(pointToHex(key), place)
     else if (!doMembersShareKey || earlierPlace < draft.mandatoryTrustees.length) {
       const nameAt = (index: number): string => allTrustees(draft)[index]?.name ?? ''
-      return causeOf('sameKey', { first: nameAt(earlierPlace), second: nameAt(place) })
+      return createFailureCause('sameKey', { first: nameAt(earlierPlace), second: nameAt(place) })
     }
   }
 
-  return belenios.electionKey(trustees).is0() ? causeOf('neutralKey', {}) : undefined
+  return belenios.electionKey(trustees).is0() ? createFailureCause('neutralKey', {}) : undefined
 }
 
 export function computeVerificationKey(draft: ElectionDraft, ceremony: Ceremony, owner: number): Point {

@@ -26,9 +26,9 @@ export interface Turnout extends Pick<ElectionRecord, TopLevelField> {
   readonly numbersRoot: Uint8Array
 }
 
-export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createCodec()
+export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createTurnoutCodec()
 
-function createCodec(): ssz.SszCodec<Turnout> {
+function createTurnoutCodec(): ssz.SszCodec<Turnout> {
   const { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally } = RECORD_FIELDS
   const topLevel = { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally }
   const nested = { minute: ssz.UINT64, minuteFrom: ssz.UINT32, numbersRoot: ssz.BYTES32 }

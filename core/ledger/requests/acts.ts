@@ -4,18 +4,23 @@
  */
 import { equalBytes, unreachable } from '../../base/index.ts'
 import { exchangeIn } from '../../election/internal.ts'
-import { faultOfChange, findStatusError } from '../changes/allowed.ts'
+import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
 import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
-import { type FindRecord, groupKeyOf, listElectionsCountedWith, listElectorates } from '../record/group.ts'
+import {
+  computeElectionGroupKey,
+  type FindRecord,
+  listElectionsCountedWith,
+  listElectorates,
+} from '../record/group.ts'
 import { findFatalBallotShortage } from '../record/preconditions.ts'
-import { administratorOf, draftWithSuccessors, successionsOf } from '../record/registrars.ts'
-import { acceptsUncertainBallots, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
-import { awaitsCount, hasResult, isVoid } from '../record/status.ts'
+import { administratorOf, buildDraftWithCurrentOfficers, successionsOf } from '../record/registrars.ts'
+import { isDeclarationAcceptingDifference, isSameRegistrarAct, isWholeAct } from '../record/requests-ssz.ts'
+import { awaitsCount, hasEndedWithoutResult, hasResult } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type {
   Act,
@@ -34,12 +39,12 @@ const NO_PAPER = 'the draft says that there are no paper ballots'
 const NO_TOTALS = 'the registrars must first agree on the paper totals'
 
 /** Describes why an act cannot be made in this election at `time`; undefined if its record allows it. */
-export function findActError(record: ElectionRecord, act: Act, time: number): string | undefined {
+export function findRegistrarActError(record: ElectionRecord, act: Act, time: number): string | undefined {
   if (act.kind !== 'succeed' && !applies('requests', record))
     return 'the election was drafted before protocol version 5'
   if (isPlanChange(act)) return faultOfChange(record, act, time)
 
-  const wrongStatus = findStatusError(record, act.kind, time)
+  const wrongStatus = findActStatusError(record, act.kind, time)
   if (wrongStatus !== undefined) return wrongStatus
 
   switch (act.kind) {
@@ -53,7 +58,7 @@ export function findActError(record: ElectionRecord, act: Act, time: number): st
     case 'totals':
       return findNewTotalsError(record, act.totals, time)
     case 'release':
-      return findReleaseError(record, act.figures)
+      return findCountReleaseError(record, act.figures)
     case 'declare':
       return findDeclarationError(record, act)
     case 'succeed':
@@ -77,18 +82,18 @@ function findNewTotalsError(record: ElectionRecord, totals: PaperTotals, time: n
   return faultOfTotals(record, totals)
 }
 
-function findReleaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
+function findCountReleaseError(record: ElectionRecord, figures: Uint8Array): string | undefined {
   if (record.ending?.release !== undefined) return 'the count is released already'
   if (findFatalBallotShortage(record) !== undefined)
     return `a count needs ${provisionsOf(record).leastBallots} ballots to keep them secret, and the election has ${record.voted}`
-  if (provisionsOf(record).reconcile && lacksTotals(record)) return NO_TOTALS
+  if (provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)) return NO_TOTALS
   return equalBytes(figures, releaseFigures(record))
     ? undefined
     : 'the ballots or strikes have changed since this request'
 }
 
 /** Whether a declaration must wait for paper totals, even if they are zero. */
-export function lacksTotals(record: ElectionRecord): boolean {
+export function lacksRequiredPaperTotals(record: ElectionRecord): boolean {
   const hasPaper = provisionsOf(record).paper === true || votersOnPaper(record) > 0
   return hasPaper && agreedTotals(record) === undefined
 }
@@ -98,7 +103,7 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
   if (act.acceptsDifference && !applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its declaration cannot name a difference'
   if (exchangeIn(record.draft.questions) !== undefined) return 'an exchange has no result to declare'
-  if (lacksTotals(record)) return NO_TOTALS
+  if (lacksRequiredPaperTotals(record)) return NO_TOTALS
   if (!equalBytes(figures, resultFigures(record))) return 'the paper totals have changed since this request'
 
   const isValidLot = ({ question, order }: Lot, i: number): boolean =>
@@ -112,7 +117,7 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
 /** Returns the keys that hold the seats of an office in this election now. */
 export function seatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
   if (office === 'administrator') return [administratorOf(record)]
-  const draft = draftWithSuccessors(record)
+  const draft = buildDraftWithCurrentOfficers(record)
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
 }
 
@@ -139,7 +144,7 @@ function findSeatChangeError(
  * Describes why one request cannot name exactly these elections; undefined if it can. `find` must know all of
  * them, and the other members of their poll or series.
  */
-export function findScopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
+export function findRequestScopeError(parts: readonly RequestPart[], find: FindRecord): string | undefined {
   const [first] = parts
   if (first === undefined) return 'the request names no election'
 
@@ -151,14 +156,14 @@ export function findScopeError(parts: readonly RequestPart[], find: FindRecord):
 
   const records = parts.map(({ uuid }) => find(uuid)!)
   const firstRecord = records[0]!
-  if (new Set(records.map((record) => groupKeyOf(record, find))).size > 1)
+  if (new Set(records.map((record) => computeElectionGroupKey(record, find))).size > 1)
     return 'the elections of a request must belong to one poll or series'
 
   const reopened = act.kind === 'move' ? records.find(awaitsCount) : undefined
   if (
     reopened &&
     listElectionsCountedWith(reopened, find).some(
-      (record) => !isVoid(record) && record.ending?.totals !== undefined,
+      (record) => !hasEndedWithoutResult(record) && record.ending?.totals !== undefined,
     )
   )
     return 'paper ballots of this poll or series are counted, so the voting cannot reopen'
@@ -168,12 +173,13 @@ export function findScopeError(parts: readonly RequestPart[], find: FindRecord):
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
   const electorates = listElectorates(firstRecord, find)
   return (
-    findWholePollError(parts, electorates, find) ?? (isVoiding ? findVoidedPollError(electorates) : undefined)
+    findPollWideRequestError(parts, electorates, find) ??
+    (isVoiding ? findPollVoidingError(electorates) : undefined)
   )
 }
 
-function findVoidedPollError(electorates: readonly ElectionRecord[]): string | undefined {
-  const remaining = electorates.filter((electorate) => !isVoid(electorate))
+function findPollVoidingError(electorates: readonly ElectionRecord[]): string | undefined {
+  const remaining = electorates.filter((electorate) => !hasEndedWithoutResult(electorate))
   if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
   return remaining.length === 0 || remaining.some(hasUncertainBallots)
     ? undefined
@@ -181,7 +187,7 @@ function findVoidedPollError(electorates: readonly ElectionRecord[]): string | u
 }
 
 /** A poll's verdict needs the same candidates and lots in all its electorates. */
-function findWholePollError(
+function findPollWideRequestError(
   parts: readonly RequestPart[],
   electorates: readonly ElectionRecord[],
   find: FindRecord,
@@ -189,7 +195,7 @@ function findWholePollError(
   if (electorates.length === 0) return undefined
 
   const wantedUuids = new Set(
-    electorates.filter((electorate) => !isVoid(electorate)).map(({ draft }) => draft.uuid),
+    electorates.filter((electorate) => !hasEndedWithoutResult(electorate)).map(({ draft }) => draft.uuid),
   )
   if (parts.length !== wantedUuids.size || parts.some(({ uuid }) => !wantedUuids.has(uuid)))
     return 'this act holds for a whole poll, so its request must name all electorates'
@@ -199,8 +205,8 @@ function findWholePollError(
   )
   // A poll of protocol version 5 can have a later copy, and only that one can accept a difference.
   const reconciling = parts.filter(({ uuid }) => applies('reconciliation', find(uuid)!))
-  return new Set(reconciling.map(({ act }) => acceptsUncertainBallots(act))).size <= 1 &&
-    sharedActs.every((act) => isSameAct(act, sharedActs[0]!))
+  return new Set(reconciling.map(({ act }) => isDeclarationAcceptingDifference(act))).size <= 1 &&
+    sharedActs.every((act) => isSameRegistrarAct(act, sharedActs[0]!))
     ? undefined
     : 'the act must be the same in all electorates'
 }

@@ -6,7 +6,7 @@
 import { concat, toBigEndian, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { agreedTotals } from '../paper/paper-totals.ts'
-import { encodeAct } from '../record/requests-ssz.ts'
+import { encodeRegistrarAct } from '../record/requests-ssz.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
@@ -19,6 +19,6 @@ export function releaseFigures({ board, ending }: ElectionRecord): Uint8Array {
 /** Also covers the agreed paper totals. By then the board ends with the result. */
 export function resultFigures(record: ElectionRecord): Uint8Array {
   const totals = agreedTotals(record)
-  const paper = totals === undefined ? [] : [encodeAct({ kind: 'totals', totals })]
+  const paper = totals === undefined ? [] : [encodeRegistrarAct({ kind: 'totals', totals })]
   return sha256(concat(utf8('psephos/declaration/1'), releaseFigures(record), ...paper))
 }

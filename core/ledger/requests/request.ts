@@ -17,57 +17,68 @@
  */
 import { assert, equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
-import { makePlanChange } from '../changes/effects.ts'
-import { findConcurrentRequestsError, findReasonError, maxActsOf } from '../changes/requests.ts'
-import { findCredentialsError } from '../changes/spares.ts'
-import { upgradeSafeguards } from '../drafts/safeguards.ts'
+import { applyAndRecordPlanChange } from '../changes/effects.ts'
+import { findConcurrentRequestsError, findReasonError, maxRequestsPerRegistrar } from '../changes/requests.ts'
+import { findChangedCredentialsError } from '../changes/spares.ts'
+import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
-import { findStruckBallots, findWithdrawnBallotId } from '../paper/paper.ts'
+import { findBallotIdsToStrike, findWithdrawnBallotId } from '../paper/paper.ts'
 import { withAgreedTotals } from '../paper/paper-totals.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { supportersOf } from '../record/course.ts'
-import { awaitsItsPoll } from '../record/electorate.ts'
+import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL, listElectionsCountedWith } from '../record/group.ts'
-import { administratorOf, currentOrFormerSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
-import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
-import { hasEnded, statusOf } from '../record/status.ts'
-import { withoutSignature } from '../roll/roll-signature.ts'
 import {
-  asLive,
+  administratorOf,
+  currentOrFormerRegistrarSeatOf,
+  registrarSeatOf,
+  successionsOf,
+} from '../record/registrars.ts'
+import { doesActNeedPublicReason, isStrikeOffAct, isWholeAct, requestId } from '../record/requests-ssz.ts'
+import { hasEnded, statusOf } from '../record/status.ts'
+import { withoutRollSignature } from '../roll/roll-signature.ts'
+import {
   createRecordFinder,
   type ElectionEntry,
   type FindElection,
-  findCountingBallots,
+  findIdsOfBallotsThatCount,
+  requireLiveElection,
 } from '../state/election-state.ts'
 import { declareResult } from '../state/lifecycle.ts'
-import { findVacantSeats } from '../state/offices.ts'
+import { findVacantRegistrarSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
-import { changesOf, requestsOf, withChanges, withEnding, withRequests } from '../state/update.ts'
+import {
+  planChangesOrEmpty,
+  registrarRequestsOrEmpty,
+  withElectionEndingFields,
+  withPlanChanges,
+  withRegistrarRequests,
+} from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import {
   type ApplyContext,
   type CheckContext,
-  capCost,
-  checkNotRemoved,
+  capCostAtBlockLimit,
+  checkKeyNotRemovedFromOffice,
+  computeStrikeOffCost,
   type KindRules,
-  strikePoints,
 } from '../transactions/kind.ts'
-import { checkStep } from '../transactions/steps.ts'
+import { checkTransactionStepNumber } from '../transactions/steps.ts'
 import type { Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
-import { findActError, findScopeError } from './acts.ts'
+import { findRegistrarActError, findRequestScopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { findSuccessorError, isStandIn, withSuccessor } from './succession.ts'
+import { findSuccessorError, isAdminStandInForRegistrars, withSuccessor } from './succession.ts'
 import { applyUnstrike, findUnstrikeListError } from './unstrike.ts'
 import {
   countMissingSignatures,
   dropExpiredRequests,
   findWaitingRequest,
   isRequestSpent,
+  retractSeatSignature,
   updateWaitingRequests,
   voidSignaturesOfSeats,
-  withRetraction,
 } from './waiting.ts'
 
 type Signature = TransactionOf<'request'>
@@ -75,34 +86,35 @@ type Signature = TransactionOf<'request'>
 export const SIGNED_REQUEST: KindRules<'request'> = {
   since: 5,
   phases: 'none',
-  check: checkRequest,
+  check: checkRegistrarRequest,
   hasSlowCheck: true,
   proofs: 'none',
-  apply: applyRequest,
-  withdraws: findAffectedBallots,
-  cost: ({ request }) => capCost(request.parts.reduce((sum, { act }) => sum + actPoints(act), 0)),
+  apply: applyRegistrarRequest,
+  withdraws: findBallotsAffectedByRequest,
+  cost: ({ request }) =>
+    capCostAtBlockLimit(request.parts.reduce((sum, { act }) => sum + estimateActCost(act), 0)),
 }
 
 /** The work of storing one more election's record, in the unit of `MAX_BLOCK_POINTS`. */
 const PART_POINTS = 4
 
-function actPoints(act: Act): number {
-  if (act.kind === 'strike') return strikePoints(act.voters)
+function estimateActCost(act: Act): number {
+  if (act.kind === 'strike') return computeStrikeOffCost(act.voters)
   if (act.kind === 'ticketStrike') return act.voters.length
-  if (act.kind === 'unstrike') return strikePoints([...act.voters, ...act.tickets])
-  return 'credential' in act ? strikePoints([act.credential]) : PART_POINTS
+  if (act.kind === 'unstrike') return computeStrikeOffCost([...act.voters, ...act.tickets])
+  return 'credential' in act ? computeStrikeOffCost([act.credential]) : PART_POINTS
 }
 
-function findAffectedBallots(find: FindElection, { request }: Signature): readonly Uint8Array[] {
+function findBallotsAffectedByRequest(find: FindElection, { request }: Signature): readonly Uint8Array[] {
   return request.parts.flatMap(({ uuid, act }) => {
     const entry = find(uuid)
     if (entry === undefined || hasEnded(entry.record)) return []
 
-    const election = asLive(entry)
-    if (act.kind === 'strike') return findStruckBallots(election, { credentials: act.voters })
+    const election = requireLiveElection(entry)
+    if (act.kind === 'strike') return findBallotIdsToStrike(election, { credentials: act.voters })
     if (act.kind === 'unstrike')
       return act.voters.flatMap((voter) => findWithdrawnBallotId(election, voter) ?? [])
-    return 'credential' in act ? findCountingBallots(election, [act.credential]) : []
+    return 'credential' in act ? findIdsOfBallotsThatCount(election, [act.credential]) : []
   })
 }
 
@@ -115,75 +127,79 @@ interface Part<A extends Act = Act> {
   readonly vacant: readonly number[]
 }
 
-function findNamedElection({ find }: CheckContext, uuid: string): ElectionEntry {
+function requireRequestElection({ find }: CheckContext, uuid: string): ElectionEntry {
   const election = find(uuid)
   assert(election !== undefined, 'the elections of a checked request exist')
   return election
 }
 
 /** Returns the named elections without expired requests and without the signatures of removed keys [R3]. */
-function resolveParts({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
+function resolveRequestElections({ request, registrar }: Signature, at: CheckContext): readonly Part[] {
   return request.parts.map(({ uuid, act }) => {
-    const found = dropExpiredRequests(upgradeSafeguards(findNamedElection(at, uuid), at), at.time)
-    const removed = findVacantSeats(at.state, found.record)
+    const found = dropExpiredRequests(addSafeguardsIfMissing(requireRequestElection(at, uuid), at), at.time)
+    const removed = findVacantRegistrarSeats(at.state, found.record)
     const election = voidSignaturesOfSeats(found, removed)
 
     const vacant = applies('vacantSeats', at) ? removed : []
-    const seat = seatOf(election.record, registrar)
+    const seat = registrarSeatOf(election.record, registrar)
     return { election, act, seat: vacant.includes(seat) ? -1 : seat, vacant }
   })
 }
 
-function isStandInForAll(parts: readonly Part[], { registrar }: Signature): boolean {
+function isAdminStandInForAllElections(parts: readonly Part[], { registrar }: Signature): boolean {
   return (
     parts.length > 0 &&
-    parts.every(({ election, act, vacant }) => isStandIn(election.record, act, vacant, registrar))
+    parts.every(({ election, act, vacant }) =>
+      isAdminStandInForRegistrars(election.record, act, vacant, registrar),
+    )
   )
 }
 
 // ---- checks -----------------------------------------------------------------------------------------------
 
-function checkRequest(state: State, signature: Signature, at: CheckContext): Checked {
+function checkRegistrarRequest(state: State, signature: Signature, at: CheckContext): Checked {
   const { registrar, request } = signature
   const unknown = request.parts.find(({ uuid }) => at.find(uuid) === undefined)
   if (unknown !== undefined) return refuse('unknown-election', `no election ${unknown.uuid}`)
 
-  const office = isByAdministrator(signature, at) ? 'administrator' : 'registrar'
+  const office = isSignedByStandInAdmin(signature, at) ? 'administrator' : 'registrar'
   const hasSeat = ({ uuid }: RequestPart): boolean =>
-    seatOf(findNamedElection(at, uuid).record, registrar) >= 0
+    registrarSeatOf(requireRequestElection(at, uuid).record, registrar) >= 0
   if (office === 'registrar' && !request.parts.some(hasSeat))
     return refuse('unknown-registrar', `the election has no registrar with the key ${toHex(registrar)}`)
-  const inOffice = checkNotRemoved(state, office, registrar)
+  const inOffice = checkKeyNotRemovedFromOffice(state, office, registrar)
   if (!inOffice.ok) return inOffice
 
   const error = findExpiryOrReasonError(request, at.time)
   if (error !== undefined) return refuse('change-invalid', error)
 
-  const parts = resolveParts(signature, at)
+  const parts = resolveRequestElections(signature, at)
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
   if (signature.isRetraction && isWholeAct(act)) return checkRetraction(parts, requestId(request))
 
   const possible = checkActIsPossible(parts, request, at)
   if (!possible.ok) return possible
-  if (isStrike(act)) return checkStrikes(asLive(election), act, signature, at)
+  if (isStrikeOffAct(act)) return checkStrikes(requireLiveElection(election), act, signature, at)
   return act.kind === 'roll'
     ? checkRollRetraction(parts[0]!, act, signature)
-    : checkSignature(parts, signature)
+    : checkRegistrarMaySignRequest(parts, signature)
 }
 
-function isByAdministrator(signature: Signature, at: CheckContext): boolean {
+function isSignedByStandInAdmin(signature: Signature, at: CheckContext): boolean {
   // The comparison of keys comes first, so that a stranger's request costs little.
   const isNamed = signature.request.parts.every(({ uuid }) =>
-    equalBytes(administratorOf(findNamedElection(at, uuid).record), signature.registrar),
+    equalBytes(administratorOf(requireRequestElection(at, uuid).record), signature.registrar),
   )
-  return isNamed && isStandInForAll(resolveParts(signature, at), signature)
+  return isNamed && isAdminStandInForAllElections(resolveRequestElections(signature, at), signature)
 }
 
 function findExpiryOrReasonError({ parts, reason, expiresAt }: Request, time: number): string | undefined {
   if (time >= expiresAt) return 'the request has expired; make a new one'
   if (expiresAt > time + limits.MAX_REQUEST_MS) return 'the request must expire within four days'
-  return reason === '' && !parts.some(({ act }) => needsReason(act)) ? undefined : findReasonError(reason)
+  return reason === '' && !parts.some(({ act }) => doesActNeedPublicReason(act))
+    ? undefined
+    : findReasonError(reason)
 }
 
 /** The code with which each act is refused, if it is not `change-invalid`. */
@@ -196,16 +212,18 @@ const REJECTION_CODES: Partial<Record<Act['kind'], RejectionCode>> = {
 
 /** Checks that the act can be made in every named election [R2]. */
 function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckContext): Checked {
-  const scopeFault = findScopeError(request.parts, createRecordFinder(at.find))
+  const scopeFault = findRequestScopeError(request.parts, createRecordFinder(at.find))
   if (scopeFault !== undefined) return refuse('change-invalid', scopeFault)
 
   for (const { election, act } of parts) {
     const { record } = election
     const error =
-      (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
-      findActError(record, act, at.time) ??
-      (isVoterChange(act) ? findCredentialsError(asLive(election), act) : undefined) ??
-      (act.kind === 'unstrike' ? findUnstrikeListError(asLive(election), act) : undefined) ??
+      (applies('completePolls', record) && isElectorateOfIncompletePoll(record)
+        ? INCOMPLETE_POLL
+        : undefined) ??
+      findRegistrarActError(record, act, at.time) ??
+      (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
+      (act.kind === 'unstrike' ? findUnstrikeListError(requireLiveElection(election), act) : undefined) ??
       (act.kind === 'succeed' ? findSuccessorError(at.state, record, act) : undefined)
     if (error !== undefined)
       return refuse(
@@ -231,7 +249,7 @@ function checkRollRetraction(
 
   const error = findSignatureLimitError(election.record, seat, 'roll')
   if (error !== undefined) return refuse('roll-invalid', error)
-  return checkStep(act, election.record.safeguards!.signatureSteps[seat]!)
+  return checkTransactionStepNumber(act, election.record.safeguards!.signatureSteps[seat]!)
 }
 
 /** Accepts a retraction only for the whole request, because its id covers all parts. */
@@ -246,7 +264,7 @@ function checkRetraction(parts: readonly Part[], id: Uint8Array): Checked {
   return isSupporter ? ok(undefined) : refuse('change-invalid', 'this registrar has no signature to retract')
 }
 
-function checkSignature(parts: readonly Part[], { request, registrar }: Signature): Checked {
+function checkRegistrarMaySignRequest(parts: readonly Part[], { request, registrar }: Signature): Checked {
   const id = requestId(request)
   if (parts.some(({ election }) => isRequestSpent(election.record, id)))
     return refuse('change-invalid', 'this request has been made or retracted')
@@ -258,7 +276,7 @@ function checkSignature(parts: readonly Part[], { request, registrar }: Signatur
       return refuse('already-signed', 'this registrar has signed this request before')
     const error =
       (seat < 0 ? undefined : findSignatureLimitError(record, seat, act.kind)) ??
-      (waiting === undefined ? findWaitingLimitError(record, act, registrar) : undefined)
+      (waiting === undefined ? findOpenRequestLimitError(record, act, registrar) : undefined)
     if (error !== undefined) return refuse('change-invalid', error)
   }
   return ok(undefined)
@@ -274,72 +292,83 @@ function findSignatureLimitError(
 ): string | undefined {
   const formerHolders = successionsOf(record).filter(
     (succession) =>
-      succession.office === 'registrar' && currentOrFormerSeatOf(record, succession.leaving) === seat,
+      succession.office === 'registrar' &&
+      currentOrFormerRegistrarSeatOf(record, succession.leaving) === seat,
   )
-  const maxPerHolder = maxActsOf(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
-  const max = maxPerHolder + formerHolders.length * (maxActsOf(record) + 2 * limits.MAX_ENDING_ACTS)
-  return changesOf(record).acts[seat]! < max
+  const maxPerHolder =
+    maxRequestsPerRegistrar(record) + (ENDING_ACTS.includes(kind) ? limits.MAX_ENDING_ACTS : 0)
+  const max =
+    maxPerHolder + formerHolders.length * (maxRequestsPerRegistrar(record) + 2 * limits.MAX_ENDING_ACTS)
+  return planChangesOrEmpty(record).acts[seat]! < max
     ? undefined
     : `this registrar has signed or retracted ${maxPerHolder} requests`
 }
 
 /** Applies the limit on open requests to the registrar that asks first. */
-function findWaitingLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
-  const asked = requestsOf(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
+function findOpenRequestLimitError(record: ElectionRecord, act: Act, asker: Uint8Array): string | undefined {
+  const asked = registrarRequestsOrEmpty(record).waiting.filter((waiting) => equalBytes(waiting.asker, asker))
   const openActs = asked.map((waiting) => waiting.act)
   return findConcurrentRequestsError(act, openActs)
 }
 
 // ---- effects ----------------------------------------------------------------------------------------------
 
-function applyRequest(state: State, signature: Signature, block: ApplyContext, { hash }: Decoded): State {
-  const parts = resolveParts(signature, block)
+function applyRegistrarRequest(
+  state: State,
+  signature: Signature,
+  block: ApplyContext,
+  { hash }: Decoded,
+): State {
+  const parts = resolveRequestElections(signature, block)
   const { election, act, seat } = parts[0]!
 
-  if (isStrike(act)) block.touch(applyStrikes(asLive(election), act, signature, hash, block))
+  if (isStrikeOffAct(act))
+    block.touch(applyStrikes(requireLiveElection(election), act, signature, hash, block))
   else if (act.kind === 'roll')
-    block.touch(countSeatAct(withoutSignature(election, signature.registrar), seat))
+    block.touch(incrementSeatActCount(withoutRollSignature(election, signature.registrar), seat))
   else
-    for (const signed of applySignature(parts as readonly Part<WholeAct>[], signature, block))
+    for (const signed of applyRequestSignature(parts as readonly Part<WholeAct>[], signature, block))
       block.touch(signed)
 
-  if (act.kind === 'cancel' && !signature.isRetraction) dropGroupReleases(election.record, block)
+  if (act.kind === 'cancel' && !signature.isRetraction) revokeSiblingCountReleases(election.record, block)
   return state
 }
 
 /**
  * Once a member is cancelled, the others must be released anew, because it may get a copy that votes later.
  */
-function dropGroupReleases({ draft }: ElectionRecord, block: ApplyContext): void {
-  const { record } = findNamedElection(block, draft.uuid)
+function revokeSiblingCountReleases({ draft }: ElectionRecord, block: ApplyContext): void {
+  const { record } = requireRequestElection(block, draft.uuid)
   if (statusOf(record) !== 'cancelled') return
 
   for (const member of listElectionsCountedWith(record, createRecordFinder(block.find)))
     if (statusOf(member) === 'closed')
-      block.touch(withEnding(findNamedElection(block, member.draft.uuid), { release: undefined }))
+      block.touch(
+        withElectionEndingFields(requireRequestElection(block, member.draft.uuid), { release: undefined }),
+      )
 }
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
-function countSeatAct(election: ElectionEntry, seat: number): ElectionEntry {
+function incrementSeatActCount(election: ElectionEntry, seat: number): ElectionEntry {
   return seat < 0
     ? election
-    : withChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
+    : withPlanChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
 }
 
 /** Notes a signature or retraction in all named elections [R1], and makes the act if it is agreed [R2]. */
-function applySignature(
+function applyRequestSignature(
   parts: readonly Part<WholeAct>[],
   signature: Signature,
   block: ApplyContext,
 ): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
     ...part,
-    election: countSeatAct(part.election, part.seat),
-    entry: withSignatureNoted(part, signature),
+    election: incrementSeatActCount(part.election, part.seat),
+    entry: addSignatureToWaitingRequest(part, signature),
   }))
   const isMade =
     !signature.isRetraction &&
-    (isStandInForAll(parts, signature) ||
+    (isAdminStandInForAllElections(parts, signature) ||
       noted.every(
         ({ election, entry, vacant }) => countMissingSignatures(election.record, entry, vacant) === 0,
       ))
@@ -347,7 +376,7 @@ function applySignature(
   return noted.map(({ election, entry, seat }) => {
     const displacesTotals = entry.act.kind === 'totals' && !signature.isRetraction
     const displace = (totals: WaitingRequest): WaitingRequest =>
-      (isMade ? totals.signers : [seat]).reduce(withRetraction, totals) // [R5]
+      (isMade ? totals.signers : [seat]).reduce(retractSeatSignature, totals) // [R5]
     const keepOthers = (waiting: readonly WaitingRequest[]): readonly WaitingRequest[] =>
       waiting
         .filter((other) => !equalBytes(other.id, entry.id))
@@ -355,14 +384,14 @@ function applySignature(
     if (!isMade) return updateWaitingRequests(election, (waiting) => [...keepOthers(waiting), entry])
 
     const { id, expiresAt } = entry
-    const done = withRequests(updateWaitingRequests(election, keepOthers), ({ spent }) => ({
+    const done = withRegistrarRequests(updateWaitingRequests(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
-    return applyAct(done, entry, block)
+    return executeAgreedAct(done, entry, block)
   })
 }
 
-function withSignatureNoted(
+function addSignatureToWaitingRequest(
   { election, act, seat }: Part<WholeAct>,
   { request, registrar, isRetraction }: Signature,
 ): WaitingRequest {
@@ -380,24 +409,24 @@ function withSignatureNoted(
   }
 
   const before = findWaitingRequest(election.record, id) ?? unsigned
-  if (isRetraction) return withRetraction(before, seat)
+  if (isRetraction) return retractSeatSignature(before, seat)
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
 
-function applyAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
+function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: ApplyContext): ElectionEntry {
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act))
-    return makePlanChange(election, { change: act, reason, expiresAt }, agreed.signers, block)
+    return applyAndRecordPlanChange(election, { change: act, reason, expiresAt }, agreed.signers, block)
 
   switch (act.kind) {
     case 'unstrike':
-      return applyUnstrike(asLive(election), act, { id: made.id, ...agreed }, block)
+      return applyUnstrike(requireLiveElection(election), act, { id: made.id, ...agreed }, block)
     case 'totals':
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':
       // The next block begins the count, if the other members of a poll or series are ready, too.
-      return withEnding(election, { release: agreed })
+      return withElectionEndingFields(election, { release: agreed })
     case 'declare':
       return declareResult(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':

@@ -1,31 +1,35 @@
 /** Checks and applies a request that strikes off voters, by their credentials or their tickets. */
 import { refuse } from '../../base/index.ts'
 import { MAX_STRIKE_RETRACTIONS, MAX_STRIKES } from '../limits.ts'
-import { applyStrike, checkStrike, splitIntoSortedLists } from '../paper/paper.ts'
+import { applyCredentialStrikes, checkCredentialStrikes, sortAndChunkCredentials } from '../paper/paper.ts'
 import type { StrikeSigner } from '../paper/waiting-strikes.ts'
 import { applies } from '../protocol-version.ts'
-import { countMadeStrikes } from '../record/course.ts'
-import { seatOf } from '../record/registrars.ts'
+import { countFullySignedStrikes } from '../record/course.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import { findVacantSeats } from '../state/offices.ts'
-import { requestsOf, withNewRevision, withRequests } from '../state/update.ts'
-import { applyTickets, checkTickets } from '../tickets/tickets.ts'
+import { findVacantRegistrarSeats } from '../state/offices.ts'
+import {
+  bumpRevisionAndDropCountRelease,
+  registrarRequestsOrEmpty,
+  withRegistrarRequests,
+} from '../state/update.ts'
+import { applyTicketStrikes, checkTicketStrikes } from '../tickets/tickets.ts'
 import type { ApplyContext, CheckContext } from '../transactions/kind.ts'
-import { checkStep } from '../transactions/steps.ts'
+import { checkTransactionStepNumber } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord, Strike } from '../types.ts'
 
 type Signature = TransactionOf<'request'>
 
-function strikeSignerOf(
+function buildStrikeSigner(
   { record }: ElectionState,
   { registrar, isRetraction }: Signature,
   at: CheckContext,
 ): StrikeSigner {
   return {
-    seat: seatOf(record, registrar),
+    seat: registrarSeatOf(record, registrar),
     isRetraction,
-    vacant: findVacantSeats(at.state, record),
+    vacant: findVacantRegistrarSeats(at.state, record),
     time: at.time,
   }
 }
@@ -36,8 +40,11 @@ export function checkStrikes(
   signature: Signature,
   at: CheckContext,
 ): Checked {
-  const signer = strikeSignerOf(election, signature, at)
-  const stepped = checkStep(act, requestsOf(election.record).strikeSteps[signer.seat]!)
+  const signer = buildStrikeSigner(election, signature, at)
+  const stepped = checkTransactionStepNumber(
+    act,
+    registrarRequestsOrEmpty(election.record).strikeSteps[signer.seat]!,
+  )
   if (!stepped.ok) return stepped
 
   const retractions = act.step - (election.record.unstrikes?.length ?? 0)
@@ -46,8 +53,8 @@ export function checkStrikes(
 
   const checked =
     act.kind === 'strike'
-      ? checkStrike(election, act.voters, signer)
-      : checkTickets(election, act.voters, signer, at.find)
+      ? checkCredentialStrikes(election, act.voters, signer)
+      : checkTicketStrikes(election, act.voters, signer, at.find)
   const hasNothingToRetract = !checked.ok && checked.error.code === 'already-struck' && signer.isRetraction
   return hasNothingToRetract
     ? refuse(
@@ -65,19 +72,19 @@ export function applyStrikes(
   id: Uint8Array,
   block: ApplyContext,
 ): ElectionState {
-  const signer = strikeSignerOf(election, signature, block)
+  const signer = buildStrikeSigner(election, signature, block)
   const next =
     act.kind === 'strike'
-      ? applyStrike(election, act.voters, signer, block)
-      : applyTickets(election, act.voters, signer, id, block)
+      ? applyCredentialStrikes(election, act.voters, signer, block)
+      : applyTicketStrikes(election, act.voters, signer, id, block)
   if (signer.isRetraction)
-    return withRequests(next, ({ strikeSteps }) => ({
+    return withRegistrarRequests(next, ({ strikeSteps }) => ({
       strikeSteps: strikeSteps.with(signer.seat, act.step + 1),
     }))
 
   // In protocol version 5, even a list that lacks signatures voids a release.
-  const isMade = countMadeStrikes(next.record) > countMadeStrikes(election.record)
-  return isMade || !applies('reconciliation', next.record) ? withNewRevision(next) : next
+  const isMade = countFullySignedStrikes(next.record) > countFullySignedStrikes(election.record)
+  return isMade || !applies('reconciliation', next.record) ? bumpRevisionAndDropCountRelease(next) : next
 }
 
 /**
@@ -90,6 +97,6 @@ export function splitIntoStrikeActs(
   kind: Strike['kind'],
   voters: readonly Uint8Array[],
 ): readonly Strike[] {
-  const step = requestsOf(record).strikeSteps[seatOf(record, registrar)] ?? 0
-  return splitIntoSortedLists(voters, MAX_STRIKES).map((list) => ({ kind, voters: list, step }))
+  const step = registrarRequestsOrEmpty(record).strikeSteps[registrarSeatOf(record, registrar)] ?? 0
+  return sortAndChunkCredentials(voters, MAX_STRIKES).map((list) => ({ kind, voters: list, step }))
 }

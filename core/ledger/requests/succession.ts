@@ -14,23 +14,23 @@
  * - An election that has lost all its registrars and its administrator gets no successors.
  */
 import { assert, equalBytes } from '../../base/index.ts'
-import { administratorOf, draftWithSuccessors, seatOf } from '../record/registrars.ts'
+import { administratorOf, buildDraftWithCurrentOfficers, registrarSeatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { withoutSignature } from '../roll/roll-signature.ts'
+import { withoutRollSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { decidedOffices, findReplacementTrustee, hasLeftOffice } from '../state/offices.ts'
-import { removeChunks, withRequests } from '../state/update.ts'
+import { computeGenesisAfterAllDecisions, findReplacementTrustee, hasLeftOffice } from '../state/offices.ts'
+import { removeStoredRollChunks, withRegistrarRequests } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
-import { withoutSeat } from './waiting.ts'
+import { dropSeatFromWaitingRequests } from './waiting.ts'
 
 function findSuccessor(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
   const candidates =
     office === 'trustee'
       ? [findReplacementTrustee(network, leaving) ?? []].flat()
-      : holdersOf(decidedOffices(network), office)
+      : holdersOf(computeGenesisAfterAllDecisions(network), office)
   return candidates.find(({ publicKey }) => equalBytes(publicKey, joining))
 }
 
@@ -47,7 +47,7 @@ export function findSuccessorError(
   const successor = findSuccessor(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
 
-  const trustees = office === 'trustee' ? allTrustees(draftWithSuccessors(record)) : []
+  const trustees = office === 'trustee' ? allTrustees(buildDraftWithCurrentOfficers(record)) : []
   const isNamesake = trustees.some(
     ({ name, publicKey }) => name === successor.name && !equalBytes(publicKey, leaving),
   )
@@ -57,7 +57,7 @@ export function findSuccessorError(
 /**
  * Whether the signature of `key` makes this act, because it is the administrator's and no registrar remains.
  */
-export function isStandIn(
+export function isAdminStandInForRegistrars(
   record: ElectionRecord,
   act: Act,
   vacant: readonly number[],
@@ -78,18 +78,21 @@ export function withSuccessor(
   assert(successor !== undefined, 'the validators have admitted a checked successor')
 
   const succession = { office, leaving, joining, name: successor.name, ...agreed }
-  const vacated = office === 'registrar' ? dropRegistrarsWork(election, leaving, log) : election
-  return withRequests(vacated, ({ successions }) => ({ successions: [...successions, succession] }))
+  const vacated = office === 'registrar' ? dropRegistrarRollAndSignatures(election, leaving, log) : election
+  return withRegistrarRequests(vacated, ({ successions }) => ({ successions: [...successions, succession] }))
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function dropRegistrarsWork(
+function dropRegistrarRollAndSignatures(
   before: ElectionEntry,
   registrar: Uint8Array,
   log: ApplyContext['log'],
 ): ElectionEntry {
-  const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
+  const election = dropSeatFromWaitingRequests(
+    withoutRollSignature(before, registrar),
+    registrarSeatOf(before.record, registrar),
+  )
   const ownRoll = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
-  if (ownRoll !== undefined) removeChunks(election, ownRoll, log)
+  if (ownRoll !== undefined) removeStoredRollChunks(election, ownRoll, log)
   return { ...election, rolls: election.rolls.filter((roll) => roll !== ownRoll) }
 }

@@ -10,18 +10,23 @@
 import { toHex } from '../../base/index.ts'
 import { compareCredentials } from '../../election/index.ts'
 import { MAX_STRIKES, MAX_UNSTRIKES } from '../limits.ts'
-import { findUnstruckVoterError, unstrikeVoter } from '../paper/paper.ts'
+import { findVoterUnstrikeError, unstrikeVoter } from '../paper/paper.ts'
 import { applies } from '../protocol-version.ts'
 import { firstCredential } from '../record/course.ts'
-import { isSameAct } from '../record/requests-ssz.ts'
-import { type ElectionState, withRecord } from '../state/election-state.ts'
-import { requestsOf, withNewRevision, withRequests, withRequestsSpent } from '../state/update.ts'
-import { findUnstruckTicketError, unstrikeTickets } from '../tickets/tickets.ts'
+import { isSameRegistrarAct } from '../record/requests-ssz.ts'
+import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
+import {
+  bumpRevisionAndDropCountRelease,
+  registrarRequestsOrEmpty,
+  withOutdatedRequestsDropped,
+  withRegistrarRequests,
+} from '../state/update.ts'
+import { findTicketUnstrikeError, unstrikeTickets } from '../tickets/tickets.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ElectionRecord, MadeUnstrike, Unstrike } from '../types.ts'
 
 /** Returns the act for these credentials and tickets, in any order: an equal one that waits, or a new one. */
-export function chooseUnstrikeAct(
+export function findOrCreateUnstrikeAct(
   record: ElectionRecord,
   voters: readonly Uint8Array[],
   tickets: readonly Uint8Array[] = [],
@@ -32,15 +37,17 @@ export function chooseUnstrikeAct(
     tickets: tickets.toSorted(compareCredentials),
     step: record.unstrikes?.length ?? 0,
   }
-  return listWaitingUnstrikes(record).find((act) => isSameAct(act, { ...fresh, step: act.step })) ?? fresh
+  return (
+    listWaitingUnstrikes(record).find((act) => isSameRegistrarAct(act, { ...fresh, step: act.step })) ?? fresh
+  )
 }
 
 function listWaitingUnstrikes(record: ElectionRecord): readonly Unstrike[] {
-  return requestsOf(record).waiting.flatMap(({ act }) => (act.kind === 'unstrike' ? [act] : []))
+  return registrarRequestsOrEmpty(record).waiting.flatMap(({ act }) => (act.kind === 'unstrike' ? [act] : []))
 }
 
 /** Identifies the voters of an act, whichever of their credentials it names. */
-function identifyVoters(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
+function listVoterIdsOfUnstrike(record: ElectionRecord, { voters, tickets }: Unstrike): readonly string[] {
   return [...voters.map((credential) => firstCredential(record, credential)), ...tickets].map(toHex)
 }
 
@@ -49,14 +56,15 @@ export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string
   if (!applies('reconciliation', record))
     return 'the election was drafted before protocol version 6, so its strikes are final'
 
-  const voterIds = identifyVoters(record, act)
+  const voterIds = listVoterIdsOfUnstrike(record, act)
   if (voterIds.length < 1 || voterIds.length > MAX_STRIKES)
     return `${voterIds.length} voters in a list, allowed are 1 to ${MAX_STRIKES}`
   if (new Set(voterIds).size < voterIds.length) return 'the list names a voter twice'
 
   const unstrikeCount = record.unstrikes?.length ?? 0
   if (unstrikeCount >= MAX_UNSTRIKES) return `strikes were taken back ${MAX_UNSTRIKES} times`
-  return act.step === unstrikeCount || listWaitingUnstrikes(record).some((other) => isSameAct(other, act)) // [U3]
+  return act.step === unstrikeCount ||
+    listWaitingUnstrikes(record).some((other) => isSameRegistrarAct(other, act)) // [U3]
     ? undefined
     : 'other strikes were taken back since this request; make a new one'
 }
@@ -67,8 +75,8 @@ export function findUnstrikeListError(
   { voters, tickets }: Unstrike,
 ): string | undefined {
   return [
-    ...voters.map((credential) => findUnstruckVoterError(election, credential)),
-    ...tickets.map((ticket) => findUnstruckTicketError(election, ticket)),
+    ...voters.map((credential) => findVoterUnstrikeError(election, credential)),
+    ...tickets.map((ticket) => findTicketUnstrikeError(election, ticket)),
   ].find((error) => error !== undefined)
 }
 
@@ -82,12 +90,15 @@ export function applyUnstrike(
   let next = unstrikeTickets(election, act.tickets, block)
   for (const credential of act.voters) next = unstrikeVoter(next, credential, block)
 
-  next = withRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
-  const voterIds = new Set(identifyVoters(record, act))
-  next = withRequestsSpent(
+  next = withRegistrarRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
+  const voterIds = new Set(listVoterIdsOfUnstrike(record, act))
+  next = withOutdatedRequestsDropped(
     next,
-    (other) => other.kind === 'unstrike' && identifyVoters(record, other).some((id) => voterIds.has(id)), // [U3]
+    (other) =>
+      other.kind === 'unstrike' && listVoterIdsOfUnstrike(record, other).some((id) => voterIds.has(id)), // [U3]
   )
 
-  return withNewRevision(withRecord(next, { unstrikes: [...(record.unstrikes ?? []), made] }))
+  return bumpRevisionAndDropCountRelease(
+    withElectionRecordFields(next, { unstrikes: [...(record.unstrikes ?? []), made] }),
+  )
 }

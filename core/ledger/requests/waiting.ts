@@ -2,12 +2,12 @@
 import { equalBytes } from '../../base/index.ts'
 import { groupLapsedStrikes } from '../paper/waiting-strikes.ts'
 import { supportersOf } from '../record/course.ts'
-import { seatOf } from '../record/registrars.ts'
-import { isSameAct, requestId } from '../record/requests-ssz.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
+import { isSameRegistrarAct, requestId } from '../record/requests-ssz.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { requestsOf, withRequests } from '../state/update.ts'
+import { registrarRequestsOrEmpty, withRegistrarRequests } from '../state/update.ts'
 import type { ElectionRecord, Request, RequestPart, Requests, WaitingRequest } from '../types.ts'
-import { findActError } from './acts.ts'
+import { findRegistrarActError } from './acts.ts'
 
 export function findWaitingRequest({ requests }: ElectionRecord, id: Uint8Array): WaitingRequest | undefined {
   return requests?.waiting.find((waiting) => equalBytes(waiting.id, id))
@@ -24,7 +24,7 @@ export function isRequestSpent({ requests }: ElectionRecord, id: Uint8Array): bo
  */
 export function waitingRequestsOf(record: ElectionRecord, time: number): readonly WaitingRequest[] {
   return (record.requests?.waiting ?? []).filter(
-    ({ act, expiresAt }) => time < expiresAt && findActError(record, act, time) === undefined,
+    ({ act, expiresAt }) => time < expiresAt && findRegistrarActError(record, act, time) === undefined,
   )
 }
 
@@ -47,7 +47,7 @@ export function countMissingSignatures(
 
   const yetToSign = registrars.filter((_, seat) => !vacant.includes(seat) && !supporters.includes(seat))
   // If all registrars must sign, all others are enough to replace one of them.
-  const others = supporters.filter((seat) => seat !== seatOf(record, act.leaving))
+  const others = supporters.filter((seat) => seat !== registrarSeatOf(record, act.leaving))
   return Math.min(belowThreshold, yetToSign.length, registrars.length - 1 - others.length)
 }
 
@@ -85,16 +85,16 @@ export function chooseRequestToSign(
       const id = requestId(request)
       return (
         isRequestSpent(record, id) ||
-        findWaitingRequest(record, id)?.retracted.includes(seatOf(record, registrar))
+        findWaitingRequest(record, id)?.retracted.includes(registrarSeatOf(record, registrar))
       )
     })
 
   const firstRecord = records.find(({ draft }) => draft.uuid === parts[0]?.uuid)
   const equalRequests = (firstRecord?.requests?.waiting ?? []).flatMap(({ id, act, reason, expiresAt }) => {
     const request = { parts, reason, expiresAt }
-    const isAlike = time < expiresAt && reason === wanted.reason && isSameAct(act, parts[0]!.act)
+    const isAlike = time < expiresAt && reason === wanted.reason && isSameRegistrarAct(act, parts[0]!.act)
     return isAlike && equalBytes(requestId(request), id) && !isUsedUp(request)
-      ? [{ request, rank: rankRequest(records, id, registrar) }]
+      ? [{ request, rank: rankRequestForSigning(records, id, registrar) }]
       : []
   })
   const [best] = equalRequests.sort((a, b) => b.rank - a.rank)
@@ -109,17 +109,21 @@ export function chooseRequestToSign(
  * Ranks equal requests, of which several can wait after a retraction. Those that the registrar can join come
  * first, by their signatures. Then comes one that it has signed, and last one without any signature.
  */
-function rankRequest(records: readonly ElectionRecord[], id: Uint8Array, registrar: Uint8Array): number {
+function rankRequestForSigning(
+  records: readonly ElectionRecord[],
+  id: Uint8Array,
+  registrar: Uint8Array,
+): number {
   const signatures = records.flatMap((record) => {
     const waiting = findWaitingRequest(record, id)
     return (waiting ? supportersOf(waiting) : []).map((seat) => ({
-      isOwn: seat === seatOf(record, registrar),
+      isOwn: seat === registrarSeatOf(record, registrar),
     }))
   })
   return signatures.some(({ isOwn }) => isOwn) ? 1 : 2 * signatures.length
 }
 
-export function withRetraction(waiting: WaitingRequest, seat: number): WaitingRequest {
+export function retractSeatSignature(waiting: WaitingRequest, seat: number): WaitingRequest {
   return supportersOf(waiting).includes(seat)
     ? { ...waiting, retracted: [...waiting.retracted, seat] }
     : waiting
@@ -130,15 +134,15 @@ export function withRetraction(waiting: WaitingRequest, seat: number): WaitingRe
  * other registrars may be about to sign them.
  */
 export function voidSignaturesOfSeats<E extends ElectionEntry>(election: E, seats: readonly number[]): E {
-  return withRequests(election, ({ waiting }) => ({
-    waiting: waiting.map((request) => seats.reduce(withRetraction, request)),
+  return withRegistrarRequests(election, ({ waiting }) => ({
+    waiting: waiting.map((request) => seats.reduce(retractSeatSignature, request)),
   }))
 }
 
 /** Takes a seat out of all waiting requests, so that its successor can sign them. */
-export function withoutSeat<E extends ElectionEntry>(election: E, seat: number): E {
+export function dropSeatFromWaitingRequests<E extends ElectionEntry>(election: E, seat: number): E {
   const isOtherSeat = (other: number): boolean => other !== seat
-  return withRequests(election, ({ waiting }) => ({
+  return withRegistrarRequests(election, ({ waiting }) => ({
     waiting: waiting.map((request) => ({
       ...request,
       signers: request.signers.filter(isOtherSeat),
@@ -155,7 +159,7 @@ export function updateWaitingRequests<E extends ElectionEntry>(
   election: E,
   update: (before: Requests['waiting']) => Requests['waiting'],
 ): E {
-  return withRequests(election, (before) => {
+  return withRegistrarRequests(election, (before) => {
     const updated = update(before.waiting)
     const dropped = updated.filter((request) => request.elections === 1 && supportersOf(request).length === 0)
     const spent = [...before.spent, ...dropped.map(({ id, expiresAt }) => ({ id, expiresAt }))]
@@ -169,7 +173,7 @@ export function updateWaitingRequests<E extends ElectionEntry>(
 export function dropExpiredRequests<E extends ElectionEntry>(election: E, time: number): E {
   if (election.record.requests === undefined) return election
 
-  const before = requestsOf(election.record)
+  const before = registrarRequestsOrEmpty(election.record)
   const waiting = before.waiting.filter(({ expiresAt }) => time < expiresAt)
   const spent = before.spent.filter(({ expiresAt }) => time < expiresAt)
   const strikes = groupLapsedStrikes(before.strikes, time)
@@ -177,5 +181,5 @@ export function dropExpiredRequests<E extends ElectionEntry>(election: E, time: 
   const isUnchanged =
     waiting.length + spent.length === before.waiting.length + before.spent.length &&
     strikes === before.strikes
-  return isUnchanged ? election : withRequests(election, () => ({ waiting, spent, strikes }))
+  return isUnchanged ? election : withRegistrarRequests(election, () => ({ waiting, spent, strikes }))
 }

@@ -16,8 +16,8 @@
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { hasSignedSpares } from '../changes/spares.ts'
-import { isNamedMaker, lacksMakersSignature, namedMakerOf } from '../record/maker.ts'
-import { isRemoved } from '../state/offices.ts'
+import { findNamedCodeMaker, isNamedCodeMaker, lacksCodeMakerRollSignature } from '../record/maker.ts'
+import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import type { CheckContext } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -27,19 +27,19 @@ export const WITHOUT_MAKER =
   'the administrator must withdraw the draft, and name another maker in a corrected copy or a new draft'
 
 /** Checks that a registrar may publish a roll [M1]. */
-export function checkPublisher(record: ElectionRecord, registrar: Uint8Array): Checked {
-  return namedMakerOf(record) === undefined || isNamedMaker(record, registrar)
+export function checkRollPublisher(record: ElectionRecord, registrar: Uint8Array): Checked {
+  return findNamedCodeMaker(record) === undefined || isNamedCodeMaker(record, registrar)
     ? ok(undefined)
     : refuse('roll-invalid', `only the maker of the codes publishes a roll; if it cannot, ${WITHOUT_MAKER}`)
 }
 
 /** Checks the fingerprint of a signature under a complete roll [M2]. */
-export function checkFingerprint(
+export function checkRegisterFingerprint(
   record: ElectionRecord,
   { registrar, spares, fingerprint }: TransactionOf<'rollSignature'>,
   { state }: CheckContext,
 ): Checked {
-  const maker = namedMakerOf(record)
+  const maker = findNamedCodeMaker(record)
   if (maker === undefined)
     return fingerprint === undefined
       ? ok(undefined)
@@ -49,8 +49,9 @@ export function checkFingerprint(
     return refuse('roll-invalid', 'the draft names a maker, so a signature must name the sealed register')
   if (equalBytes(registrar, maker)) return ok(undefined)
 
-  if (lacksMakersSignature(record)) return refuse('roll-invalid', 'the maker of the codes must sign first')
-  if (isRemoved(state, 'registrar', maker))
+  if (lacksCodeMakerRollSignature(record))
+    return refuse('roll-invalid', 'the maker of the codes must sign first')
+  if (isKeyRemovedFromOffice(state, 'registrar', maker))
     return refuse('roll-invalid', "the validators have removed the maker's key; its seat needs a successor")
   return hasSignedSpares(record, maker, spares, fingerprint)
     ? ok(undefined)

@@ -4,74 +4,80 @@ import { encodePoint, IDENTITY, pointRejections } from '../../crypto/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
-import { awaitsItsPoll } from '../record/electorate.ts'
+import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
 import { INCOMPLETE_POLL } from '../record/group.ts'
-import { isNamedMaker } from '../record/maker.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
+import { isNamedCodeMaker } from '../record/maker.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
-import { chunkKey } from '../state/image.ts'
+import { encodeRollChunkDbKey } from '../state/image.ts'
 import {
-  checkChunk,
-  checkNextChunk,
+  addChunkToPendingRoll,
+  checkChunkFitsPendingRoll,
+  checkRollChunkForm,
   findCompleteRoll,
   newPendingRoll,
-  withChunk,
 } from '../state/pending-roll.ts'
-import { packEntries } from '../state/roll.ts'
+import { packRollEntries } from '../state/roll.ts'
 import type { State, StateInternals } from '../state/state.ts'
-import { removeChunks } from '../state/update.ts'
+import { removeStoredRollChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, KindRules } from '../transactions/kind.ts'
-import { advanceRollStep, checkStep, expectedStepOf } from '../transactions/steps.ts'
+import {
+  checkTransactionStepNumber,
+  computeExpectedStepNumber,
+  incrementRollStepNumber,
+} from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
-import { checkPublisher, WITHOUT_MAKER } from './maker.ts'
+import { checkRollPublisher, WITHOUT_MAKER } from './maker.ts'
 
 export const ROLL_CHUNK: KindRules<'rollChunk'> = {
   since: 1,
   phases: ['draft'],
-  explainPhase: (_, election) => checkNoRoll(election),
+  explainPhase: (_, election) => checkNoRollAccepted(election),
   check: (election, chunk, at) => {
     const checked = checkRollChunk(election, chunk)
-    return checked.ok && applies('limits', at) ? checkPendingRoom(at.state, chunk.registrar) : checked
+    return checked.ok && applies('limits', at)
+      ? checkPendingRollChunkLimit(at.state, chunk.registrar)
+      : checked
   },
-  proofs: { verify: verifyChunk, isLasting: true },
+  proofs: { verify: verifyRollChunk, isLasting: true },
   apply: applyRollChunk,
   cost: ({ entries }, { rollEntriesPerPoint }) => Math.ceil(entries.length / rollEntriesPerPoint),
 }
 
 const NEUTRAL = encodePoint(IDENTITY)
 
-function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
+function checkNoRollAccepted({ record: { roll } }: ElectionEntry): Checked {
   return roll === undefined
     ? ok(undefined)
     : refuse('roll-exists', 'the roll is accepted and cannot change any more')
 }
 
 function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk'>): Checked {
-  const noRoll = checkNoRoll(election)
+  const noRoll = checkNoRollAccepted(election)
   if (!noRoll.ok) return noRoll
-  if (applies('completePolls', election.record) && awaitsItsPoll(election.record))
+  if (applies('completePolls', election.record) && isElectorateOfIncompletePoll(election.record))
     return refuse('roll-invalid', INCOMPLETE_POLL)
-  const publisher = checkPublisher(election.record, chunk.registrar)
+  const publisher = checkRollPublisher(election.record, chunk.registrar)
   if (!publisher.ok) return publisher
 
-  const form = checkChunk(chunk)
+  const form = checkRollChunkForm(chunk)
   if (!form.ok) return form
-  const mixed = checkMixedRoll(election.record, chunk)
+  const mixed = checkRollFitsMixnet(election.record, chunk)
   if (!mixed.ok) return mixed
 
   if (findCompleteRoll(election.rolls, chunk.rollHash) !== undefined)
     return refuse('roll-exists', 'this roll is complete')
 
-  const step = expectedStepOf({ ...election.record, rolls: election.rolls }, chunk)
-  const stepped = checkStep(chunk, step)
+  const step = computeExpectedStepNumber({ ...election.record, rolls: election.rolls }, chunk)
+  const stepped = checkTransactionStepNumber(chunk, step)
   if (!stepped.ok) return stepped
   if (step > MAX_ROLL_REPLACEMENTS)
     return refuse(
       'roll-invalid',
       `this registrar has replaced its roll ${MAX_ROLL_REPLACEMENTS} times; ` +
-        (isNamedMaker(election.record, chunk.registrar)
+        (isNamedCodeMaker(election.record, chunk.registrar)
           ? WITHOUT_MAKER
           : 'another registrar must publish this one'),
     )
@@ -79,16 +85,18 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   const pending = election.rolls.find(
     ({ registrar, hash }) => equalBytes(registrar, chunk.registrar) && equalBytes(hash, chunk.rollHash),
   )
-  return pending === undefined ? checkReplacement(election, chunk.registrar) : checkNextChunk(pending, chunk)
+  return pending === undefined
+    ? checkRollReplacement(election, chunk.registrar)
+    : checkChunkFitsPendingRoll(pending, chunk)
 }
 
 /**
  * Refuses to replace a roll that another registrar has signed, because that would drop the signature. A named
  * maker may do so, because no other registrar can publish the correction [M1].
  */
-function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
+function checkRollReplacement({ record, rolls }: ElectionState, registrar: Uint8Array): Checked {
   const earlierRoll = rolls.find((roll) => equalBytes(roll.registrar, registrar))
-  if (!applies('strictRolls', record) || earlierRoll === undefined || isNamedMaker(record, registrar))
+  if (!applies('strictRolls', record) || earlierRoll === undefined || isNamedCodeMaker(record, registrar))
     return ok(undefined)
   return earlierRoll.signers.every((signer) => equalBytes(signer, registrar))
     ? ok(undefined)
@@ -102,11 +110,11 @@ function checkReplacement({ record, rolls }: ElectionState, registrar: Uint8Arra
  * Checks the roll of an election with rankings or grades: it must have no weights, and no more voters than
  * the trustees can shuffle.
  */
-function checkMixedRoll(
+function checkRollFitsMixnet(
   record: ElectionRecord,
   { isWeighted, index, count, entries }: TransactionOf<'rollChunk'>,
 ): Checked {
-  if (countMixedQuestions(record.draft) === 0) return ok(undefined)
+  if (countMixnetQuestions(record.draft) === 0) return ok(undefined)
   if (isWeighted) return refuse('roll-invalid', 'with rankings or grades, every voter has one vote')
 
   const voters = (count - 1) * CHUNK_ENTRIES + (index === count - 1 ? entries.length : 1)
@@ -134,7 +142,7 @@ const countPendingChunks = memoize(({ elections, live }: StateInternals): Readon
  * Checks that a registrar's pending rolls have room for another chunk. Chunks in the present block are not
  * counted yet. The limit exists because every node keeps a pending roll in memory.
  */
-function checkPendingRoom({ inside }: State, registrar: Uint8Array): Checked {
+function checkPendingRollChunkLimit({ inside }: State, registrar: Uint8Array): Checked {
   if ((countPendingChunks(inside).get(toHex(registrar)) ?? 0) < MAX_PENDING_CHUNKS) return ok(undefined)
   return refuse(
     'roll-invalid',
@@ -143,7 +151,7 @@ function checkPendingRoom({ inside }: State, registrar: Uint8Array): Checked {
   )
 }
 
-function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
+function verifyRollChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   const { index, entries } = chunk
   const refusals = pointRejections(entries.map(({ credential }) => credential))
   for (const [i, { credential }] of entries.entries()) {
@@ -157,7 +165,9 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   // Otherwise each validator would keep an invalid roll in its mempool until it tried to put the roll into a
   // block.
   const wholeRoll =
-    chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, packEntries(entries)) : undefined
+    chunk.count === 1
+      ? addChunkToPendingRoll(newPendingRoll(chunk), index, packRollEntries(entries))
+      : undefined
   return wholeRoll?.ok === false ? wholeRoll : ok(undefined)
 }
 
@@ -176,20 +186,22 @@ function applyRollChunk(
 ): ApplyResult {
   const earlierRoll = election.rolls.find(({ registrar }) => equalBytes(registrar, chunk.registrar))
   const isSameRoll = earlierRoll !== undefined && equalBytes(earlierRoll.hash, chunk.rollHash)
-  const bytes = packEntries(chunk.entries)
-  const next = withChunk(isSameRoll ? earlierRoll : newPendingRoll(chunk), chunk.index, bytes)
+  const bytes = packRollEntries(chunk.entries)
+  const next = addChunkToPendingRoll(isSameRoll ? earlierRoll : newPendingRoll(chunk), chunk.index, bytes)
   if (!next.ok) {
     if (!isSameRoll || !applies('strictRolls', election.record)) return next
-    removeChunks(election, earlierRoll, log)
+    removeStoredRollChunks(election, earlierRoll, log)
     return ok({ ...election, rolls: election.rolls.filter((roll) => roll !== earlierRoll) })
   }
 
-  if (earlierRoll !== undefined && !isSameRoll) removeChunks(election, earlierRoll, log)
-  log.put(chunkKey(election.index, chunk.registrar, chunk.index), bytes)
+  if (earlierRoll !== undefined && !isSameRoll) removeStoredRollChunks(election, earlierRoll, log)
+  log.put(encodeRollChunkDbKey(election.index, chunk.registrar, chunk.index), bytes)
 
   const rolls = isSameRoll
     ? election.rolls.map((roll) => (roll === earlierRoll ? next.value : roll))
     : [...election.rolls.filter((roll) => roll !== earlierRoll), next.value]
   const published = { ...election, rolls }
-  return ok(isSameRoll ? published : advanceRollStep(published, chunk.registrar, earlierRoll !== undefined))
+  return ok(
+    isSameRoll ? published : incrementRollStepNumber(published, chunk.registrar, earlierRoll !== undefined),
+  )
 }

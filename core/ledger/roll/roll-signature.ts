@@ -1,39 +1,45 @@
 /** Collects the registrars' signatures under a complete roll, and accepts the roll once it has enough. */
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
-import { findCopyError, replaceOriginal } from '../changes/copy.ts'
+import { findCopyError, makeCopySucceedOriginal } from '../changes/copy.ts'
 import { checkSpares, hasSignedSpares, setSparesAside, withSignedSpares } from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { isNamedMaker } from '../record/maker.ts'
+import { isNamedCodeMaker } from '../record/maker.ts'
 import { missingPieces } from '../record/preconditions.ts'
-import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
+import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
-import { isRemoved } from '../state/offices.ts'
+import { isKeyRemovedFromOffice } from '../state/offices.ts'
 import { findCompleteRoll } from '../state/pending-roll.ts'
-import { removeChunks } from '../state/update.ts'
+import { removeStoredRollChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
-import { capCost, polynomialsPoints } from '../transactions/kind.ts'
-import { advanceSignatureStep, checkStep, expectedStepOf } from '../transactions/steps.ts'
+import { capCostAtBlockLimit, computePolynomialCombiningCost } from '../transactions/kind.ts'
+import {
+  checkTransactionStepNumber,
+  computeExpectedStepNumber,
+  incrementSignatureStepNumber,
+} from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { zeroList } from '../trees/list-tree.ts'
-import { checkFingerprint } from './maker.ts'
+import { createZeroMerkleList } from '../trees/list-tree.ts'
+import { checkRegisterFingerprint } from './maker.ts'
 
 export const ROLL_SIGNATURE: KindRules<'rollSignature'> = {
   since: 1,
   phases: ['draft'],
-  explainPhase: (_, election) => checkNoRoll(election),
+  explainPhase: (_, election) => checkNoRollAccepted(election),
   check: checkRollSignature,
   proofs: 'none',
   apply: applyRollSignature,
   cost: ({ uuid }, { ceremonyOf }) => {
     // After the ceremony's last key, a signature can freeze the election.
     const size = ceremonyOf(uuid)
-    return size !== undefined && size.keys >= size.members ? capCost(polynomialsPoints(size)) : 0
+    return size !== undefined && size.keys >= size.members
+      ? capCostAtBlockLimit(computePolynomialCombiningCost(size))
+      : 0
   },
 }
 
-function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
+function checkNoRollAccepted({ record: { roll } }: ElectionEntry): Checked {
   return roll === undefined ? ok(undefined) : refuse('roll-exists', 'the roll is accepted already')
 }
 
@@ -42,7 +48,7 @@ function checkRollSignature(
   signature: TransactionOf<'rollSignature'>,
   at: CheckContext,
 ): Checked {
-  const noRoll = checkNoRoll(election)
+  const noRoll = checkNoRollAccepted(election)
   if (!noRoll.ok) return noRoll
 
   const { registrar, rollHash, spares, fingerprint } = signature
@@ -54,7 +60,7 @@ function checkRollSignature(
 
   const checkedSpares = checkSpares(election.record, pending.roll, spares)
   if (!checkedSpares.ok) return checkedSpares
-  const checkedFingerprint = checkFingerprint(election.record, signature, at)
+  const checkedFingerprint = checkRegisterFingerprint(election.record, signature, at)
   if (!checkedFingerprint.ok) return checkedFingerprint
   const error = findCopyError(election.record, at.find)
   if (error !== undefined) return refuse('roll-invalid', error)
@@ -62,7 +68,7 @@ function checkRollSignature(
   const isSigner = pending.signers.some((key) => equalBytes(key, registrar))
   return isSigner && hasSignedSpares(election.record, registrar, spares, fingerprint)
     ? refuse('already-signed', 'this registrar has signed this roll already')
-    : checkStep(signature, expectedStepOf(election.record, signature))
+    : checkTransactionStepNumber(signature, computeExpectedStepNumber(election.record, signature))
 }
 
 /**
@@ -75,14 +81,15 @@ function applyRollSignature(
   block: ApplyContext,
 ): ApplyResult {
   const { state, log } = block
-  const election = withSignedSpares(withoutSignature(before, registrar), registrar, spares, fingerprint)
+  const election = withSignedSpares(withoutRollSignature(before, registrar), registrar, spares, fingerprint)
   const pending = findCompleteRoll(election.rolls, rollHash)
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
 
   const allSigners = [...pending.signers, registrar]
   const signers = allSigners.filter(
     (signer) =>
-      hasSignedSpares(election.record, signer, spares, fingerprint) && !isRemoved(state, 'registrar', signer),
+      hasSignedSpares(election.record, signer, spares, fingerprint) &&
+      !isKeyRemovedFromOffice(state, 'registrar', signer),
   )
   if (signers.length < election.record.draft.registrarThreshold) {
     const rolls = election.rolls.map((other) =>
@@ -91,22 +98,22 @@ function applyRollSignature(
     return ok({ ...election, rolls })
   }
 
-  for (const other of election.rolls) if (other !== pending) removeChunks(election, other, log)
+  for (const other of election.rolls) if (other !== pending) removeStoredRollChunks(election, other, log)
   const { hash, isWeighted, roll } = pending
   const { root, voters, totalWeight } = roll
-  const accepted = withRecord(
+  const accepted = withElectionRecordFields(
     {
       ...election,
       rolls: [],
       roll,
-      counting: zeroList(ROLL_DEPTH, voters),
-      strikes: zeroList(ROLL_DEPTH, voters),
-      withdrawn: zeroList(ROLL_DEPTH, voters),
-      numbersHashes: zeroList(ROLL_DEPTH, voters),
+      counting: createZeroMerkleList(ROLL_DEPTH, voters),
+      strikes: createZeroMerkleList(ROLL_DEPTH, voters),
+      withdrawn: createZeroMerkleList(ROLL_DEPTH, voters),
+      numbersHashes: createZeroMerkleList(ROLL_DEPTH, voters),
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(freezeIfReady(setSparesAside(replaceOriginal(accepted, block), roll, spares)))
+  return ok(freezeIfReady(setSparesAside(makeCopySucceedOriginal(accepted, block), roll, spares)))
 }
 
 /**
@@ -119,13 +126,13 @@ function applyRollSignature(
  *
  * If the registrar is the named maker, all other signatures lapse with its own [M3].
  */
-export function withoutSignature<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
+export function withoutRollSignature<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
   if (!applies('strictRolls', election.record)) return election
 
-  const isMaker = isNamedMaker(election.record, registrar)
+  const isMaker = isNamedCodeMaker(election.record, registrar)
   const rolls = election.rolls.map((roll) => ({
     ...roll,
     signers: isMaker ? [] : roll.signers.filter((signer) => !equalBytes(signer, registrar)),
   }))
-  return advanceSignatureStep({ ...election, rolls }, registrar)
+  return incrementSignatureStepNumber({ ...election, rolls }, registrar)
 }

@@ -9,7 +9,7 @@
 import { applies } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
-import { memoizeFold, type PersistentVector } from '../trees/vector.ts'
+import { memoizeVectorFold, type PersistentVector } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { nextTurnOf } from './lifecycle.ts'
 
@@ -38,7 +38,7 @@ export const EMPTY_AGENDA: Agenda = {
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
 export function computeElectionAgenda(index: number, record: ElectionRecord): Agenda {
   const { phase, draft, safeguards, mixing, roll } = record
-  const isActive = !isQuiet(record)
+  const isActive = !isElectionQuiet(record)
   const isOpen = !isActive && phase === 'open'
   return {
     active: isActive ? [index] : EMPTY_AGENDA.active,
@@ -49,7 +49,7 @@ export function computeElectionAgenda(index: number, record: ElectionRecord): Ag
   }
 }
 
-function isQuiet(record: ElectionRecord): boolean {
+function isElectionQuiet(record: ElectionRecord): boolean {
   const { ending, requests, changes, tickets } = record
   const status = statusOf(record)
   if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false
@@ -62,7 +62,7 @@ function isQuiet(record: ElectionRecord): boolean {
 }
 
 /** Sums up the agendas of all elections. It reads only the branches that have changed since an earlier call. */
-export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__PURE__ */ memoizeFold(
+export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__PURE__ */ memoizeVectorFold(
   (parts) => ({
     active: parts.flatMap(({ active }) => active),
     turnAt: Math.min(EMPTY_AGENDA.turnAt, ...parts.map(({ turnAt }) => turnAt)),

@@ -8,7 +8,7 @@ import * as ssz from '../../base/ssz/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { Genesis, GenesisValidator, Party } from '../types.ts'
-import { amendmentsKey } from './image.ts'
+import { encodeAmendmentsDbKey } from './image.ts'
 import { type Amending, MEASURE, type Office, type OfficeChange } from './measure.ts'
 
 /**
@@ -55,7 +55,7 @@ export async function amendmentsIn(
   entries: AsyncIterable<readonly [Uint8Array, Uint8Array]>,
 ): Promise<Result<readonly Amendment[], CodedError<'malformed'>>> {
   for await (const [key, value] of entries)
-    return equalBytes(key, amendmentsKey()) ? decodeAmendments(value) : ok([])
+    return equalBytes(key, encodeAmendmentsDbKey()) ? decodeAmendments(value) : ok([])
   return ok([])
 }
 
@@ -119,15 +119,21 @@ export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
 function withOfficeChange(genesis: Genesis, change: OfficeChange): Genesis {
   const { office } = change
   if (office === 'validator')
-    return { ...genesis, validators: changeSeats(genesis.validators, change, (holder) => holder) }
-  return { ...genesis, [`${office}s`]: changeSeats(holdersOf(genesis, office), change, partyOf) }
+    return {
+      ...genesis,
+      validators: applyOfficeChangeToSeats(genesis.validators, change, (holder) => holder),
+    }
+  return {
+    ...genesis,
+    [`${office}s`]: applyOfficeChangeToSeats(holdersOf(genesis, office), change, toNameAndPublicKey),
+  }
 }
 
-function partyOf({ name, publicKey }: GenesisValidator): Party {
+function toNameAndPublicKey({ name, publicKey }: GenesisValidator): Party {
   return { name, publicKey }
 }
 
-function changeSeats<P extends Party>(
+function applyOfficeChangeToSeats<P extends Party>(
   seats: readonly P[],
   { leaving, joining }: OfficeChange,
   toSeat: (holder: GenesisValidator) => P,
@@ -149,13 +155,13 @@ export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array):
     genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
     inside.amendments.some(
       ({ measure, isAccepted }) =>
-        isAccepted && listJoiningKeys(measure).some((joining) => equalBytes(joining, key)),
+        isAccepted && listJoiningValidatorKeys(measure).some((joining) => equalBytes(joining, key)),
     )
   )
 }
 
 /** Returns the keys of the validators that a measure adds. */
-export function listJoiningKeys(measure: Amending): readonly Uint8Array[] {
+export function listJoiningValidatorKeys(measure: Amending): readonly Uint8Array[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(({ office, joining }) =>
     office === 'validator' && joining !== undefined ? [joining.publicKey] : [],
@@ -170,7 +176,7 @@ export function changesValidators(measure: Amending): boolean {
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure, isAccepted }) =>
-      !isAccepted && listJoiningKeys(measure).some((joining) => equalBytes(joining, key)),
+      !isAccepted && listJoiningValidatorKeys(measure).some((joining) => equalBytes(joining, key)),
   )
 }
 

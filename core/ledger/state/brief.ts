@@ -21,7 +21,7 @@ export interface ElectionBrief extends Pick<ElectionRecord, 'administrator' | 'p
 
 const briefs = new WeakMap<ElectionEntry, ElectionBrief>()
 
-export function briefOf(entry: ElectionEntry): ElectionBrief {
+export function summariseElection(entry: ElectionEntry): ElectionBrief {
   const known = briefs.get(entry)
   if (known !== undefined) return known
 
@@ -41,7 +41,7 @@ export function briefOf(entry: ElectionEntry): ElectionBrief {
 }
 
 /** Makes an evicted election that calls `decode` for its record or its ceremony when that is first read. */
-export function createLazyEntry(
+export function createLazilyDecodedElection(
   index: number,
   brief: ElectionBrief,
   decode: { readonly [K in 'record' | 'ceremony']: () => ElectionEntry[K] },

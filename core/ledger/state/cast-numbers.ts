@@ -15,20 +15,23 @@ export const NO_NUMBERS: CastNumbers = { entryBytes: 0, pages: [] }
 const NO_PAGE = new Uint8Array(0)
 
 /** Returns the offset of an index's entry, or the page's length if the index has none. */
-function findEntryOffset(page: Uint8Array, entryBytes: number, rollIndex: number): number {
+function findVoterCiphertextsOffset(page: Uint8Array, entryBytes: number, rollIndex: number): number {
   let offset = 0
   while (offset < page.length && page[offset] !== rollIndex % PAGE_SLOTS) offset += entryBytes
   return offset
 }
 
-export function ciphertextsAt({ entryBytes, pages }: CastNumbers, rollIndex: number): Uint8Array | undefined {
+export function findVoterCiphertexts(
+  { entryBytes, pages }: CastNumbers,
+  rollIndex: number,
+): Uint8Array | undefined {
   const page = pages[Math.floor(rollIndex / PAGE_SLOTS)] ?? NO_PAGE
-  const offset = findEntryOffset(page, entryBytes, rollIndex)
+  const offset = findVoterCiphertextsOffset(page, entryBytes, rollIndex)
   return offset < page.length ? page.slice(offset + 1, offset + entryBytes) : undefined
 }
 
 /** Sets the ciphertexts of these indexes. */
-export function withCiphertextsAt(
+export function withVoterCiphertexts(
   before: CastNumbers,
   cast: Iterable<readonly [number, Uint8Array]>,
 ): CastNumbers {
@@ -38,7 +41,7 @@ export function withCiphertextsAt(
     entryBytes = 1 + bytes.length
     const pageIndex = Math.floor(rollIndex / PAGE_SLOTS)
     const oldPage = pages[pageIndex] ?? NO_PAGE
-    const offset = findEntryOffset(oldPage, entryBytes, rollIndex)
+    const offset = findVoterCiphertextsOffset(oldPage, entryBytes, rollIndex)
 
     const page = new Uint8Array(Math.max(oldPage.length, offset + entryBytes))
     page.set(oldPage)

@@ -1,14 +1,14 @@
 /**
  * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
  */
-import { formatCourseKey } from '../record/status.ts'
+import { formatStatusAndTimesKey } from '../record/status.ts'
 import { elementAt, findChangedIndexes } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
 export interface ChangedElection {
   readonly uuid: string
-  /** Whether the election is new, or has another `formatCourseKey`. */
+  /** Whether the election is new, or has another `formatStatusAndTimesKey`. */
   readonly isCourseChanged: boolean
 }
 
@@ -22,15 +22,16 @@ export function findChangedElections(before: State, after: State): readonly Chan
     if (!isNew && elementAt(oldElections, index).record === record) return []
     return {
       uuid: record.draft.uuid,
-      isCourseChanged: isNew || isCourseChanged(elementAt(oldElections, index).record, record),
+      isCourseChanged: isNew || haveStatusOrTimesChanged(elementAt(oldElections, index).record, record),
     }
   })
 }
 
-function isCourseChanged(before: ElectionRecord, after: ElectionRecord): boolean {
+function haveStatusOrTimesChanged(before: ElectionRecord, after: ElectionRecord): boolean {
   // Ballots keep all the fields from which the text is made.
   const fields = ['phase', 'course', 'ending', 'roll'] as const
   return (
-    fields.some((name) => before[name] !== after[name]) && formatCourseKey(before) !== formatCourseKey(after)
+    fields.some((name) => before[name] !== after[name]) &&
+    formatStatusAndTimesKey(before) !== formatStatusAndTimesKey(after)
   )
 }

@@ -11,17 +11,17 @@
  */
 import { assert, copyWith } from '../../base/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { countMixedQuestions } from '../record/preconditions.ts'
+import { countMixnetQuestions } from '../record/preconditions.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
-import { elementAt, findChangedIndexes, iterateElements, withElement } from '../trees/vector.ts'
+import { elementAt, findChangedIndexes, iterateElements, withVectorElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
-import { briefOf } from './brief.ts'
-import { type ElectionEntry, type ElectionState, hasLists } from './election-state.ts'
-import { electionRecord, findEntry, type State } from './state.ts'
+import { summariseElection } from './brief.ts'
+import { type ElectionEntry, type ElectionState, hasElectionListsLoaded } from './election-state.ts'
+import { electionRecord, findElectionEntry, type State } from './state.ts'
 
 /** Whether no later block can read or change an election's lists. */
-export function isEvictable(state: State, entry: ElectionEntry): boolean {
-  const brief = briefOf(entry)
+export function canEvictElectionLists(state: State, entry: ElectionEntry): boolean {
+  const brief = summariseElection(entry)
   if (!brief.isExchange || !hasResult(brief)) return hasEnded(brief)
 
   const exchange = exchangeIn(entry.record.draft.questions)
@@ -30,35 +30,35 @@ export function isEvictable(state: State, entry: ElectionEntry): boolean {
 }
 
 /** Whether this election exists, and the state lacks its lists. */
-export function isEvicted(state: State, uuid: string): boolean {
-  const entry = findEntry(state, uuid)
-  return entry !== undefined && !hasLists(entry)
+export function areElectionListsEvicted(state: State, uuid: string): boolean {
+  const entry = findElectionEntry(state, uuid)
+  return entry !== undefined && !hasElectionListsLoaded(entry)
 }
 
 export function listEvictedUuids({ inside }: State): readonly string[] {
   return [...iterateElements(inside.elections)].flatMap((entry) =>
-    hasLists(entry) ? [] : briefOf(entry).uuid,
+    hasElectionListsLoaded(entry) ? [] : summariseElection(entry).uuid,
   )
 }
 
 /** Evicts the elections that have ended between two states. Returns the later state, and their lists. */
-export function evictEnded(
+export function evictEndedElectionLists(
   before: State,
   after: State,
 ): { readonly state: State; readonly evicted: readonly ElectionState[] } {
   let state = after
   const evicted: ElectionState[] = []
-  const exists = (uuid: string): boolean => findEntry(after, uuid) !== undefined
+  const exists = (uuid: string): boolean => findElectionEntry(after, uuid) !== undefined
   for (const index of findChangedIndexes(before.inside.elections, after.inside.elections)) {
     const { record } = elementAt(after.inside.elections, index)
     if (!hasEnded(record)) continue
 
     for (const uuid of [record.draft.uuid, ...exchangeUuidsWhile(record.draft.uuid, exists)]) {
-      const entry = findEntry(state, uuid)
+      const entry = findElectionEntry(state, uuid)
       assert(entry !== undefined, 'an ended election and its exchanges are in the state')
-      if (!hasLists(entry) || !isEvictable(state, entry)) continue
+      if (!hasElectionListsLoaded(entry) || !canEvictElectionLists(state, entry)) continue
       evicted.push(entry)
-      state = withEntry(state, {
+      state = withElectionEntryReplaced(state, {
         index: entry.index,
         record: entry.record,
         ceremony: entry.ceremony,
@@ -70,13 +70,13 @@ export function evictEnded(
 }
 
 /** Puts an election's lists into a state. The state's own record stays, because it may be newer. */
-export function withLists(state: State, lists: ElectionState): State {
+export function withElectionListsRestored(state: State, lists: ElectionState): State {
   const { record } = elementAt(state.inside.elections, lists.index)
-  return withEntry(state, copyWith(lists, { record }))
+  return withElectionEntryReplaced(state, copyWith(lists, { record }))
 }
 
-function withEntry(state: State, entry: ElectionEntry): State {
-  const elections = withElement(state.inside.elections, entry.index, entry)
+function withElectionEntryReplaced(state: State, entry: ElectionEntry): State {
+  const elections = withVectorElement(state.inside.elections, entry.index, entry)
   return copyWith(state, { inside: copyWith(state.inside, { elections }) })
 }
 
@@ -84,7 +84,7 @@ function withEntry(state: State, entry: ElectionEntry): State {
 const BYTES = { election: 32_768, voter: 64, ballot: 200, strike: 100, ticket: 1000, number: 128, mixed: 640 }
 
 /** Estimates the memory that an election's lists take. */
-export function estimateListBytes(record: ElectionRecord): number {
+export function estimateElectionListsMemory(record: ElectionRecord): number {
   const { draft, roll, ballots, paper, tickets, mixing, review, decryptions } = record
   const mixnetSteps = mixing === undefined || review ? 0 : 1 + mixing.shuffles.length + decryptions.length
   return (
@@ -92,6 +92,6 @@ export function estimateListBytes(record: ElectionRecord): number {
     BYTES.voter * (roll?.voters ?? 0) +
     BYTES.strike * (paper?.named ?? 0) +
     BYTES.ticket * (tickets?.named ?? 0) +
-    ballots * (BYTES.ballot + countMixedQuestions(draft) * (BYTES.number + BYTES.mixed * mixnetSteps))
+    ballots * (BYTES.ballot + countMixnetQuestions(draft) * (BYTES.number + BYTES.mixed * mixnetSteps))
   )
 }

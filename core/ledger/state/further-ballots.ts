@@ -17,12 +17,12 @@ export interface FurtherBallots {
 export const NO_FURTHER_BALLOTS: FurtherBallots = { total: 0, parts: [] }
 
 /** Counts the further ballots of the voter at this index, up to 255. */
-export function countFurtherBallots({ parts }: FurtherBallots, rollIndex: number): number {
+export function countRevotesOfVoter({ parts }: FurtherBallots, rollIndex: number): number {
   return parts[Math.floor(rollIndex / PART_SLOTS)]?.[rollIndex % PART_SLOTS] ?? 0
 }
 
 /** Adds one further ballot for each entry of `rollIndexes`. */
-export function withFurtherBallots(before: FurtherBallots, rollIndexes: readonly number[]): FurtherBallots {
+export function withRevotesCounted(before: FurtherBallots, rollIndexes: readonly number[]): FurtherBallots {
   if (rollIndexes.length === 0) return before
 
   const parts = [...before.parts]

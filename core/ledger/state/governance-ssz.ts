@@ -75,6 +75,6 @@ export const governanceRoot: (governance: Governance) => Uint8Array = memoize((g
 })
 
 /** Returns the protocol version at a height, according to these decisions. */
-export function versionAt({ version, upgrade }: Governance, height: number): number {
+export function decidedProtocolVersionAt({ version, upgrade }: Governance, height: number): number {
   return upgrade !== undefined && height >= upgrade.from ? upgrade.version : version
 }

@@ -59,7 +59,7 @@ export const headCodec: ssz.SszCodec<StoredHead> = ssz.codecOf(
  * Builds a key from the letter for its kind, followed by `parts`. A part is either a number, written as four
  * big-endian bytes, or a registrar's key.
  */
-function encodeKey(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
+function encodeDbKey(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
   const bytes = [kind.charCodeAt(0)]
   for (const part of parts)
     if (typeof part === 'number') bytes.push(part >>> 24, part >>> 16, part >>> 8, part)
@@ -67,28 +67,31 @@ function encodeKey(kind: string, ...parts: readonly (number | Uint8Array)[]): Ui
   return new Uint8Array(bytes)
 }
 
-export const headKey = (): Uint8Array => encodeKey('h')
-export const governanceKey = (): Uint8Array => encodeKey('g')
+export const encodeHeadDbKey = (): Uint8Array => encodeDbKey('h')
+export const encodeGovernanceDbKey = (): Uint8Array => encodeDbKey('g')
 /**
  * Returns the key of the amendments. It sorts first, so that they can be read without the rest of the state.
  */
-export const amendmentsKey = (): Uint8Array => encodeKey('a')
-export const recordKey = (election: number): Uint8Array => encodeKey('r', election)
-export const turnoutKey = (election: number): Uint8Array => encodeKey('u', election)
-export const companionKey = (election: number): Uint8Array => encodeKey('o', election)
-export const ceremonyKey = (election: number): Uint8Array => encodeKey('k', election)
-export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
-  encodeKey('c', election, registrar, chunk)
-export const boardKey = (election: number, position: number): Uint8Array => encodeKey('b', election, position)
-export const strikeKey = (election: number, rollIndex: number): Uint8Array =>
-  encodeKey('s', election, rollIndex)
-export const numbersKey = (election: number, rollIndex: number): Uint8Array =>
-  encodeKey('n', election, rollIndex)
-export const partKey = (election: number, owner: number, part: number): Uint8Array =>
-  encodeKey('p', election, owner, part)
-export const mixedKey = (election: number, number: number): Uint8Array => encodeKey('m', election, number)
-export const ticketKey = (election: number, number: number): Uint8Array => encodeKey('t', election, number)
-export const convictionKey = (number: number): Uint8Array => encodeKey('v', number)
+export const encodeAmendmentsDbKey = (): Uint8Array => encodeDbKey('a')
+export const encodeElectionRecordDbKey = (election: number): Uint8Array => encodeDbKey('r', election)
+export const encodeTurnoutDbKey = (election: number): Uint8Array => encodeDbKey('u', election)
+export const encodeCompanionDbKey = (election: number): Uint8Array => encodeDbKey('o', election)
+export const encodeCeremonyDbKey = (election: number): Uint8Array => encodeDbKey('k', election)
+export const encodeRollChunkDbKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
+  encodeDbKey('c', election, registrar, chunk)
+export const encodeBoardDbKey = (election: number, position: number): Uint8Array =>
+  encodeDbKey('b', election, position)
+export const encodeStrikeDbKey = (election: number, rollIndex: number): Uint8Array =>
+  encodeDbKey('s', election, rollIndex)
+export const encodeVoterCiphertextsDbKey = (election: number, rollIndex: number): Uint8Array =>
+  encodeDbKey('n', election, rollIndex)
+export const encodeMixingPartDbKey = (election: number, owner: number, part: number): Uint8Array =>
+  encodeDbKey('p', election, owner, part)
+export const encodeMixnetOutputDbKey = (election: number, number: number): Uint8Array =>
+  encodeDbKey('m', election, number)
+export const encodeTicketDbKey = (election: number, number: number): Uint8Array =>
+  encodeDbKey('t', election, number)
+export const encodeConvictionDbKey = (number: number): Uint8Array => encodeDbKey('v', number)
 
 /** The keys from `from` up to, but not including, `to`. Without `to`, the range has no end. */
 export interface KeyRange {
@@ -99,26 +102,26 @@ export interface KeyRange {
 /** The kinds of key that hold an election's lists, ascending. */
 const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
-export const headRange = (): KeyRange => ({ from: headKey(), to: encodeKey('i') })
-export const turnoutRange = (): KeyRange => ({ from: encodeKey('u'), to: encodeKey('v') })
+export const buildHeadDbKeyRange = (): KeyRange => ({ from: encodeHeadDbKey(), to: encodeDbKey('i') })
+export const buildTurnoutDbKeyRange = (): KeyRange => ({ from: encodeDbKey('u'), to: encodeDbKey('v') })
 
 /** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
-export function listRanges(
+export function buildElectionListDbKeyRanges(
   first: number,
   end: number = first + 1,
 ): readonly (KeyRange & { readonly to: Uint8Array })[] {
-  return LIST_KINDS.map((kind) => ({ from: encodeKey(kind, first), to: encodeKey(kind, end) }))
+  return LIST_KINDS.map((kind) => ({ from: encodeDbKey(kind, first), to: encodeDbKey(kind, end) }))
 }
 
-/** Returns the index of the election to which a key in {@link listRanges} belongs. */
-export function electionIndexOfKey(key: Uint8Array): number {
+/** Returns the index of the election to which a key in {@link buildElectionListDbKeyRanges} belongs. */
+export function electionIndexOfDbKey(key: Uint8Array): number {
   return key.subarray(1, 5).reduce((index, byte) => 256 * index + byte, 0)
 }
 
-/** Returns the ranges of all keys that are not in the {@link listRanges} of this many elections. */
-export function rangesBesideLists(elections: number): readonly KeyRange[] {
-  const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => encodeKey(kind, elections))]
-  const ends = LIST_KINDS.map((kind) => encodeKey(kind, 0))
+/** Returns the ranges of all keys that are not in the {@link buildElectionListDbKeyRanges} of this many elections. */
+export function buildNonListDbKeyRanges(elections: number): readonly KeyRange[] {
+  const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => encodeDbKey(kind, elections))]
+  const ends = LIST_KINDS.map((kind) => encodeDbKey(kind, 0))
   return starts.map((from, i) => ({ from, to: ends[i] }))
 }
 

@@ -8,22 +8,38 @@ import { encodePoint } from '../../crypto/index.ts'
 import type { Counts } from '../../election/index.ts'
 import { electionKey, emptyTally, nextEvent } from '../../election/index.ts'
 import { applies } from '../protocol-version.ts'
-import { type Cause, causeOf, formatCauseInEnglish, truncateCause, truncateReason } from '../reasons.ts'
+import {
+  type Cause,
+  createFailureCause,
+  formatCauseInEnglish,
+  truncateCause,
+  truncateReason,
+} from '../reasons.ts'
 import { createElectionWithKey } from '../record/belenios-election.ts'
-import { closingOf, countMsOf } from '../record/course.ts'
+import { closingOf, maxCountDurationMsOf } from '../record/course.ts'
 import {
   awaitsTickets,
-  countMixedQuestions,
+  countMixnetQuestions,
   findFatalBallotShortage,
   lacksReturnKey,
 } from '../record/preconditions.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { buildBeleniosTrustees, findTrusteeKeyConflict } from '../record/trustees.ts'
-import { listRoot } from '../trees/list-tree.ts'
+import { computeMerkleListRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
-import { computeSetupHead, type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
+import {
+  computeBoardHeadAfterSetup,
+  type ElectionEntry,
+  type ElectionState,
+  withElectionRecordFields,
+} from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
-import { withCourse, withEnding, withReconciliation, withRequestsSpent } from './update.ts'
+import {
+  withElectionCourseFields,
+  withElectionEndingFields,
+  withOutdatedRequestsDropped,
+  withReconciliation,
+} from './update.ts'
 
 export type LifecycleMove =
   | 'freeze'
@@ -76,7 +92,7 @@ const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
 }
 
 /** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
-function makeMove<E extends ElectionEntry>(
+function applyLifecycleMove<E extends ElectionEntry>(
   election: E,
   move: LifecycleMove,
   update: (election: E) => E = (same) => same,
@@ -84,14 +100,19 @@ function makeMove<E extends ElectionEntry>(
   const { from, to } = LIFECYCLE[move]
   assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
 
-  const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
+  const updated = update(
+    election.record.course?.heldUntil === undefined ? election : withoutCountWait(election),
+  )
   const record = copyWith(updated.record, { phase: PHASES[to] })
   assert(statusOf(record) === to, 'a move leads to its status')
   return copyWith(updated, { record } as Partial<E>)
 }
 
-function withoutWait<E extends ElectionEntry>(election: E): E {
-  return withEnding(withCourse(election, { heldUntil: undefined }), { awaits: undefined, calmAt: undefined })
+function withoutCountWait<E extends ElectionEntry>(election: E): E {
+  return withElectionEndingFields(withElectionCourseFields(election, { heldUntil: undefined }), {
+    awaits: undefined,
+    calmAt: undefined,
+  })
 }
 
 /** A move that the clock makes in the first block whose time is at least `at`. */
@@ -101,7 +122,7 @@ interface Transition {
 }
 
 /** Says what time does next to an election; undefined if only transactions can move it. */
-function findNextTransition(record: ElectionRecord, hasKey: boolean): Transition | undefined {
+function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Transition | undefined {
   const { phase, draft, course } = record
   const opensByHand = course?.awaitsOpening === true
   switch (phase) {
@@ -114,7 +135,7 @@ function findNextTransition(record: ElectionRecord, hasKey: boolean): Transition
       // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
       if (record.ending?.awaits === 'others') return undefined
       if (record.ending?.awaits === 'release' && record.reconciliation?.hasNoDeadline) return undefined
-      return { at: course?.heldUntil ?? closingOf(record), move: firstMoveOfCount(record) }
+      return { at: course?.heldUntil ?? closingOf(record), move: chooseFirstMoveOfCount(record) }
     case 'sorting':
     case 'decrypting':
       return record.ending?.count && { at: record.ending.count.failsAt, move: 'fail' }
@@ -124,7 +145,7 @@ function findNextTransition(record: ElectionRecord, hasKey: boolean): Transition
 }
 
 /** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
-export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
+export function chooseFirstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
   const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
   return needsSorting && findFatalBallotShortage(record) === undefined ? 'sort' : 'count'
 }
@@ -132,26 +153,26 @@ export function firstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
 type ClockedElection = Pick<ElectionState, 'record' | 'ceremony'>
 
 /** Returns the move that is due at `time`. None is due while a count waits: see closed.ts and hold.ts. */
-export function findDueMove(
+export function findDueLifecycleMove(
   { record, ceremony }: ClockedElection,
   time: number,
 ): Transition['move'] | undefined {
   if (record.course?.heldUntil !== undefined) return undefined
-  const transition = findNextTransition(record, ceremony.step === 'done')
+  const transition = findNextTimedLifecycleMove(record, ceremony.step === 'done')
   return transition !== undefined && time >= transition.at ? transition.move : undefined
 }
 
 /** Returns an election's phase after the moves that are due at `time`, even if no block has made them yet. */
-export function phaseAt(election: ClockedElection, time: number): Phase {
+export function predictElectionPhaseAt(election: ClockedElection, time: number): Phase {
   const { record, ceremony } = election
-  const move = findDueMove(election, time)
+  const move = findDueLifecycleMove(election, time)
   if (move === undefined) return record.phase
-  return phaseAt({ record: { ...record, phase: PHASES[LIFECYCLE[move].to] }, ceremony }, time)
+  return predictElectionPhaseAt({ record: { ...record, phase: PHASES[LIFECYCLE[move].to] }, ceremony }, time)
 }
 
 /** Returns the time of the clock's next move or hold, assuming that the key ceremony ends in time. */
 export function nextTurnOf(record: ElectionRecord): number {
-  return findNextTransition(record, true)?.at ?? Number.POSITIVE_INFINITY
+  return findNextTimedLifecycleMove(record, true)?.at ?? Number.POSITIVE_INFINITY
 }
 
 /**
@@ -170,23 +191,26 @@ export function freezeIfReady(election: ElectionState): ElectionState {
   const publicKey = electionKey(buildBeleniosTrustees(record.draft, ceremony))
   const beleniosElection = createElectionWithKey(record.draft, publicKey)
   const fields = { electionKey: encodePoint(publicKey), electionHash: beleniosElection.hash }
-  return makeMove(withRecord({ ...election, election: beleniosElection }, fields), 'freeze')
+  return applyLifecycleMove(
+    withElectionRecordFields({ ...election, election: beleniosElection }, fields),
+    'freeze',
+  )
 }
 
 /** Opens the election, and starts its board with the Setup event. Its definition is now fixed (T12). */
 export function beginVoting(election: ElectionState): ElectionState {
   const tally = emptyTally(election.record.draft.questions)
-  const mixing = newMixing(election)
-  const board = computeSetupHead(election)
+  const mixing = createInitialMixingState(election)
+  const board = computeBoardHeadAfterSetup(election)
   const fields = mixing === undefined ? { board } : { board, mixing }
-  return makeMove(withRecord({ ...election, tally }, fields), 'open')
+  return applyLifecycleMove(withElectionRecordFields({ ...election, tally }, fields), 'open')
 }
 
 /** Returns the initial `mixing` field of an election's record, or undefined if no question needs a mixnet. */
-function newMixing(election: ElectionState): Mixing | undefined {
-  if (countMixedQuestions(election.record.draft) === 0) return undefined
+function createInitialMixingState(election: ElectionState): Mixing | undefined {
+  if (countMixnetQuestions(election.record.draft) === 0) return undefined
   return {
-    numbersRoot: listRoot(election.numbersHashes),
+    numbersRoot: computeMerkleListRoot(election.numbersHashes),
     turn: 0,
     deadline: 0,
     shuffles: [],
@@ -196,44 +220,47 @@ function newMixing(election: ElectionState): Mixing | undefined {
 }
 
 /** Ends the voting, and lets the count wait until `heldUntil` at the latest. May also move that time. */
-export function holdCount(election: ElectionState, heldUntil: number): ElectionState {
+export function closeVotingAndHoldCount(election: ElectionState, heldUntil: number): ElectionState {
   const { course, ending } = election.record
   if (course?.heldUntil === heldUntil) return election
 
-  const setHeldUntil = (entry: ElectionState): ElectionState => withCourse(entry, { heldUntil })
+  const setHeldUntil = (entry: ElectionState): ElectionState => withElectionCourseFields(entry, { heldUntil })
   return course?.heldUntil === undefined
-    ? makeMove(election, ending ? 'close' : 'hold', setHeldUntil)
+    ? applyLifecycleMove(election, ending ? 'close' : 'hold', setHeldUntil)
     : setHeldUntil(election)
 }
 
 /** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
 export function endCountWait(election: ElectionState): ElectionState {
-  return election.record.course?.heldUntil === undefined ? election : makeMove(election, 'resume')
+  return election.record.course?.heldUntil === undefined ? election : applyLifecycleMove(election, 'resume')
 }
 
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
-export function beginSorting(election: ElectionState, time: number): ElectionState {
-  return makeMove(withRecord(withCountBegun(election, time), { board: computeSetupHead(election) }), 'sort')
+export function beginRebuildingBoard(election: ElectionState, time: number): ElectionState {
+  return applyLifecycleMove(
+    withElectionRecordFields(withCountBegun(election, time), { board: computeBoardHeadAfterSetup(election) }),
+    'sort',
+  )
 }
 
 /** Hands the election to its trustees. From now on, the ballots that count are fixed. */
 export function beginDecrypting(election: ElectionState, time: number): ElectionState {
-  return makeMove(withCountBegun(election, time), 'count')
+  return applyLifecycleMove(withCountBegun(election, time), 'count')
 }
 
 function withCountBegun(election: ElectionState, time: number): ElectionState {
   const { record } = election
-  const count = record.ending?.count ?? { begunAt: time, failsAt: time + countMsOf(record) }
-  return withEnding({ ...election, recent: NO_RECENT_BALLOTS }, { count })
+  const count = record.ending?.count ?? { begunAt: time, failsAt: time + maxCountDurationMsOf(record) }
+  return withElectionEndingFields({ ...election, recent: NO_RECENT_BALLOTS }, { count })
 }
 
 /** Gives the election its result. `file` is the hash of the result's JSON. */
 export function recordResult(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
-  const next = makeMove(withRecord(election, { result, board }), 'tally')
+  const next = applyLifecycleMove(withElectionRecordFields(election, { result, board }), 'tally')
   // A signature for a cancellation must not help to void a result that its signer has not seen.
   return applies('reconciliation', next.record)
-    ? withRequestsSpent(next, ({ kind }) => kind === 'cancel')
+    ? withOutdatedRequestsDropped(next, ({ kind }) => kind === 'cancel')
     : next
 }
 
@@ -244,28 +271,30 @@ export function declareResult<E extends ElectionEntry>(
   isAccepted?: true,
 ): E {
   const noted = isAccepted ? withReconciliation(election, () => ({ isAccepted })) : election
-  return makeMove(noted, 'declare', (entry) => withEnding(entry, { declaration }))
+  return applyLifecycleMove(noted, 'declare', (entry) => withElectionEndingFields(entry, { declaration }))
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
 export function cancelElection<E extends ElectionEntry>(election: E, reason: string, time: number): E {
   const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
-  return makeMove(withCause(election, causeOf('cancelled', { reason })), move, (entry) =>
-    withCourse(entry, { reopenUntil: undefined, cancelledAt: time }),
+  return applyLifecycleMove(
+    withElectionEndCause(election, createFailureCause('cancelled', { reason })),
+    move,
+    (entry) => withElectionCourseFields(entry, { reopenUntil: undefined, cancelledAt: time }),
   )
 }
 
 /** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
 export function failElection<E extends ElectionEntry>(election: E, cause: Cause): E {
   const { phase, ending } = election.record
-  const ended = withCause(election, cause)
+  const ended = withElectionEndCause(election, cause)
   const hasOpened = phase === 'open' || phase === 'sorting' || phase === 'decrypting'
-  if (ending === undefined || !hasOpened) return makeMove(ended, 'abandon')
-  return makeMove(ended, 'fail', (entry) => withEnding(entry, { failedIn: phase }))
+  if (ending === undefined || !hasOpened) return applyLifecycleMove(ended, 'abandon')
+  return applyLifecycleMove(ended, 'fail', (entry) => withElectionEndingFields(entry, { failedIn: phase }))
 }
 
-function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {
+function withElectionEndCause<E extends ElectionEntry>(election: E, cause: Cause): E {
   return election.record.ending === undefined
-    ? withRecord(election, { reason: truncateReason(formatCauseInEnglish(cause)) })
-    : withEnding(election, { cause: truncateCause(cause) })
+    ? withElectionRecordFields(election, { reason: truncateReason(formatCauseInEnglish(cause)) })
+    : withElectionEndingFields(election, { cause: truncateCause(cause) })
 }

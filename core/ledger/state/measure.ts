@@ -94,14 +94,17 @@ const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
 )
 
 type Body<K extends Measure['kind']> = Omit<Extract<Measure, { readonly kind: K }>, 'kind' | 'isLatest'>
-const createBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
+const createMeasureBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_MEASURE_BYTES - 1)
 
 const BODIES: { readonly [K in Measure['kind']]: ssz.SszCodec<Body<K>> } = {
-  upgrade: createBodyCodec({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
-  offices: createBodyCodec({ changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES), from: ssz.SAFE_UINT64 }),
-  parameters: createBodyCodec({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
-  addresses: createBodyCodec({ validator: ssz.BYTES32, addresses: ADDRESSES, from: ssz.SAFE_UINT64 }),
+  upgrade: createMeasureBodyCodec({ version: ssz.UINT16, from: ssz.SAFE_UINT64 }),
+  offices: createMeasureBodyCodec({
+    changes: ssz.listOf(CHANGE, limits.MAX_OFFICE_CHANGES),
+    from: ssz.SAFE_UINT64,
+  }),
+  parameters: createMeasureBodyCodec({ values: PARAMETERS, from: ssz.SAFE_UINT64 }),
+  addresses: createMeasureBodyCodec({ validator: ssz.BYTES32, addresses: ADDRESSES, from: ssz.SAFE_UINT64 }),
 }
 /** The order determines a measure's first byte, so add new kinds at the end and never remove one. */
 const KINDS: readonly Measure['kind'][] = ['upgrade', 'offices', 'parameters', 'addresses', 'offices']
@@ -110,12 +113,14 @@ const FIRST_KIND = 1
 const LATEST_OFFICES = 5
 
 /** Whether a measure may take effect before its height. */
-export function isMovable(measure: Measure): boolean {
+export function canMeasureTakeEffectEarly(measure: Measure): boolean {
   return measure.kind === 'offices' && measure.isLatest === true
 }
 
 export function encodeMeasure(measure: Measure): Uint8Array {
-  const kindByte = isMovable(measure) ? LATEST_OFFICES : KINDS.indexOf(measure.kind) + FIRST_KIND
+  const kindByte = canMeasureTakeEffectEarly(measure)
+    ? LATEST_OFFICES
+    : KINDS.indexOf(measure.kind) + FIRST_KIND
   return concat(Uint8Array.of(kindByte), BODIES[measure.kind].encode(measure as never))
 }
 

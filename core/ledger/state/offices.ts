@@ -5,7 +5,7 @@ import { registrarsOf } from '../record/registrars.ts'
 import type { ElectionOffice, ElectionRecord, Genesis, Party } from '../types.ts'
 import { type Amended, genesisAt, holdersOf } from './amendments.ts'
 import type { OfficeChange } from './measure.ts'
-import { isRegistered, nextBlock, type State } from './state.ts'
+import { isKeyAmongParties, nextBlockVersionContextOf, type State } from './state.ts'
 
 /**
  * Whether a key has lost its office by `height`. Trustees from outside the network hold no office, so only a
@@ -17,24 +17,30 @@ export function hasLeftOffice(
   key: Uint8Array,
   height: number,
 ): boolean {
-  if (isRegistered(holdersOf(genesisAt(network, height), office), key)) return false
-  return office !== 'trustee' || listTrusteeChanges(network, height).some((change) => isLeaving(change, key))
+  if (isKeyAmongParties(holdersOf(genesisAt(network, height), office), key)) return false
+  return (
+    office !== 'trustee' ||
+    listTrusteeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key))
+  )
 }
 
 /** Whether the next block refuses the signatures of this key. */
-export function isRemoved(state: State, office: ElectionOffice, key: Uint8Array): boolean {
-  return applies('successors', nextBlock(state)) && hasLeftOffice(state, office, key, state.head.height + 1)
+export function isKeyRemovedFromOffice(state: State, office: ElectionOffice, key: Uint8Array): boolean {
+  return (
+    applies('successors', nextBlockVersionContextOf(state)) &&
+    hasLeftOffice(state, office, key, state.head.height + 1)
+  )
 }
 
 /** Returns the registrars' seats whose keys are removed. */
-export function findVacantSeats(state: State, record: ElectionRecord): readonly number[] {
-  return applies('successors', nextBlock(state))
-    ? findVacantSeatsAt(state, record, state.head.height + 1)
+export function findVacantRegistrarSeats(state: State, record: ElectionRecord): readonly number[] {
+  return applies('successors', nextBlockVersionContextOf(state))
+    ? findVacantRegistrarSeatsAt(state, record, state.head.height + 1)
     : []
 }
 
 /** Returns the registrars' seats whose keys have lost their office by `height`. */
-export function findVacantSeatsAt(
+export function findVacantRegistrarSeatsAt(
   network: Amended,
   record: ElectionRecord,
   height: number,
@@ -45,7 +51,7 @@ export function findVacantSeatsAt(
 }
 
 /** Returns the offices as they are once all decisions of the validators are in force. */
-export function decidedOffices(network: Amended): Genesis {
+export function computeGenesisAfterAllDecisions(network: Amended): Genesis {
   return genesisAt(network, Number.POSITIVE_INFINITY)
 }
 
@@ -55,8 +61,8 @@ export function decidedOffices(network: Amended): Genesis {
 export function findReplacementTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
   for (const change of listTrusteeChanges(network, Number.POSITIVE_INFINITY))
-    if (key !== undefined && isLeaving(change, key)) key = change.joining?.publicKey
-  return decidedOffices(network).trustees.find(
+    if (key !== undefined && isKeyLeavingInOfficeChange(change, key)) key = change.joining?.publicKey
+  return computeGenesisAfterAllDecisions(network).trustees.find(
     ({ publicKey }) => key !== undefined && equalBytes(publicKey, key),
   )
 }
@@ -69,6 +75,6 @@ function listTrusteeChanges({ inside }: Amended, height: number): readonly Offic
     .filter(({ office }) => office === 'trustee')
 }
 
-function isLeaving({ leaving }: OfficeChange, key: Uint8Array): boolean {
+function isKeyLeavingInOfficeChange({ leaving }: OfficeChange, key: Uint8Array): boolean {
   return leaving !== undefined && equalBytes(leaving, key)
 }

@@ -29,16 +29,21 @@ import {
 import { CHUNK_ENTRIES, MAX_ROLL_CHUNKS, MAX_TOTAL_WEIGHT, ROLL_CHUNKS_DEPTH } from '../limits.ts'
 import type { Checked, Rejection, TransactionOf } from '../transactions/transaction.ts'
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
-import { type ListTree, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
+import {
+  computeMerkleListRoot,
+  createZeroMerkleList,
+  type ListTree,
+  withListValue,
+} from '../trees/list-tree.ts'
 import type { RollProgress } from '../types.ts'
 import {
   buildRoll,
+  buildRollChunkMerkleTree,
   ENTRY_BYTES,
-  formatCredentials,
+  formatChunkCredentialsJson,
   type HashedChunk,
-  hashChunk,
   type StoredRoll,
-  unpackEntry,
+  unpackRollEntry,
 } from './roll.ts'
 
 export interface PendingRoll {
@@ -72,7 +77,7 @@ export function newPendingRoll({
   isWeighted,
   count,
 }: Pick<Chunk, 'registrar' | 'rollHash' | 'isWeighted' | 'count'>): PendingRoll {
-  const hashes = zeroList(ROLL_CHUNKS_DEPTH, count)
+  const hashes = createZeroMerkleList(ROLL_CHUNKS_DEPTH, count)
   const prefix = { next: 0, hash: runningSha256().with('[') }
   return { registrar, hash: rollHash, isWeighted, count, chunks: new Map(), hashes, prefix, signers: [] }
 }
@@ -81,7 +86,7 @@ export function newPendingRoll({
  * Checks that a single chunk is well-formed. `verifyTransaction` later checks that its credentials are curve
  * points.
  */
-export function checkChunk(chunk: Unsigned<Chunk>): Checked {
+export function checkRollChunkForm(chunk: Unsigned<Chunk>): Checked {
   const { index, count, entries, isWeighted } = chunk
   if (count < 1 || count > MAX_ROLL_CHUNKS)
     return refuse('roll-invalid', `${count} chunks, allowed are 1 to ${MAX_ROLL_CHUNKS}`)
@@ -101,7 +106,7 @@ export function checkChunk(chunk: Unsigned<Chunk>): Checked {
   return ok(undefined)
 }
 
-export function checkNextChunk(pending: PendingRoll, chunk: Chunk): Checked {
+export function checkChunkFitsPendingRoll(pending: PendingRoll, chunk: Chunk): Checked {
   if (chunk.count !== pending.count || chunk.isWeighted !== pending.isWeighted)
     return refuse('roll-invalid', 'number of chunks or weighting differs from the other chunks')
   if (pending.chunks.has(chunk.index))
@@ -113,42 +118,46 @@ export function checkNextChunk(pending: PendingRoll, chunk: Chunk): Checked {
   const nextChunk = pending.chunks.get(chunk.index + 1)
   if (previousChunk && compareCredentials(lastCredentialOf(previousChunk), first.credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend from the one before`)
-  if (nextChunk && compareCredentials(last.credential, unpackEntry(nextChunk.bytes, 0).credential) >= 0)
+  if (nextChunk && compareCredentials(last.credential, unpackRollEntry(nextChunk.bytes, 0).credential) >= 0)
     return refuse('roll-invalid', `chunk ${chunk.index} does not ascend to the one after`)
   return ok(undefined)
 }
 
 function lastCredentialOf({ bytes }: HashedChunk): Uint8Array {
-  return unpackEntry(bytes, bytes.length / ENTRY_BYTES - 1).credential
+  return unpackRollEntry(bytes, bytes.length / ENTRY_BYTES - 1).credential
 }
 
 /**
  * Adds a chunk that has passed its checks. If the chunk completes the roll, also verifies the roll against
  * the hash that the chunks carry.
  */
-export function withChunk(
+export function addChunkToPendingRoll(
   pending: PendingRoll,
   index: number,
   bytes: Uint8Array,
 ): Result<PendingRoll, Rejection> {
-  const chunks = new Map(pending.chunks).set(index, hashChunk(bytes))
-  const hashes = withValue(pending.hashes, index, sha256(bytes))
-  const prefix = extendPrefix(pending.prefix, chunks, pending.isWeighted)
+  const chunks = new Map(pending.chunks).set(index, buildRollChunkMerkleTree(bytes))
+  const hashes = withListValue(pending.hashes, index, sha256(bytes))
+  const prefix = extendRunningRollHash(pending.prefix, chunks, pending.isWeighted)
   const next = { ...pending, chunks, hashes, prefix }
-  return chunks.size < pending.count ? ok(next) : completeRoll(next)
+  return chunks.size < pending.count ? ok(next) : assembleAndVerifyRoll(next)
 }
 
-function extendPrefix(prefix: ListPrefix, chunks: PendingRoll['chunks'], isWeighted: boolean): ListPrefix {
+function extendRunningRollHash(
+  prefix: ListPrefix,
+  chunks: PendingRoll['chunks'],
+  isWeighted: boolean,
+): ListPrefix {
   let { next, hash } = prefix
   for (let chunk = chunks.get(next); chunk !== undefined; chunk = chunks.get(next)) {
-    const lines = formatCredentials(chunk.bytes, isWeighted)
+    const lines = formatChunkCredentialsJson(chunk.bytes, isWeighted)
     hash = hash.with(next === 0 ? lines : `,${lines}`)
     next += 1
   }
   return { next, hash }
 }
 
-function completeRoll(pending: PendingRoll): Result<PendingRoll, Rejection> {
+function assembleAndVerifyRoll(pending: PendingRoll): Result<PendingRoll, Rejection> {
   const chunks = Array.from({ length: pending.count }, (_, index) => {
     const chunk = pending.chunks.get(index)
     assert(chunk !== undefined, 'a complete roll has all its chunks')
@@ -169,14 +178,14 @@ export function findCompleteRoll(rolls: readonly PendingRoll[], hash: Uint8Array
   return rolls.find((pending) => pending.roll !== undefined && equalBytes(pending.hash, hash))
 }
 
-export function progressOf(pending: PendingRoll): RollProgress {
+export function computePendingRollProgress(pending: PendingRoll): RollProgress {
   return {
     registrar: pending.registrar,
     hash: pending.hash,
     isWeighted: pending.isWeighted,
     chunks: pending.count,
     received: pending.chunks.size,
-    chunksRoot: listRoot(pending.hashes),
+    chunksRoot: computeMerkleListRoot(pending.hashes),
     signers: pending.signers,
   }
 }

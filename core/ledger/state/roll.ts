@@ -13,7 +13,13 @@ import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert, concat, toHex } from '../../base/index.ts'
 import { type AnyBallot, compareCredentials, isEncoded, type RollEntry } from '../../election/index.ts'
 import { CHUNK_DEPTH, CHUNK_ENTRIES, MAX_VOTERS, ROLL_DEPTH } from '../limits.ts'
-import { encodeLength, hashLevel, hashPair, isInList, ROOT_BYTES } from '../trees/merkle.ts'
+import {
+  encodeSszLengthChunk,
+  hashLevel,
+  hashPair,
+  isProvedInMerkleList,
+  ROOT_BYTES,
+} from '../trees/merkle.ts'
 
 /** Size of a packed ("flat") roll entry: the credential, then the weight in 8 bytes, little-endian. */
 export const ENTRY_BYTES = 40
@@ -26,7 +32,7 @@ const GROUP_DEPTH = 4
 const GROUP_ENTRIES: number = 2 ** GROUP_DEPTH
 const GROUPS: number = CHUNK_ENTRIES / GROUP_ENTRIES
 /**
- * Average number of entries in a section of the roll (`sectionOf`). The binary search for a credential covers
+ * Average number of entries in a section of the roll (`computeCredentialSearchSection`). The binary search for a credential covers
  * only one section, because a search of the whole roll would miss the processor's cache at each step.
  */
 const SECTION_ENTRIES = 4
@@ -54,13 +60,13 @@ export interface StoredRoll {
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
   /**
-   * A search index. It holds the index of the first entry in each section ({@link sectionOf}), and ends with
+   * A search index. It holds the index of the first entry in each section ({@link computeCredentialSearchSection}), and ends with
    * the number of voters. An empty section starts at the same index as the next section.
    */
   readonly sections: Uint32Array
 }
 
-export function packEntries(entries: readonly RollEntry[]): Uint8Array {
+export function packRollEntries(entries: readonly RollEntry[]): Uint8Array {
   const bytes = new Uint8Array(entries.length * ENTRY_BYTES)
   const view = new DataView(bytes.buffer)
   for (const [i, { credential, weight }] of entries.entries()) {
@@ -70,8 +76,8 @@ export function packEntries(entries: readonly RollEntry[]): Uint8Array {
   return bytes
 }
 
-/** Unpacks the result of {@link packEntries}. */
-export function unpackEntries(bytes: Uint8Array): readonly RollEntry[] {
+/** Unpacks the result of {@link packRollEntries}. */
+export function unpackRollEntries(bytes: Uint8Array): readonly RollEntry[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   const entries: RollEntry[] = []
   for (let at = 0; at < bytes.length; at += ENTRY_BYTES) {
@@ -81,30 +87,30 @@ export function unpackEntries(bytes: Uint8Array): readonly RollEntry[] {
   return entries
 }
 
-export function unpackEntry(bytes: Uint8Array, rollIndex: number): RollEntry {
+export function unpackRollEntry(bytes: Uint8Array, rollIndex: number): RollEntry {
   const at = rollIndex * ENTRY_BYTES
-  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackWeight(bytes, rollIndex) }
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackVoterWeight(bytes, rollIndex) }
 }
 
-export function unpackWeight(bytes: Uint8Array, rollIndex: number): bigint {
+export function unpackVoterWeight(bytes: Uint8Array, rollIndex: number): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset + rollIndex * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
   return view.getBigUint64(0, true)
 }
 
 /** Formats a chunk's entries as the JSON of Belenios' list of credentials, without the outer brackets. */
-export function formatCredentials(bytes: Uint8Array, isWeighted: boolean): string {
+export function formatChunkCredentialsJson(bytes: Uint8Array, isWeighted: boolean): string {
   const digits = toHex(bytes)
   const lines: string[] = []
   for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++) {
     const at = 2 * rollIndex * ENTRY_BYTES
     const credential = digits.slice(at, at + 2 * CREDENTIAL_BYTES)
-    lines.push(isWeighted ? `${credential},${unpackWeight(bytes, rollIndex)}` : credential)
+    lines.push(isWeighted ? `${credential},${unpackVoterWeight(bytes, rollIndex)}` : credential)
   }
   return `"${lines.join('","')}"`
 }
 
 /**
- * Number of entries in each chunk that `formatRoll` yields. A chunk takes only about a millisecond to format,
+ * Number of entries in each chunk that `iterateRollJsonChunks` yields. A chunk takes only about a millisecond to format,
  * and other work can run between chunks.
  */
 const TEXT_ENTRIES = 1024
@@ -113,18 +119,19 @@ const TEXT_ENTRIES = 1024
  * Yields the roll as the JSON of Belenios' list of credentials, in chunks, so that the whole text need not be
  * in memory.
  */
-export function* formatRoll({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
+export function* iterateRollJsonChunks({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
   let separator = '['
   for (const { bytes } of chunks)
     for (let at = 0; at < bytes.length; at += TEXT_ENTRIES * ENTRY_BYTES) {
-      yield separator + formatCredentials(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
+      yield separator +
+        formatChunkCredentialsJson(bytes.subarray(at, at + TEXT_ENTRIES * ENTRY_BYTES), isWeighted)
       separator = ','
     }
   yield ']'
 }
 
-/** Returns the length of the text that {@link formatRoll} yields. All its characters are ASCII. */
-export function measureRollText({ voters, chunks }: StoredRoll, isWeighted: boolean): number {
+/** Returns the length of the text that {@link iterateRollJsonChunks} yields. All its characters are ASCII. */
+export function measureRollJsonLength({ voters, chunks }: StoredRoll, isWeighted: boolean): number {
   const digits = 2 * CREDENTIAL_BYTES
   const separators = voters + 1
   let length = voters * (digits + 2) + separators
@@ -132,19 +139,19 @@ export function measureRollText({ voters, chunks }: StoredRoll, isWeighted: bool
 
   for (const { bytes } of chunks)
     for (let rollIndex = 0; rollIndex * ENTRY_BYTES < bytes.length; rollIndex++)
-      length += 1 + String(unpackWeight(bytes, rollIndex)).length
+      length += 1 + String(unpackVoterWeight(bytes, rollIndex)).length
   return length
 }
 
 export function rollEntryAt(roll: StoredRoll, rollIndex: number): RollEntry {
-  return unpackEntry(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
+  return unpackRollEntry(rollChunkOfVoter(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
-export function weightAt(roll: StoredRoll, rollIndex: number): bigint {
-  return unpackWeight(chunkOf(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
+export function voterWeightAt(roll: StoredRoll, rollIndex: number): bigint {
+  return unpackVoterWeight(rollChunkOfVoter(roll, rollIndex).bytes, rollIndex % CHUNK_ENTRIES)
 }
 
-function chunkOf(roll: StoredRoll, rollIndex: number): HashedChunk {
+function rollChunkOfVoter(roll: StoredRoll, rollIndex: number): HashedChunk {
   assert(rollIndex >= 0 && rollIndex < roll.voters, 'a place lies on its roll')
   return roll.chunks[Math.floor(rollIndex / CHUNK_ENTRIES)]!
 }
@@ -168,7 +175,7 @@ export function findBallotRollIndex(roll: StoredRoll, ballot: AnyBallot): number
  */
 function compareCredentialAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
   return compareCredentials(
-    chunkOf(roll, rollIndex).bytes,
+    rollChunkOfVoter(roll, rollIndex).bytes,
     credential,
     (rollIndex % CHUNK_ENTRIES) * ENTRY_BYTES,
   )
@@ -179,7 +186,7 @@ function compareCredentialAt(roll: StoredRoll, rollIndex: number, credential: Ui
  * voters if there is no such index.
  */
 export function findRollLowerBound(roll: StoredRoll, credential: Uint8Array): number {
-  const section = sectionOf(credential, 0, roll.sections.length - 1)
+  const section = computeCredentialSearchSection(credential, 0, roll.sections.length - 1)
   let low = roll.sections[section]!
   let high = roll.sections[section + 1]!
   while (low < high) {
@@ -194,16 +201,17 @@ export function findRollLowerBound(roll: StoredRoll, credential: Uint8Array): nu
  * Returns the index of the section that a credential falls into. Reads the credential's three most
  * significant bytes as a number, and divides the range of such numbers into `count` equal sections.
  */
-function sectionOf(bytes: Uint8Array, at: number, count: number): number {
+function computeCredentialSearchSection(bytes: Uint8Array, at: number, count: number): number {
   const last = at + CREDENTIAL_BYTES - 1
   return Math.floor((((bytes[last]! << 16) | (bytes[last - 1]! << 8) | bytes[last - 2]!) * count) / 0x1000000)
 }
 
-function buildSections(chunks: readonly HashedChunk[], voters: number): Uint32Array {
+function buildRollSearchIndex(chunks: readonly HashedChunk[], voters: number): Uint32Array {
   const count = Math.ceil(voters / SECTION_ENTRIES)
   const sections = new Uint32Array(count + 1)
   for (const { bytes } of chunks)
-    for (let at = 0; at < bytes.length; at += ENTRY_BYTES) sections[sectionOf(bytes, at, count) + 1]! += 1
+    for (let at = 0; at < bytes.length; at += ENTRY_BYTES)
+      sections[computeCredentialSearchSection(bytes, at, count) + 1]! += 1
   for (let section = 1; section <= count; section++) sections[section]! += sections[section - 1]!
   return sections
 }
@@ -214,10 +222,10 @@ function buildSections(chunks: readonly HashedChunk[], voters: number): Uint32Ar
  */
 const TREE: Uint8Array = /* @__PURE__ */ new Uint8Array(4 * CHUNK_ENTRIES * ROOT_BYTES)
 
-export function hashChunk(bytes: Uint8Array): HashedChunk {
+export function buildRollChunkMerkleTree(bytes: Uint8Array): HashedChunk {
   const levelOf = (count: number): Uint8Array => TREE.subarray(count * ROOT_BYTES, 2 * count * ROOT_BYTES)
   TREE.fill(0)
-  writeEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
+  writeRollEntryRoots(bytes, levelOf(2 * CHUNK_ENTRIES), levelOf(CHUNK_ENTRIES))
   for (let count = CHUNK_ENTRIES; count > 1; count /= 2) hashInto(levelOf(count), levelOf(count / 2))
   return { bytes, nodes: TREE.slice(0, 2 * GROUPS * ROOT_BYTES) }
 }
@@ -236,10 +244,10 @@ export function buildRoll(chunks: readonly HashedChunk[]): StoredRoll {
 
   const tops = [concat(...chunks.map(({ nodes }) => nodes.subarray(ROOT_BYTES, 2 * ROOT_BYTES)))]
   for (let depth = CHUNK_DEPTH; depth < ROLL_DEPTH; depth++) tops.push(hashLevel(tops.at(-1)!, depth))
-  const root = hashPair(tops.at(-1)!, encodeLength(voters))
+  const root = hashPair(tops.at(-1)!, encodeSszLengthChunk(voters))
 
   const totalWeight = chunks.reduce((sum, { bytes }) => sum + sumWeights(bytes), 0n)
-  return { voters, totalWeight, chunks, tops, root, sections: buildSections(chunks, voters) }
+  return { voters, totalWeight, chunks, tops, root, sections: buildRollSearchIndex(chunks, voters) }
 }
 
 function sumWeights(bytes: Uint8Array): bigint {
@@ -250,9 +258,9 @@ function sumWeights(bytes: Uint8Array): bigint {
 }
 
 /** Returns the root of each entry. Appends all-zero roots until there are `length` roots. */
-function hashEntries(bytes: Uint8Array, length: number): Uint8Array {
+function computeRollEntryRoots(bytes: Uint8Array, length: number): Uint8Array {
   const roots = new Uint8Array(length * ROOT_BYTES)
-  writeEntryRoots(bytes, new Uint8Array(2 * roots.length), roots)
+  writeRollEntryRoots(bytes, new Uint8Array(2 * roots.length), roots)
   return roots
 }
 
@@ -260,7 +268,7 @@ function hashEntries(bytes: Uint8Array, length: number): Uint8Array {
  * Writes the `hash_tree_root` of each entry to `roots`: the hash over the credential followed by the weight,
  * which is padded to 32 bytes. `leaves` is working space, and must hold zeros.
  */
-function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
+function writeRollEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
   const voters = bytes.length / ENTRY_BYTES
   for (let rollIndex = 0; rollIndex < voters; rollIndex++)
     leaves.set(
@@ -271,7 +279,7 @@ function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Arra
 }
 
 export function buildRollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8Array[] {
-  const { bytes, nodes } = chunkOf(roll, rollIndex)
+  const { bytes, nodes } = rollChunkOfVoter(roll, rollIndex)
   const branch: Uint8Array[] = []
   const pushSibling = (level: Uint8Array, index: number): void => {
     const at = (index ^ 1) * ROOT_BYTES
@@ -280,7 +288,7 @@ export function buildRollBranch(roll: StoredRoll, rollIndex: number): readonly U
 
   const indexInChunk = rollIndex % CHUNK_ENTRIES
   const group = Math.floor(indexInChunk / GROUP_ENTRIES)
-  let level = hashEntries(
+  let level = computeRollEntryRoots(
     bytes.subarray(group * GROUP_ENTRIES * ENTRY_BYTES, (group + 1) * GROUP_ENTRIES * ENTRY_BYTES),
     GROUP_ENTRIES,
   )
@@ -292,11 +300,11 @@ export function buildRollBranch(roll: StoredRoll, rollIndex: number): readonly U
   for (let node = GROUPS + group; node > 1; node >>= 1) pushSibling(nodes, node)
   for (const [depth, top] of roll.tops.entries())
     if (depth < roll.tops.length - 1) pushSibling(top, Math.floor(rollIndex / CHUNK_ENTRIES) >> depth)
-  return [...branch, encodeLength(roll.voters)]
+  return [...branch, encodeSszLengthChunk(roll.voters)]
 }
 
 /** Whether the roll with this root has the entry at that index. Safe to call with hostile input. */
-export function isOnRoll(
+export function isProvedOnRoll(
   root: Uint8Array,
   entry: RollEntry,
   rollIndex: number,
@@ -304,5 +312,11 @@ export function isOnRoll(
 ): boolean {
   if (entry.credential.length !== CREDENTIAL_BYTES || entry.weight < 0n || entry.weight >= 2n ** 64n)
     return false
-  return isInList(root, ROLL_DEPTH, rollIndex, hashEntries(packEntries([entry]), 1), branch)
+  return isProvedInMerkleList(
+    root,
+    ROLL_DEPTH,
+    rollIndex,
+    computeRollEntryRoots(packRollEntries([entry]), 1),
+    branch,
+  )
 }

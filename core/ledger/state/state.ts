@@ -12,7 +12,7 @@
  *
  * - The first three lists have the public keys of those who hold these roles at the next height.
  * - A single Merkle branch proves an election's record.
- * - `uuidsRoot` commits to the set of uuids, each hashed with SHA-256 (id-trie.ts). So a single path can
+ * - `computeElectionUuidsRoot` commits to the set of uuids, each hashed with SHA-256 (id-trie.ts). So a single path can
  *   prove that no election has a given uuid.
  * - In protocol version 1, the root of `governance` is all zeros as long as there are no decisions and no
  *   open motions.
@@ -34,17 +34,17 @@ import {
 import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
-import { hashRecord } from '../record/field-roots.ts'
+import { hashElectionRecordCached } from '../record/field-roots.ts'
 import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { hasEnded } from '../record/status.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withId } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import {
   buildListBranch,
+  computeMerkleListRoot,
+  createZeroMerkleList,
   type ListTree,
-  listRoot,
-  withValues,
-  withValuesFrom,
-  zeroList,
+  withListValues,
+  withListValuesFrom,
 } from '../trees/list-tree.ts'
 import { hashPair, isValidBranch } from '../trees/merkle.ts'
 import {
@@ -52,23 +52,23 @@ import {
   emptyVector,
   iterateElements,
   type PersistentVector,
-  withElement,
+  withVectorElement,
 } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Agenda, computeElectionAgenda, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
-import { briefOf, type ElectionBrief } from './brief.ts'
+import { type ElectionBrief, summariseElection } from './brief.ts'
 import {
-  asLoaded,
-  boardPosition,
   type ElectionEntry,
   type ElectionState,
   type FindElection,
-  findCountingBallot,
-  hasLists,
+  findBallotPositionOnBoard,
+  findIdOfBallotThatCounts,
+  hasElectionListsLoaded,
+  requireLoadedElection,
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
-import { type Governance, governanceRoot, newGovernance, versionAt } from './governance-ssz.ts'
+import { decidedProtocolVersionAt, type Governance, governanceRoot, newGovernance } from './governance-ssz.ts'
 import { findBallotRollIndex, findIndexOnRoll } from './roll.ts'
 
 /**
@@ -133,17 +133,17 @@ export const GOVERNANCE_NODE = 3
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
-const createKeysCodec = (limit: number): SszCodec<readonly Uint8Array[]> =>
+const createPublicKeyListCodec = (limit: number): SszCodec<readonly Uint8Array[]> =>
   codecOf(listOf(BYTES32, limit), 32 * limit)
-const validatorKeys = createKeysCodec(MAX_VALIDATORS)
-const partyKeys = createKeysCodec(MAX_PARTIES)
+const validatorKeys = createPublicKeyListCodec(MAX_VALIDATORS)
+const partyKeys = createPublicKeyListCodec(MAX_PARTIES)
 
 export function validatorsRoot(keys: readonly Uint8Array[]): Uint8Array {
   return validatorKeys.root(keys)
 }
 
 /** Returns the state before the first block, for a node that runs this release. */
-export function createFirstState(genesis: Genesis, networkId: Uint8Array, release: Release): State {
+export function createGenesisState(genesis: Genesis, networkId: Uint8Array, release: Release): State {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return {
     networkId,
@@ -153,7 +153,7 @@ export function createFirstState(genesis: Genesis, networkId: Uint8Array, releas
     inside: {
       elections: emptyVector(),
       places: EMPTY_TRIE,
-      records: zeroList(ELECTIONS_DEPTH),
+      records: createZeroMerkleList(ELECTIONS_DEPTH),
       live: [],
       agendas: emptyVector(),
       usedPlaces: new Map(),
@@ -173,7 +173,7 @@ const keyRootsOf = memoize(({ validators, administrators, registrars }: Genesis)
   }
 })
 
-export function withKeysAt(state: State, height: number): State {
+export function withOfficerKeyRootsAt(state: State, height: number): State {
   const { inside } = state
   const keyRoots = keyRootsOf(genesisAt(state, height))
   return keyRoots === inside.keyRoots ? state : { ...state, inside: { ...inside, keyRoots } }
@@ -181,7 +181,7 @@ export function withKeysAt(state: State, height: number): State {
 
 /** Computes the SSZ root of the state: the 32 bytes that a block's header certifies. */
 export function stateRoot(state: State): Uint8Array {
-  return hashPair(hashFirstFields(state), hashLastFields(state))
+  return hashPair(hashFirstFourStateFields(state), hashLastFourStateFields(state))
 }
 
 /**
@@ -191,13 +191,18 @@ export function stateRoot(state: State): Uint8Array {
  */
 export function buildRecordBranch(state: State, index: number): readonly Uint8Array[] {
   const { keyRoots, records } = state.inside
-  return [...buildListBranch(records, index), keyRoots.registrars, keyRoots.left, hashLastFields(state)]
+  return [
+    ...buildListBranch(records, index),
+    keyRoots.registrars,
+    keyRoots.left,
+    hashLastFourStateFields(state),
+  ]
 }
 
 /**
  * Whether a state root commits to a record with this root. Safe to call with a hostile `index` or `branch`.
  */
-export function isRecordIn(
+export function isRecordProvedInStateRoot(
   stateRoot: Uint8Array,
   root: Uint8Array,
   { index, branch }: { readonly index: number; readonly branch: readonly Uint8Array[] },
@@ -214,30 +219,37 @@ export function isRecordIn(
 }
 
 export function buildConvictionsBranch(state: State): readonly Uint8Array[] {
-  return [uuidsRoot(state), hashGovernanceNode(state), hashFirstFields(state)]
+  return [computeElectionUuidsRoot(state), hashGovernanceNode(state), hashFirstFourStateFields(state)]
 }
 
 export function buildUuidsBranch(state: State): readonly Uint8Array[] {
-  return [convictionsRoot(state.inside.convictions), hashGovernanceNode(state), hashFirstFields(state)]
+  return [
+    convictionsRoot(state.inside.convictions),
+    hashGovernanceNode(state),
+    hashFirstFourStateFields(state),
+  ]
 }
 
 export function buildGovernanceBranch(state: State): readonly Uint8Array[] {
-  return [hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)), hashFirstFields(state)]
+  return [
+    hashPair(convictionsRoot(state.inside.convictions), computeElectionUuidsRoot(state)),
+    hashFirstFourStateFields(state),
+  ]
 }
 
-function uuidsRoot(state: State): Uint8Array {
+function computeElectionUuidsRoot(state: State): Uint8Array {
   return trieRoot(state.inside.places)
 }
 
 /** Computes the node above the first four of the state's eight fields. */
-function hashFirstFields({ inside: { keyRoots, records } }: State): Uint8Array {
-  return hashPair(keyRoots.left, hashPair(keyRoots.registrars, listRoot(records)))
+function hashFirstFourStateFields({ inside: { keyRoots, records } }: State): Uint8Array {
+  return hashPair(keyRoots.left, hashPair(keyRoots.registrars, computeMerkleListRoot(records)))
 }
 
 /** Computes the node above the last four fields. */
-function hashLastFields(state: State): Uint8Array {
+function hashLastFourStateFields(state: State): Uint8Array {
   return hashPair(
-    hashPair(convictionsRoot(state.inside.convictions), uuidsRoot(state)),
+    hashPair(convictionsRoot(state.inside.convictions), computeElectionUuidsRoot(state)),
     hashGovernanceNode(state),
   )
 }
@@ -268,7 +280,7 @@ export function hashUuid(uuid: string): Uint8Array {
  */
 let lastFoundIndex = 0
 
-export function findEntry(state: State, uuid: string): ElectionEntry | undefined {
+export function findElectionEntry(state: State, uuid: string): ElectionEntry | undefined {
   const { elections, places } = state.inside
   const lastFound = lastFoundIndex < elections.length ? elementAt(elections, lastFoundIndex) : undefined
   if (lastFound?.record.draft.uuid === uuid) return lastFound
@@ -280,38 +292,42 @@ export function findEntry(state: State, uuid: string): ElectionEntry | undefined
 }
 
 /** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
-export function findElection(state: State, uuid: string): ElectionState | undefined {
-  const entry = findEntry(state, uuid)
-  return entry && asLoaded(entry)
+export function findElectionWithLists(state: State, uuid: string): ElectionState | undefined {
+  const entry = findElectionEntry(state, uuid)
+  return entry && requireLoadedElection(entry)
 }
 
 /** Returns a function that finds the elections of this state. */
 export function createElectionFinder(state: State): FindElection {
-  return (uuid) => findEntry(state, uuid)
+  return (uuid) => findElectionEntry(state, uuid)
 }
 
 /** Stores the new version of an election, or appends a new election. Its roots must be up to date. */
 export function withElection(
   state: State,
   election: ElectionEntry | ElectionState,
-  root: Uint8Array = hashRecord(election.record),
+  root: Uint8Array = hashElectionRecordCached(election.record),
 ): State {
-  const records = withValuesFrom(state.inside.records, election.index, [root])
-  return copyWith(state, { inside: copyWith(putElection(state.inside, election), { records }) })
+  const records = withListValuesFrom(state.inside.records, election.index, [root])
+  return copyWith(state, {
+    inside: copyWith(withElectionInStateInternals(state.inside, election), { records }),
+  })
 }
 
 /** Like {@link withElection}, for existing elections in ascending order. It copies their roots' tree once. */
 export function withElections(state: State, changed: readonly ElectionEntry[]): State {
-  const roots = changed.map(({ index, record }) => [index, hashRecord(record)] as const)
-  const records = withValues(state.inside.records, roots)
-  return copyWith(state, { inside: copyWith(changed.reduce(putElection, state.inside), { records }) })
+  const roots = changed.map(({ index, record }) => [index, hashElectionRecordCached(record)] as const)
+  const records = withListValues(state.inside.records, roots)
+  return copyWith(state, {
+    inside: copyWith(changed.reduce(withElectionInStateInternals, state.inside), { records }),
+  })
 }
 
 /** Stores an election, and updates all that is derived from it but its root. */
-function putElection(inside: StateInternals, election: ElectionEntry): StateInternals {
+function withElectionInStateInternals(inside: StateInternals, election: ElectionEntry): StateInternals {
   const { elections, places, live, agendas, usedPlaces } = inside
   const { index } = election
-  const newBrief = index === elections.length ? briefOf(election) : undefined
+  const newBrief = index === elections.length ? summariseElection(election) : undefined
   const isLive = !hasEnded(newBrief ?? election.record)
   const wasLive = newBrief === undefined && !hasEnded(elementAt(elections, index).record)
   // The record of an ended election may not be decoded yet (brief.ts).
@@ -323,22 +339,22 @@ function putElection(inside: StateInternals, election: ElectionEntry): StateInte
   if (wasLive && !isLive) nextLive = live.filter((other) => other !== index)
 
   return copyWith(inside, {
-    agendas: isSameAgenda ? agendas : withElement(agendas, index, agenda),
-    elections: withElement(elections, index, election),
-    places: newBrief ? withId(places, hashUuid(newBrief.uuid), index) : places,
+    agendas: isSameAgenda ? agendas : withVectorElement(agendas, index, agenda),
+    elections: withVectorElement(elections, index, election),
+    places: newBrief ? withIdInTrie(places, hashUuid(newBrief.uuid), index) : places,
     usedPlaces: newBrief ? withQuotaUsed(usedPlaces, newBrief) : usedPlaces,
     live: nextLive,
   })
 }
 
 /** Returns the agenda of all live elections. */
-export function agendaOf({ inside }: State): Agenda {
+export function sumLiveElectionAgendas({ inside }: State): Agenda {
   return sumAgendas(inside.agendas)
 }
 
 /** Returns the live elections that are not quiet (agenda.ts), in order. Reads no other elections. */
 export function listActiveElections(state: State): readonly ElectionEntry[] {
-  return agendaOf(state).active.map((index) => elementAt(state.inside.elections, index))
+  return sumLiveElectionAgendas(state).active.map((index) => elementAt(state.inside.elections, index))
 }
 
 export function withConviction(state: State, conviction: Conviction): State {
@@ -352,21 +368,21 @@ export function elections(state: State): readonly ElectionRecord[] {
 }
 
 export function listElectionBriefs({ inside }: State): readonly ElectionBrief[] {
-  return Array.from(iterateElements(inside.elections), briefOf)
+  return Array.from(iterateElements(inside.elections), summariseElection)
 }
 
 export function electionRecord(state: State, uuid: string): ElectionRecord | undefined {
-  return findEntry(state, uuid)?.record
+  return findElectionEntry(state, uuid)?.record
 }
 
 /** Returns the Belenios election with this uuid, or undefined before the phase `frozen`. */
 export function beleniosElection(state: State, uuid: string): AnyElection | undefined {
-  const entry = findEntry(state, uuid)
-  return entry && (hasLists(entry) ? entry.election : electionOf(entry.record))
+  const entry = findElectionEntry(state, uuid)
+  return entry && (hasElectionListsLoaded(entry) ? entry.election : electionOf(entry.record))
 }
 
 export function electionCeremony(state: State, uuid: string): Ceremony | undefined {
-  return findEntry(state, uuid)?.ceremony
+  return findElectionEntry(state, uuid)?.ceremony
 }
 
 /**
@@ -374,28 +390,28 @@ export function electionCeremony(state: State, uuid: string): Ceremony | undefin
  * on the roll, or the election is evicted.
  */
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
-  const election = findEntry(state, ballot.uuid)
-  if (election === undefined || !hasLists(election)) return undefined
+  const election = findElectionEntry(state, ballot.uuid)
+  if (election === undefined || !hasElectionListsLoaded(election)) return undefined
   const rollIndex = election.roll && findBallotRollIndex(election.roll, ballot)
   return rollIndex === undefined ? undefined : election.index * MAX_VOTERS + rollIndex
 }
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
-  const election = findElection(state, uuid)
+  const election = findElectionWithLists(state, uuid)
   const rollIndex = election?.roll && findIndexOnRoll(election.roll, credential)
   return election === undefined || rollIndex === undefined
     ? undefined
-    : findCountingBallot(election, rollIndex)
+    : findIdOfBallotThatCounts(election, rollIndex)
 }
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */
 export function isOnBoard(state: State, uuid: string, ballotId: Uint8Array): boolean {
-  const election = findElection(state, uuid)
-  return election !== undefined && boardPosition(election, ballotId) !== undefined
+  const election = findElectionWithLists(state, uuid)
+  return election !== undefined && findBallotPositionOnBoard(election, ballotId) !== undefined
 }
 
-export function isRegistered(parties: Genesis['registrars'], key: Uint8Array): boolean {
+export function isKeyAmongParties(parties: Genesis['registrars'], key: Uint8Array): boolean {
   return parties.some((party) => equalBytes(party.publicKey, key))
 }
 
@@ -407,18 +423,18 @@ export function governance(state: State): Governance {
  * Returns the protocol version of a block at or above the state's head, according to the decisions so far.
  */
 export function protocolVersionAt(state: State, height: number): number {
-  return versionAt(governance(state), height)
+  return decidedProtocolVersionAt(governance(state), height)
 }
 
 /**
  * Returns the rules for the next block, or undefined if this release does not know that block's protocol
  * version.
  */
-export function nextRules(state: State): VersionRules | undefined {
+export function nextBlockRulesOf(state: State): VersionRules | undefined {
   return rulesOf(state.release, protocolVersionAt(state, state.head.height + 1))
 }
 
 /** Returns the next block, for questions to `applies`. */
-export function nextBlock(state: State): VersionedBlock {
-  return { versionRules: nextRules(state) }
+export function nextBlockVersionContextOf(state: State): VersionedBlock {
+  return { versionRules: nextBlockRulesOf(state) }
 }

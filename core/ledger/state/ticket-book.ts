@@ -6,9 +6,14 @@ import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, withId } from '../trees/id-trie.ts'
-import { type ListTree, withAppended, withValue, zeroList } from '../trees/list-tree.ts'
-import { elementAt, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
+import { EMPTY_TRIE, findIdPosition, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
+import {
+  createZeroMerkleList,
+  type ListTree,
+  withListValue,
+  withListValueAppended,
+} from '../trees/list-tree.ts'
+import { elementAt, emptyVector, type PersistentVector, withVectorElement } from '../trees/vector.ts'
 import type { WaitingStrike } from '../types.ts'
 
 /**
@@ -44,7 +49,12 @@ export interface TicketBook {
 }
 
 export function emptyTicketBook(): TicketBook {
-  return { entries: emptyVector(), positions: EMPTY_TRIE, hashes: zeroList(ROLL_DEPTH), waiting: [] }
+  return {
+    entries: emptyVector(),
+    positions: EMPTY_TRIE,
+    hashes: createZeroMerkleList(ROLL_DEPTH),
+    waiting: [],
+  }
 }
 
 const STATUSES: readonly TicketStatus[] = ['named', 'waiting', 'absent', 'opened']
@@ -57,7 +67,7 @@ const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 
 /** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function selectCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
+function selectNamedTicketCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
   if (codecs === undefined) {
     const fields: ssz.SszFields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
@@ -83,9 +93,9 @@ function selectCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
 }
 
 export const encodeNamedTicket: ssz.SszEncode<NamedTicket> = (entry) =>
-  selectCodec(entry.waiting !== undefined).encode(entry)
+  selectNamedTicketCodec(entry.waiting !== undefined).encode(entry)
 export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
-  selectCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
+  selectNamedTicketCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
   return findIdPosition(positions, ticket)
@@ -107,9 +117,9 @@ export function withTickets(
     const isWaiting = entry.standing === 'waiting'
 
     const hash = sha256(encodeNamedTicket(entry))
-    if (isNew) positions = withId(positions, entry.ticket, position)
-    hashes = isNew ? withAppended(hashes, hash) : withValue(hashes, position, hash)
-    entries = withElement(entries, position, entry)
+    if (isNew) positions = withIdInTrie(positions, entry.ticket, position)
+    hashes = isNew ? withListValueAppended(hashes, hash) : withListValue(hashes, position, hash)
+    entries = withVectorElement(entries, position, entry)
 
     if (isWaiting && !wasWaiting) added.push(position)
     if (wasWaiting && !isWaiting) removed.add(position)
@@ -121,12 +131,12 @@ export function withTickets(
 }
 
 /** Whether a registrar has named this ticket. */
-export function hasNamedTicket({ by }: NamedTicket, registrar: number): boolean {
+export function hasRegistrarNamedTicket({ by }: NamedTicket, registrar: number): boolean {
   return by.some((naming) => naming.registrar === registrar)
 }
 
 /** Returns the ids of the transactions that named any of these tickets, without duplicates. */
-export function listNamingTransactions(entries: readonly NamedTicket[]): readonly Uint8Array[] {
+export function listTransactionIdsNamingTickets(entries: readonly NamedTicket[]): readonly Uint8Array[] {
   const lists: Uint8Array[] = []
   for (const { by } of entries)
     for (const { list } of by) if (!lists.some((known) => equalBytes(known, list))) lists.push(list)

@@ -1,7 +1,7 @@
 /** Updates the parts of an election that several kinds of transaction change. */
 import { present } from '../../base/index.ts'
-import { withReason } from '../record/ending-ssz.ts'
-import { isVoided } from '../record/status.ts'
+import { withReasonTextFromCause } from '../record/ending-ssz.ts'
+import { isCancelledAfterCount } from '../record/status.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type {
   Changes,
@@ -14,12 +14,12 @@ import type {
   Safeguards,
   WholeAct,
 } from '../types.ts'
-import { type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
+import { type ElectionEntry, type ElectionState, withElectionRecordFields } from './election-state.ts'
 import type { ChangeLog } from './image.ts'
-import { chunkKey } from './image.ts'
+import { encodeRollChunkDbKey } from './image.ts'
 import type { PendingRoll } from './pending-roll.ts'
 
-export function changesOf({ draft, changes }: ElectionRecord): Changes {
+export function planChangesOrEmpty({ draft, changes }: ElectionRecord): Changes {
   return (
     changes ?? {
       made: [],
@@ -34,31 +34,31 @@ export function changesOf({ draft, changes }: ElectionRecord): Changes {
   )
 }
 
-export function withChanges<E extends ElectionEntry>(
+export function withPlanChanges<E extends ElectionEntry>(
   election: E,
   update: (before: Changes) => Partial<Changes>,
 ): E {
-  const before = changesOf(election.record)
-  return withRecord(election, { changes: { ...before, ...update(before) } })
+  const before = planChangesOrEmpty(election.record)
+  return withElectionRecordFields(election, { changes: { ...before, ...update(before) } })
 }
 
 /** Sets fields of the election's course. The value undefined removes a field. */
-export function withCourse<E extends ElectionEntry>(
+export function withElectionCourseFields<E extends ElectionEntry>(
   election: E,
   fields: { readonly [K in keyof Course]?: Course[K] | undefined },
 ): E {
-  return withRecord(election, { course: present({ ...election.record.course, ...fields }) })
+  return withElectionRecordFields(election, { course: present({ ...election.record.course, ...fields }) })
 }
 
 /** Sets fields of the election's ending, if it has one. The value undefined removes a field. */
-export function withEnding<E extends ElectionEntry>(
+export function withElectionEndingFields<E extends ElectionEntry>(
   election: E,
   fields: { readonly [K in keyof Ending]?: Ending[K] | undefined },
 ): E {
   const { record } = election
   if (record.ending === undefined) return election
   const ending = present({ ...record.ending, ...fields }) as Ending
-  return { ...election, record: withReason({ ...record, ending }) }
+  return { ...election, record: withReasonTextFromCause({ ...record, ending }) }
 }
 
 /** Changes an election's reconciliation. Returns the same object if the election has none. */
@@ -67,7 +67,9 @@ export function withReconciliation<E extends ElectionEntry>(
   update: (before: Reconciliation) => Partial<Reconciliation>,
 ): E {
   const before = election.record.reconciliation
-  return before ? withRecord(election, { reconciliation: { ...before, ...update(before) } }) : election
+  return before
+    ? withElectionRecordFields(election, { reconciliation: { ...before, ...update(before) } })
+    : election
 }
 
 /** Adds to the weight of the struck-off voters. */
@@ -76,13 +78,16 @@ export function withStruckWeight(election: ElectionState, weight: bigint): Elect
 }
 
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
-export function withNewRevision<E extends ElectionEntry>(election: E): E {
+export function bumpRevisionAndDropCountRelease<E extends ElectionEntry>(election: E): E {
   // A voided result keeps the release that began its count.
-  if (isVoided(election.record)) return election
-  return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
+  if (isCancelledAfterCount(election.record)) return election
+  return withElectionEndingFields(election, {
+    revision: (election.record.ending?.revision ?? 0) + 1,
+    release: undefined,
+  })
 }
 
-export function requestsOf({ draft, requests }: ElectionRecord): Requests {
+export function registrarRequestsOrEmpty({ draft, requests }: ElectionRecord): Requests {
   return (
     requests ?? {
       waiting: [],
@@ -94,23 +99,23 @@ export function requestsOf({ draft, requests }: ElectionRecord): Requests {
   )
 }
 
-export function withRequests<E extends ElectionEntry>(
+export function withRegistrarRequests<E extends ElectionEntry>(
   election: E,
   update: (before: Requests) => Partial<Requests>,
 ): E {
-  const before = requestsOf(election.record)
-  return withRecord(election, { requests: { ...before, ...update(before) } })
+  const before = registrarRequestsOrEmpty(election.record)
+  return withElectionRecordFields(election, { requests: { ...before, ...update(before) } })
 }
 
 /** Drops the waiting requests for such acts, so that they take no further signature. */
-export function withRequestsSpent(
+export function withOutdatedRequestsDropped(
   election: ElectionState,
   isOutdated: (act: WholeAct) => boolean,
 ): ElectionState {
-  const dropped = requestsOf(election.record).waiting.filter(({ act }) => isOutdated(act))
+  const dropped = registrarRequestsOrEmpty(election.record).waiting.filter(({ act }) => isOutdated(act))
   if (dropped.length === 0) return election
 
-  return withRequests(election, ({ waiting, spent }) => ({
+  return withRegistrarRequests(election, ({ waiting, spent }) => ({
     waiting: waiting.filter((request) => !dropped.includes(request)),
     spent: [...spent, ...dropped.map(({ id, expiresAt }) => ({ id, expiresAt }))],
   }))
@@ -127,14 +132,14 @@ export function voidRequestSignatures(
   const isVoid = (kind: string): boolean => kinds.some((voidKind) => voidKind === kind)
   const { ending, requests } = election.record
   if (ending === undefined)
-    return withChanges(election, ({ pending }) => ({
+    return withPlanChanges(election, ({ pending }) => ({
       pending: pending.map((entry) =>
         isVoid(entry.request.change.kind) ? { ...entry, retracted: entry.signers } : entry,
       ),
     }))
 
   if (requests === undefined) return election
-  return withRequests(election, ({ waiting }) => ({
+  return withRegistrarRequests(election, ({ waiting }) => ({
     waiting: waiting.map((entry) =>
       isVoid(entry.act.kind) ? { ...entry, retracted: entry.signers } : entry,
     ),
@@ -149,7 +154,7 @@ export function withSafeguards<E extends ElectionEntry>(
   const before = election.record.safeguards
   return before === undefined
     ? election
-    : withRecord(election, { safeguards: { ...before, ...change(before) } })
+    : withElectionRecordFields(election, { safeguards: { ...before, ...change(before) } })
 }
 
 /**
@@ -168,12 +173,13 @@ export function withFactorProof(
 }
 
 /** Removes the stored chunks of a roll that will never be accepted. */
-export function removeChunks(election: ElectionEntry, roll: PendingRoll, log: ChangeLog): void {
-  for (const index of roll.chunks.keys()) log.remove(chunkKey(election.index, roll.registrar, index))
+export function removeStoredRollChunks(election: ElectionEntry, roll: PendingRoll, log: ChangeLog): void {
+  for (const index of roll.chunks.keys())
+    log.remove(encodeRollChunkDbKey(election.index, roll.registrar, index))
 }
 
 /** Drops all rolls that are not accepted. */
-export function withoutRolls<E extends ElectionEntry>(election: E, log: ChangeLog): E {
-  for (const roll of election.rolls) removeChunks(election, roll, log)
+export function dropPendingRolls<E extends ElectionEntry>(election: E, log: ChangeLog): E {
+  for (const roll of election.rolls) removeStoredRollChunks(election, roll, log)
   return { ...election, rolls: [] }
 }

@@ -4,7 +4,13 @@
  * never hashed, because it can be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'
-import { buildList, type ListTree, viewAt, withValuesFrom, zeroList } from '../trees/list-tree.ts'
+import {
+  buildMerkleList,
+  createZeroMerkleList,
+  type ListTree,
+  viewListValueAt,
+  withListValuesFrom,
+} from '../trees/list-tree.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 
 const INDEXES = 8
@@ -18,26 +24,33 @@ const INDEX_BYTES: number = ROOT_BYTES / INDEXES
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_VIEW: DataView = new DataView(VALUE.buffer)
 
-export const NO_VOTERS: ListTree = zeroList(BOARD_DEPTH - INDEXES_DEPTH)
+export const NO_VOTERS: ListTree = createZeroMerkleList(BOARD_DEPTH - INDEXES_DEPTH)
 
-export function voterAt(voters: ListTree, position: number): number {
-  const { buffer, byteOffset } = viewAt(voters, Math.floor(position / INDEXES))
+export function voterIndexAtBoardPosition(voters: ListTree, position: number): number {
+  const { buffer, byteOffset } = viewListValueAt(voters, Math.floor(position / INDEXES))
   return new DataView(buffer, byteOffset).getUint32((position % INDEXES) * INDEX_BYTES)
 }
 
-export function withVoters(voters: ListTree, position: number, rollIndexes: readonly number[]): ListTree {
+export function withVoterIndexesAppended(
+  voters: ListTree,
+  position: number,
+  rollIndexes: readonly number[],
+): ListTree {
   const length = position + rollIndexes.length
   const first = Math.floor(position / INDEXES)
   const rollIndexAt = (at: number): number =>
-    at < position ? voterAt(voters, at) : rollIndexes[at - position]!
+    at < position ? voterIndexAtBoardPosition(voters, at) : rollIndexes[at - position]!
   const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
     packIndexes(first + i, length, rollIndexAt),
   )
-  return withValuesFrom(voters, first, values)
+  return withListValuesFrom(voters, first, values)
 }
 
-export function buildVoterIndexes(length: number, rollIndexAt: (position: number) => number): ListTree {
-  return buildList(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
+export function buildBallotToVoterIndexes(
+  length: number,
+  rollIndexAt: (position: number) => number,
+): ListTree {
+  return buildMerkleList(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
     packIndexes(index, length, rollIndexAt),
   )
 }

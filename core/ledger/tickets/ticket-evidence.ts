@@ -9,7 +9,7 @@ import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { exchangeFault } from '../record/exchange.ts'
-import { currentOrFormerSeatOf } from '../record/registrars.ts'
+import { currentOrFormerRegistrarSeatOf } from '../record/registrars.ts'
 import { computeVerificationKey, neededOwners, ownerOf, trusteePlace } from '../record/trustees.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -54,7 +54,8 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   if (error !== undefined || belenios === undefined)
     return refuseUnproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
 
-  const evidenceError = findListError(place, evidence) ?? findBallotError(belenios, evidence)
+  const evidenceError =
+    findTicketSignaturesError(place, evidence) ?? findTicketBallotsError(belenios, evidence)
   if (evidenceError !== undefined) return refuseUnproven(evidenceError)
 
   const row = evidence.ballots.flatMap(({ answers }) =>
@@ -63,7 +64,7 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
   return verifyShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
 }
 
-function findListError(
+function findTicketSignaturesError(
   { networkId, election }: BatchPlace,
   { tickets, lists }: BatchEvidence,
 ): string | undefined {
@@ -73,7 +74,7 @@ function findListError(
     return 'it has no tickets, or one of them twice'
 
   for (const list of lists) {
-    const seat = currentOrFormerSeatOf(election, list.registrar)
+    const seat = currentOrFormerRegistrarSeatOf(election, list.registrar)
     const named = listStruckTickets(list, draft.uuid)
     if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'
@@ -99,7 +100,10 @@ export function listStruckTickets(
   return act?.kind === 'ticketStrike' ? act.voters : undefined
 }
 
-function findBallotError(belenios: AnyElection, { tickets, ballots }: BatchEvidence): string | undefined {
+function findTicketBallotsError(
+  belenios: AnyElection,
+  { tickets, ballots }: BatchEvidence,
+): string | undefined {
   const belongsToTicket = (ballot: AnyBallot, i: number): boolean =>
     ballot.uuid === belenios.uuid &&
     equalBytes(ballot.electionHash, belenios.hash) &&
@@ -120,7 +124,7 @@ function verifyShuffles(
   const owners: { readonly owner: number }[] = []
   let latest = ciphertexts
   for (const shuffle of shuffles) {
-    const owner = findOwner(record, ceremony, shuffle.trustee)
+    const owner = findTrusteeOwnerNumber(record, ceremony, shuffle.trustee)
     const next = verifyTicketShuffle(belenios, latest, shuffle.shuffle)
     if (owner === undefined || !next.ok || !verifyAuthor(networkId, shuffle).ok)
       return refuseUnproven(`shuffle ${owners.length + 1} is false`)
@@ -133,7 +137,11 @@ function verifyShuffles(
     : refuseUnproven('too few trustees have shuffled')
 }
 
-function findOwner({ draft }: ElectionRecord, ceremony: Ceremony, trustee: Uint8Array): number | undefined {
+function findTrusteeOwnerNumber(
+  { draft }: ElectionRecord,
+  ceremony: Ceremony,
+  trustee: Uint8Array,
+): number | undefined {
   const place = trusteePlace(draft, trustee)
   return place === undefined ? undefined : ownerOf(draft, ceremony, place)
 }
@@ -151,7 +159,7 @@ export function provenCredentials(
   const belenios = electionOf(record)
   const given: TicketBatch['decryptions'][number][] = []
   for (const signed of decryptions) {
-    const owner = findOwner(record, ceremony, signed.trustee)
+    const owner = findTrusteeOwnerNumber(record, ceremony, signed.trustee)
     const factors =
       owner === undefined || belenios === undefined || !verifyAuthor(networkId, signed).ok
         ? undefined

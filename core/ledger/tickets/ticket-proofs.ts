@@ -118,7 +118,7 @@ export function createTicketDecryption(
 
   // The proofs must cover the factors, so decrypt twice. The first run, above, gave the factors. The second
   // run gives the same factors, with proofs that include their hash.
-  const bound = bindFingerprint(exchange, ciphertexts, joinFactors(factors))
+  const bound = bindFingerprintToFactors(exchange, ciphertexts, joinFactors(factors))
   return encodeLongDecryption(createPartialDecryption(bound, tally, privateKey, random))
 }
 
@@ -138,7 +138,7 @@ export function verifyTicketDecryption(
 
   const factors = joinFactors(decoded.value.factors)
   const verified = verifyPartialDecryption(
-    bindFingerprint(exchange, ciphertexts, factors),
+    bindFingerprintToFactors(exchange, ciphertexts, factors),
     tally,
     key,
     decoded.value,
@@ -184,7 +184,7 @@ function splitFactors(factors: Uint8Array): PartialDecryption {
 /**
  * Extends the exchange's fingerprint, so that a decryption's proofs also cover its ciphertexts and factors.
  */
-function bindFingerprint(
+function bindFingerprintToFactors(
   { fingerprint }: AnyElection,
   ciphertexts: Uint8Array,
   factors: Uint8Array,

@@ -10,7 +10,7 @@ import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../ele
 import type { Transaction } from './transaction.ts'
 import {
   ballotOffsetOf,
-  computeReplacingBallotId,
+  computeReplacingTransactionId,
   decodeTransaction,
   encodedBallot,
   encodeTransaction,
@@ -34,7 +34,7 @@ export interface Decoded {
 
 /** Finds an election by uuid. Ballot ids are faster to compute if the ballot's election is known. */
 export type FindBelenios = (uuid: string) => AnyElection | undefined
-const FINDS_NONE: FindBelenios = () => undefined
+const findNoElection: FindBelenios = () => undefined
 
 /**
  * Decodes a transaction and computes its id. Accepts only the canonical encoding, and never throws. The
@@ -66,7 +66,7 @@ export function decodeLazily(
 /** Like {@link decodeWithId}, but decodes with {@link decodeLazily}. */
 export function decodeLazilyWithId(
   bytes: Uint8Array,
-  findElection: FindBelenios = FINDS_NONE,
+  findElection: FindBelenios = findNoElection,
 ): Result<Decoded, CodedError<'malformed'>> {
   const transaction = decodeLazily(bytes, findElection)
   return transaction.ok ? ok(attachId(transaction.value, bytes)) : transaction
@@ -80,14 +80,19 @@ export function encodeWithId(transaction: Transaction): Decoded {
 export function attachId(
   transaction: Transaction,
   bytes: Uint8Array,
-  findElection: FindBelenios = FINDS_NONE,
+  findElection: FindBelenios = findNoElection,
 ): Decoded {
-  const hash = computeReplacingBallotId(bytes) ?? computePlainId(transaction, bytes, findElection)
+  const hash =
+    computeReplacingTransactionId(bytes) ?? computeNonReplacingTransactionId(transaction, bytes, findElection)
   return { transaction, bytes, hash, id: toHex(hash) }
 }
 
 /** Computes the id of a transaction without a replacement. A known election makes a ballot's id cheaper. */
-function computePlainId(transaction: Transaction, bytes: Uint8Array, findElection: FindBelenios): Uint8Array {
+function computeNonReplacingTransactionId(
+  transaction: Transaction,
+  bytes: Uint8Array,
+  findElection: FindBelenios,
+): Uint8Array {
   if (transaction.kind === 'ballot') {
     const election = findElection(transaction.ballot.uuid)
     if (election !== undefined) return ballotIdOf(election, transaction.ballot, encodedBallot(bytes))

@@ -4,7 +4,7 @@ import { publicKeyOf, type Signer, sign, verifySignature } from '../../crypto/in
 import type { Checked, Transaction } from './transaction.ts'
 import {
   type AuthoredTransaction,
-  signingBytes,
+  encodeTransactionForSigning,
   type Unsigned,
   type UnsignedTransaction,
 } from './transaction-ssz.ts'
@@ -28,19 +28,22 @@ export function signTransactionBy(
   body: Unsigned<Transaction>,
   signer: Signer,
 ): Transaction {
-  assert(equalBytes(signer.publicKey, authorOf(body)), "a transaction is signed with its author's key")
-  return { ...body, signature: signer.sign(signingBytes(networkId, body)) }
+  assert(
+    equalBytes(signer.publicKey, transactionAuthorKeyOf(body)),
+    "a transaction is signed with its author's key",
+  )
+  return { ...body, signature: signer.sign(encodeTransactionForSigning(networkId, body)) }
 }
 
-export function authorOf(body: UnsignedTransaction): Uint8Array {
+export function transactionAuthorKeyOf(body: UnsignedTransaction): Uint8Array {
   if ('registrar' in body) return body.registrar
   if ('trustee' in body) return body.trustee
   return 'validator' in body ? body.validator : body.administrator
 }
 
 export function verifyAuthor(networkId: Uint8Array, transaction: AuthoredTransaction): Checked {
-  const bytes = signingBytes(networkId, transaction)
-  return verifySignature(bytes, transaction.signature, authorOf(transaction))
+  const bytes = encodeTransactionForSigning(networkId, transaction)
+  return verifySignature(bytes, transaction.signature, transactionAuthorKeyOf(transaction))
     ? ok(undefined)
     : refuse('bad-signature', 'not the signature of its author for this network and these contents')
 }

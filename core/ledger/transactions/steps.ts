@@ -25,7 +25,7 @@
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
-import { seatOf } from '../record/registrars.ts'
+import { registrarSeatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { withSafeguards } from '../state/update.ts'
@@ -42,7 +42,7 @@ interface StepState extends Pick<ElectionRecord, 'draft' | 'safeguards'> {
 }
 
 /** Returns the step (sequence number) that a transaction must name now; 0 before protocol version 4. */
-export function expectedStepOf(record: StepState, body: SteppedTransaction): number {
+export function computeExpectedStepNumber(record: StepState, body: SteppedTransaction): number {
   if (!applies('steps', record)) return 0
   const { draft, rolls } = record
   const safeguards = record.safeguards!
@@ -53,7 +53,7 @@ export function expectedStepOf(record: StepState, body: SteppedTransaction): num
     return body.index > 0 ? Math.max(0, nextStep - 1) : nextStep
   }
 
-  const seat = seatOf(record, body.registrar)
+  const seat = registrarSeatOf(record, body.registrar)
   if (body.kind === 'rollSignature') return safeguards.signatureSteps[seat] ?? 0
 
   const nextStep = safeguards.rollSteps[seat] ?? 0
@@ -68,7 +68,7 @@ export function expectedStepOf(record: StepState, body: SteppedTransaction): num
  * newest record.
  */
 export function withStep<T extends SteppedTransaction>(record: ElectionRecord, body: T): T {
-  return atStep(body, expectedStepOf(record, body))
+  return atStep(body, computeExpectedStepNumber(record, body))
 }
 
 /** Sets a transaction's step (sequence number). For step 0, removes the property instead. */
@@ -81,7 +81,10 @@ export function atStep<T extends SteppedTransaction | Unsigned<TransactionOf<'mo
 }
 
 /** Checks that a transaction names the step that the ledger expects. */
-export function checkStep({ step = 0 }: { readonly step?: number }, expected: number): Checked {
+export function checkTransactionStepNumber(
+  { step = 0 }: { readonly step?: number },
+  expected: number,
+): Checked {
   return step === expected
     ? ok(undefined)
     : refuse('wrong-step', `signed for step ${step}, but its author is at step ${expected}; sign it again`)
@@ -91,19 +94,19 @@ export function checkStep({ step = 0 }: { readonly step?: number }, expected: nu
  * Advances a registrar's roll step when it begins a roll [S1]. If the roll replaces the registrar's earlier
  * roll, also advances its signature step [S3].
  */
-export function advanceRollStep(
+export function incrementRollStepNumber(
   election: ElectionState,
   registrar: Uint8Array,
   isReplacing: boolean,
 ): ElectionState {
-  const seat = seatOf(election.record, registrar)
+  const seat = registrarSeatOf(election.record, registrar)
   const advanced = withSafeguards(election, ({ rollSteps }) => ({ rollSteps: incrementAt(rollSteps, seat) }))
-  return isReplacing ? advanceSignatureStep(advanced, registrar) : advanced
+  return isReplacing ? incrementSignatureStepNumber(advanced, registrar) : advanced
 }
 
 /** Advances a registrar's signature step, so that its earlier signatures are refused from now on [S3]. */
-export function advanceSignatureStep<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
-  const seat = seatOf(election.record, registrar)
+export function incrementSignatureStepNumber<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
+  const seat = registrarSeatOf(election.record, registrar)
   return withSafeguards(election, ({ signatureSteps }) => ({
     signatureSteps: incrementAt(signatureSteps, seat),
   }))
@@ -112,7 +115,7 @@ export function advanceSignatureStep<E extends ElectionEntry>(election: E, regis
 /**
  * Advances a trustee's step when the trustee begins a shuffle or decryption [S1], or misses its turn [S2].
  */
-export function advanceMixingStep(election: ElectionState, place: number): ElectionState {
+export function incrementMixingStepNumber(election: ElectionState, place: number): ElectionState {
   return withSafeguards(election, ({ mixingSteps }) => ({ mixingSteps: incrementAt(mixingSteps, place) }))
 }
 

@@ -35,7 +35,7 @@ import { WHOLE_REQUEST } from '../record/requests-ssz.ts'
 import { OUTCOME } from '../record/review-ssz.ts'
 import { decodeEquivocation, encodeEquivocation } from '../state/evidence-ssz.ts'
 import { MEASURE } from '../state/measure.ts'
-import { ENTRY_BYTES, packEntries, unpackEntries } from '../state/roll.ts'
+import { ENTRY_BYTES, packRollEntries, unpackRollEntries } from '../state/roll.ts'
 import type { PaperTotals } from '../types.ts'
 import type { Transaction, TransactionKind, TransactionOf } from './transaction.ts'
 
@@ -109,7 +109,7 @@ const KIND_BY_NUMBER = new Map(FORMS.map(([kind, number]) => [number, kind as Tr
 assert(KIND_BY_NUMBER.size === FORMS.length, 'no two forms begin with the same byte')
 
 type Body<K extends TransactionKind> = Omit<TransactionOf<K>, 'kind' | 'signature'>
-const bodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
+const createTransactionBodyCodec = <T extends object>(fields: ssz.SszFields<NoInfer<T>>): ssz.SszCodec<T> =>
   ssz.codecOf(ssz.container<T>(fields), limits.MAX_TRANSACTION_BYTES - 1 - SIGNATURE_BYTES)
 
 const UUID = ssz.textUpTo(limits.MAX_UUID_LENGTH)
@@ -127,10 +127,10 @@ const ACT = { uuid: UUID, trustee: ssz.BYTES32, attempt: ssz.UINT16 }
  */
 const ROLL_ENTRIES: ssz.SszSchema<readonly RollEntry[]> = ssz.converted(
   ssz.bytesUpTo(limits.CHUNK_ENTRIES * ENTRY_BYTES),
-  packEntries,
+  packRollEntries,
   (bytes) => {
     if (bytes.length % ENTRY_BYTES !== 0) throw new ssz.SszDecodeError('a roll entry is cut short')
-    return unpackEntries(bytes)
+    return unpackRollEntries(bytes)
   },
 )
 const ROLL_CHUNK = {
@@ -150,7 +150,7 @@ const MIXING_PART = {
   index: ssz.UINT16,
   content: ssz.bytesUpTo(limits.MAX_MIXING_PART_BYTES),
 }
-const MIXING_PIECE: ssz.SszCodec<Body<'mixingPiece'>> = bodyCodec({
+const MIXING_PIECE: ssz.SszCodec<Body<'mixingPiece'>> = createTransactionBodyCodec({
   uuid: UUID,
   owner: ssz.UINT16,
   step: ssz.UINT32,
@@ -178,33 +178,44 @@ const ANY_SPARES = ssz.converted<readonly number[] | undefined, readonly number[
 )
 
 /** Declares an optional property that a longer form always has. */
-function required<V>(schema: ssz.SszSchema<V>): ssz.SszSchema<V | undefined> {
+function asOptionalPropertySchema<V>(schema: ssz.SszSchema<V>): ssz.SszSchema<V | undefined> {
   return schema as ssz.SszSchema<V | undefined>
 }
 
 const LONGER_BODIES: { readonly [K in LongerKind]: ssz.SszCodec<Omit<Body<K>, 'fingerprint'>> } = {
-  rollChunk: bodyCodec({ ...ROLL_CHUNK, step: STEP }),
-  rollSignature: bodyCodec({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
-  motion: bodyCodec({ ...MOTION, step: STEP }),
-  mixingPart: bodyCodec({ ...MIXING_PART, step: STEP, factorProof: ssz.optional(FACTOR_PROOF) }),
-  partialDecryption: bodyCodec({ ...PARTIAL_DECRYPTION, factorProof: required(FACTOR_PROOF) }),
-  draft: bodyCodec({ draft: DRAFT, administrator: ssz.BYTES32, companion: required(COMPANION) }),
-  paperTotals: bodyCodec({
+  rollChunk: createTransactionBodyCodec({ ...ROLL_CHUNK, step: STEP }),
+  rollSignature: createTransactionBodyCodec({ ...ROLL_SIGNATURE, step: STEP, spares: ANY_SPARES }),
+  motion: createTransactionBodyCodec({ ...MOTION, step: STEP }),
+  mixingPart: createTransactionBodyCodec({
+    ...MIXING_PART,
+    step: STEP,
+    factorProof: ssz.optional(FACTOR_PROOF),
+  }),
+  partialDecryption: createTransactionBodyCodec({
+    ...PARTIAL_DECRYPTION,
+    factorProof: asOptionalPropertySchema(FACTOR_PROOF),
+  }),
+  draft: createTransactionBodyCodec({
+    draft: DRAFT,
+    administrator: ssz.BYTES32,
+    companion: asOptionalPropertySchema(COMPANION),
+  }),
+  paperTotals: createTransactionBodyCodec({
     ...OFFICE,
     number: ssz.UINT32,
     totals: ssz.container<PaperTotals>({
       ballots: ssz.UINT32,
       counts: COUNTS,
-      details: required(PAPER_DETAILS),
+      details: asOptionalPropertySchema(PAPER_DETAILS),
     }),
   }),
 }
 
-const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = bodyCodec({
+const SEALED_SIGNATURE: ssz.SszCodec<Body<'rollSignature'>> = createTransactionBodyCodec({
   ...ROLL_SIGNATURE,
   step: STEP,
   spares: ANY_SPARES,
-  fingerprint: required(ssz.BYTES32),
+  fingerprint: asOptionalPropertySchema(ssz.BYTES32),
 })
 
 type ShortBody<K extends TransactionKind> = K extends LongerKind
@@ -212,112 +223,130 @@ type ShortBody<K extends TransactionKind> = K extends LongerKind
   : Body<K>
 
 const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortBody<K>> } = {
-  draft: bodyCodec({ draft: DRAFT, administrator: ssz.BYTES32 }),
-  rollChunk: bodyCodec(ROLL_CHUNK),
-  rollSignature: bodyCodec(ROLL_SIGNATURE),
-  returnKey: bodyCodec({ ...OFFICE, key: RETURN_KEY }),
-  change: bodyCodec({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
-  request: bodyCodec({ registrar: ssz.BYTES32, request: WHOLE_REQUEST, isRetraction: ssz.BOOLEAN }),
-  draftWithdrawal: bodyCodec({ uuid: UUID, administrator: ssz.BYTES32, reason: CHANGE_REASON }),
-  filePiece: bodyCodec({
+  draft: createTransactionBodyCodec({ draft: DRAFT, administrator: ssz.BYTES32 }),
+  rollChunk: createTransactionBodyCodec(ROLL_CHUNK),
+  rollSignature: createTransactionBodyCodec(ROLL_SIGNATURE),
+  returnKey: createTransactionBodyCodec({ ...OFFICE, key: RETURN_KEY }),
+  change: createTransactionBodyCodec({ ...OFFICE, request: REQUEST, isRetraction: ssz.BOOLEAN }),
+  request: createTransactionBodyCodec({
+    registrar: ssz.BYTES32,
+    request: WHOLE_REQUEST,
+    isRetraction: ssz.BOOLEAN,
+  }),
+  draftWithdrawal: createTransactionBodyCodec({
+    uuid: UUID,
+    administrator: ssz.BYTES32,
+    reason: CHANGE_REASON,
+  }),
+  filePiece: createTransactionBodyCodec({
     uuid: UUID,
     administrator: ssz.BYTES32,
     index: ssz.UINT16,
     content: ssz.bytesUpTo(PIECE_BYTES),
   }),
-  rollStrike: bodyCodec({ ...OFFICE, credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES) }),
-  ticketStrike: bodyCodec({ ...OFFICE, tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS) }),
-  ticketShuffle: bodyCodec({
+  rollStrike: createTransactionBodyCodec({
+    ...OFFICE,
+    credentials: ssz.listOf(ssz.BYTES32, limits.MAX_STRIKES),
+  }),
+  ticketStrike: createTransactionBodyCodec({
+    ...OFFICE,
+    tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
+  }),
+  ticketShuffle: createTransactionBodyCodec({
     ...BATCH,
     tickets: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
     shuffle: ssz.bytesUpTo(limits.MAX_TICKET_SHUFFLE_BYTES),
   }),
-  ticketDecryption: bodyCodec({
+  ticketDecryption: createTransactionBodyCodec({
     ...BATCH,
     decryption: ssz.bytesUpTo(limits.MAX_TICKET_DECRYPTION_BYTES),
     credentials: ssz.listOf(ssz.BYTES32, limits.MAX_BATCH_TICKETS),
   }),
-  paperTotals: bodyCodec({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
-  partialDecryption: bodyCodec(PARTIAL_DECRYPTION),
-  mixingPart: bodyCodec(MIXING_PART),
-  finding: bodyCodec({
+  paperTotals: createTransactionBodyCodec({ ...OFFICE, number: ssz.UINT32, totals: PAPER_TOTALS }),
+  partialDecryption: createTransactionBodyCodec(PARTIAL_DECRYPTION),
+  mixingPart: createTransactionBodyCodec(MIXING_PART),
+  finding: createTransactionBodyCodec({
     uuid: UUID,
     validator: ssz.BYTES32,
     subject: ssz.BYTES32,
     outcome: ssz.optional(OUTCOME),
   }),
-  trusteeKey: bodyCodec({ ...ACT, key: ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES) }),
-  ceremonyCertificate: bodyCodec({ ...ACT, certificate: ssz.fixedBytes(limits.CERTIFICATE_BYTES) }),
-  ceremonyCommitment: bodyCodec({ ...ACT, commitment: ssz.BYTES32 }),
-  ceremonyDealing: bodyCodec({
+  trusteeKey: createTransactionBodyCodec({ ...ACT, key: ssz.bytesUpTo(limits.MAX_TRUSTEE_KEY_BYTES) }),
+  ceremonyCertificate: createTransactionBodyCodec({
+    ...ACT,
+    certificate: ssz.fixedBytes(limits.CERTIFICATE_BYTES),
+  }),
+  ceremonyCommitment: createTransactionBodyCodec({ ...ACT, commitment: ssz.BYTES32 }),
+  ceremonyDealing: createTransactionBodyCodec({
     ...ACT,
     polynomial: ssz.bytesUpTo(limits.MAX_POLYNOMIAL_BYTES),
     shares: ssz.listOf(ssz.bytesUpTo(limits.MAX_SHARE_BYTES), limits.MAX_TRUSTEES),
   }),
-  ceremonyKey: bodyCodec({ ...ACT, key: ssz.fixedBytes(limits.MEMBER_KEY_BYTES) }),
-  ceremonyComplaint: bodyCodec({
+  ceremonyKey: createTransactionBodyCodec({ ...ACT, key: ssz.fixedBytes(limits.MEMBER_KEY_BYTES) }),
+  ceremonyComplaint: createTransactionBodyCodec({
     ...ACT,
     dealer: ssz.UINT16,
     share: ssz.bytesUpTo(limits.MAX_SHARE_BYTES),
     branch: ssz.vectorOf(ssz.BYTES32, limits.TRUSTEES_DEPTH + 1),
     complaint: ssz.fixedBytes(limits.COMPLAINT_BYTES),
   }),
-  motion: bodyCodec(MOTION),
-  approval: bodyCodec({ validator: ssz.BYTES32, motion: ssz.BYTES32 }),
-  acceptance: bodyCodec({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
+  motion: createTransactionBodyCodec(MOTION),
+  approval: createTransactionBodyCodec({ validator: ssz.BYTES32, motion: ssz.BYTES32 }),
+  acceptance: createTransactionBodyCodec({ validator: ssz.BYTES32, decided: ssz.UINT64 }),
 }
 
 /** Whether transactions of this kind carry their author's signature. */
-export function hasAuthor(transaction: Transaction): transaction is AuthoredTransaction {
+export function hasAuthorSignature(transaction: Transaction): transaction is AuthoredTransaction {
   return transaction.kind in BODIES
 }
 
-function hasLongerForm(kind: TransactionKind): kind is LongerKind {
+function hasKindLongerEncoding(kind: TransactionKind): kind is LongerKind {
   return kind in LONGER_NUMBERS
 }
 
 /** Whether a transaction has a field that protocol version 4 added. */
-export function isInLongerForm(body: Transaction | UnsignedTransaction): boolean {
+export function needsLongerTransactionEncoding(body: Transaction | UnsignedTransaction): boolean {
   if (body.kind === 'draft') return body.companion !== undefined
   if (body.kind === 'paperTotals') return body.totals.details !== undefined
   if (body.kind === 'rollSignature' && (body.spares ?? []).length > 0) return true
-  if (!hasLongerForm(body.kind)) return false
+  if (!hasKindLongerEncoding(body.kind)) return false
   const { step = 0, factorProof } = body as { readonly step?: number; readonly factorProof?: Uint8Array }
   return step > 0 || factorProof !== undefined
 }
 
 /** Returns the first byte of a transaction and the SSZ of its body. */
-function encodeBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
+function encodeTransactionKindAndBody(body: UnsignedTransaction): readonly [Uint8Array, Uint8Array] {
   const { kind } = body
   if (body.kind === 'rollSignature' && body.fingerprint !== undefined)
     return [Uint8Array.of(SEALED_SIGNATURE_NUMBER), SEALED_SIGNATURE.encode(body)]
-  if (!hasLongerForm(kind) || !isInLongerForm(body))
-    return [encodeKind(kind), BODIES[kind].encode(body as never)]
+  if (!hasKindLongerEncoding(kind) || !needsLongerTransactionEncoding(body))
+    return [encodeTransactionKind(kind), BODIES[kind].encode(body as never)]
   return [Uint8Array.of(LONGER_NUMBERS[kind]), LONGER_BODIES[kind].encode(body as never)]
 }
 
-function encodeKind(kind: TransactionKind): Uint8Array {
+function encodeTransactionKind(kind: TransactionKind): Uint8Array {
   return Uint8Array.of(NUMBERS[kind])
 }
 
-export function signingBytes(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
+export function encodeTransactionForSigning(networkId: Uint8Array, body: UnsignedTransaction): Uint8Array {
   assert(networkId.length === 32, 'a network id has 32 bytes')
-  return concat(SIGNING_DOMAIN, networkId, ...encodeBody(body))
+  return concat(SIGNING_DOMAIN, networkId, ...encodeTransactionKindAndBody(body))
 }
 
 export function encodeTransaction(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot') return encodeBallotTransaction(transaction)
-  if (transaction.kind === 'evidence') return concat(encodeKind('evidence'), encodeEquivocation(transaction))
+  if (transaction.kind === 'evidence')
+    return concat(encodeTransactionKind('evidence'), encodeEquivocation(transaction))
   if (transaction.kind === 'mixingPiece')
-    return concat(encodeKind('mixingPiece'), MIXING_PIECE.encode(transaction))
+    return concat(encodeTransactionKind('mixingPiece'), MIXING_PIECE.encode(transaction))
 
   assert(transaction.signature.length === SIGNATURE_BYTES, 'a signature has 64 bytes')
-  const [firstByte, body] = encodeBody(transaction)
+  const [firstByte, body] = encodeTransactionKindAndBody(transaction)
   return concat(firstByte, transaction.signature, body)
 }
 
 function encodeBallotTransaction({ ballot, replacement }: TransactionOf<'ballot'>): Uint8Array {
-  if (replacement === undefined) return concat(encodeKind('ballot'), encodeAnyBallot(ballot))
+  if (replacement === undefined) return concat(encodeTransactionKind('ballot'), encodeAnyBallot(ballot))
 
   const { replaced, signature } = replacement
   assert(replaced.length === ID_BYTES && signature.length === SIGNATURE_BYTES, 'a replacement has its size')
@@ -377,14 +406,14 @@ function decodeBallotTransaction(bytes: Uint8Array): DecodeResult {
 function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uint8Array): DecodeResult {
   if (bytes.length < 1 + SIGNATURE_BYTES) return refuse('malformed', 'too short for a signature')
 
-  const isLonger = hasLongerForm(kind) && bytes[0] === LONGER_NUMBERS[kind]
+  const isLonger = hasKindLongerEncoding(kind) && bytes[0] === LONGER_NUMBERS[kind]
   const unsealedCodec = isLonger ? LONGER_BODIES[kind] : BODIES[kind]
   const codec = bytes[0] === SEALED_SIGNATURE_NUMBER ? SEALED_SIGNATURE : unsealedCodec
   const body = codec.decode(bytes.slice(1 + SIGNATURE_BYTES))
   if (!body.ok) return body
 
   const transaction = { kind, ...body.value, signature: bytes.slice(1, 1 + SIGNATURE_BYTES) } as Transaction
-  if (isLonger && !isInLongerForm(transaction))
+  if (isLonger && !needsLongerTransactionEncoding(transaction))
     return refuse('malformed', 'the longer form of a transaction that does not need it')
   return ok(transaction)
 }
@@ -400,7 +429,7 @@ export function transactionId(transaction: Transaction): Uint8Array {
 }
 
 /** Returns the id of an encoded ballot with a replacement; undefined for any other transaction. */
-export function computeReplacingBallotId(transaction: Uint8Array): Uint8Array | undefined {
+export function computeReplacingTransactionId(transaction: Uint8Array): Uint8Array | undefined {
   return transaction[0] === REPLACING ? hashEncodedTransaction(transaction) : undefined
 }
 

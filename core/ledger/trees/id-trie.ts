@@ -16,15 +16,15 @@ import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.
 import { sha256 } from '../../crypto/index.ts'
 import {
   type BucketEntry,
-  countEntries,
+  copyBucketIdsInto,
+  countIdBucketEntries,
   EMPTY_BUCKET,
-  encodeEntry,
-  extractIds,
-  findPosition,
+  encodeIdBucketEntry,
+  findIdPositionInBucket,
   type IdBucket,
-  splitEntries,
-  withEntry,
-  writeIds,
+  listBucketIds,
+  splitIdBucketIntoEntries,
+  withIdBucketEntry,
 } from './id-bucket.ts'
 import { isWellFormedBranch as areHashes, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
@@ -100,33 +100,38 @@ export function findIdPosition(trie: IdTrie, id: Uint8Array): number | undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++)
     node = node.children[nibbleAt(id, level)]
-  return node === undefined ? undefined : findPosition(node, id)
+  return node === undefined ? undefined : findIdPositionInBucket(node, id)
 }
 
-export function withId(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
-  return withIds(trie, [id], position)
+export function withIdInTrie(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
+  return withIdsInTrie(trie, [id], position)
 }
 
 /**
  * Adds ids at consecutive positions, starting at `first`. The ids must differ from each other and from all
  * ids in the map.
  */
-export function withIds(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
+export function withIdsInTrie(trie: IdTrie, ids: readonly Uint8Array[], first: number): IdTrie {
   if (ids.length === 0) return trie
-  const entries = ids.map((id, i) => encodeEntry(id, first + i))
-  return { node: insertEntries(trie.node, 0, entries) }
+  const entries = ids.map((id, i) => encodeIdBucketEntry(id, first + i))
+  return { node: insertIdsIntoTrieNode(trie.node, 0, entries) }
 }
 
 /**
  * Returns a new version of `node` that also contains `entries`. `level` is the node's depth below the root.
  * Consecutive entries for the same child are added together.
  */
-function insertEntries(node: TrieNode | undefined, level: number, entries: readonly BucketEntry[]): TrieNode {
+function insertIdsIntoTrieNode(
+  node: TrieNode | undefined,
+  level: number,
+  entries: readonly BucketEntry[],
+): TrieNode {
   let branch = node ?? EMPTY_BUCKET
   let entriesBelow = entries
   if (isBucket(branch)) {
-    if (countEntries(branch) + entries.length <= MAX_BUCKET_IDS) return entries.reduce(withEntry, branch)
-    entriesBelow = splitEntries(branch).concat(entries)
+    if (countIdBucketEntries(branch) + entries.length <= MAX_BUCKET_IDS)
+      return entries.reduce(withIdBucketEntry, branch)
+    entriesBelow = splitIdBucketIntoEntries(branch).concat(entries)
     branch = {
       children: new Array(WIDTH).fill(undefined),
       hasBranches: false,
@@ -144,7 +149,7 @@ function insertEntries(node: TrieNode | undefined, level: number, entries: reado
     const slot = slotOfEntry(from)
     do to += 1
     while (to < entriesBelow.length && slotOfEntry(to) === slot)
-    children[slot] = insertEntries(children[slot], level + 1, entriesBelow.slice(from, to))
+    children[slot] = insertIdsIntoTrieNode(children[slot], level + 1, entriesBelow.slice(from, to))
     hasBranches ||= !isBucket(children[slot])
     stale |= 1 << slot
   }
@@ -169,24 +174,24 @@ export function trieRoot(trie: IdTrie): Uint8Array {
 }
 
 function hashNode(node: TrieNode | undefined): Uint8Array {
-  return node === undefined ? ZERO_ROOT : sha256(encodeNode(node))
+  return node === undefined ? ZERO_ROOT : sha256(encodeTrieNodeForHashing(node))
 }
 
 /** Returns the bytes to hash for a node. A bucket's bytes are valid only until the next call. */
-function encodeNode(node: TrieNode): Uint8Array {
+function encodeTrieNodeForHashing(node: TrieNode): Uint8Array {
   return isBucket(node)
-    ? BUCKET_BUFFER.subarray(0, writeIds(node, BUCKET_BUFFER, BUCKET_TAG.length))
-    : refreshContent(node)
+    ? BUCKET_BUFFER.subarray(0, copyBucketIdsInto(node, BUCKET_BUFFER, BUCKET_TAG.length))
+    : refreshBranchChildHashes(node)
 }
 
-function refreshContent(branch: Branch): Uint8Array {
+function refreshBranchChildHashes(branch: Branch): Uint8Array {
   if (branch.content !== undefined && branch.stale === 0) return branch.content
 
   const reusable = branch.isShared ? branch.content?.slice() : branch.content
   const content = reusable ?? concat(BRANCH_TAG, new Uint8Array(WIDTH * ROOT_BYTES))
   for (let slot = 0, stale = branch.stale; stale !== 0; slot++, stale >>= 1) {
     const child = (stale & 1) === 1 ? branch.children[slot] : undefined
-    if (child !== undefined) writeSha256(content, childHashOffset(slot), encodeNode(child))
+    if (child !== undefined) writeSha256(content, childHashOffset(slot), encodeTrieNodeForHashing(child))
   }
 
   branch.content = content
@@ -200,25 +205,25 @@ function childHashOffset(slot: number): number {
 }
 
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
-export function proveAbsence(trie: IdTrie, id: Uint8Array): AbsenceProof {
+export function proveIdAbsentFromTrie(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
   assert(findIdPosition(trie, id) === undefined, 'what is there is not proved to be absent')
 
   const siblings: Uint8Array[] = []
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++) {
-    const content = refreshContent(node)
+    const content = refreshBranchChildHashes(node)
     const pathSlot = nibbleAt(id, level)
     for (let slot = 0; slot < WIDTH; slot++)
       if (slot !== pathSlot) siblings.push(content.slice(childHashOffset(slot), childHashOffset(slot + 1)))
     node = node.children[pathSlot]
   }
-  return { siblings, bucket: extractIds(node ?? EMPTY_BUCKET) }
+  return { siblings, bucket: listBucketIds(node ?? EMPTY_BUCKET) }
 }
 
 /** Verifies that the set with this root does not have the id. Safe to call with hostile input. */
-export function isProvedAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
-  const found = computeAbsenceRoot(proof, id)
+export function isIdProvedAbsentFromTrie(root: Uint8Array, id: Uint8Array, proof: AbsenceProof): boolean {
+  const found = computeRootFromAbsenceProof(proof, id)
   return found !== undefined && equalBytes(found, root)
 }
 
@@ -226,7 +231,7 @@ export function isProvedAbsent(root: Uint8Array, id: Uint8Array, proof: AbsenceP
  * Computes the trie root that a proof of absence leads to. Returns undefined if the proof is invalid. Safe to
  * call with hostile input.
  */
-export function computeAbsenceRoot(
+export function computeRootFromAbsenceProof(
   { siblings, bucket }: AbsenceProof,
   id: Uint8Array,
 ): Uint8Array | undefined {

@@ -105,12 +105,12 @@ export class ListPage extends NodeWithRoot {
   set(slot: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
     VALUE.set(value)
-    this.#words.set(VALUE_WORDS, this.#offsetOf(slot))
+    this.#words.set(VALUE_WORDS, this.#wordOffsetOfSlot(slot))
   }
 
   view(slot: number): Uint8Array {
-    if (!this.#has(slot)) return ZERO_ROOT
-    return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(slot), ROOT_BYTES)
+    if (!this.#isSlotFilled(slot)) return ZERO_ROOT
+    return new Uint8Array(this.#words.buffer, 4 * this.#wordOffsetOfSlot(slot), ROOT_BYTES)
   }
 
   /** Copies the values of the first `count` slots to `HASHED`. `slot` is an offset in units of 32 bytes. */
@@ -130,14 +130,14 @@ export class ListPage extends NodeWithRoot {
     const words = this.#words
     const isPacked = this.#isPacked()
     for (let slot = 0, from = 0, to = offset; slot < PAGE_SLOTS; slot++) {
-      const isFilled = this.#has(slot)
+      const isFilled = this.#isSlotFilled(slot)
       if (isFilled) for (let i = 0; i < ROOT_WORDS; i++) target[to + i] = words[from + i]!
       if (isFilled || !isPacked) from += ROOT_WORDS
       if (((layout >>> slot) & 1) === 1) to += ROOT_WORDS
     }
   }
 
-  #has(slot: number): boolean {
+  #isSlotFilled(slot: number): boolean {
     return ((this.#filled >>> slot) & 1) === 1
   }
 
@@ -145,7 +145,7 @@ export class ListPage extends NodeWithRoot {
     return this.#words.length < PAGE_SLOTS * ROOT_WORDS
   }
 
-  #offsetOf(slot: number): number {
+  #wordOffsetOfSlot(slot: number): number {
     return ROOT_WORDS * (this.#isPacked() ? countBits(this.#filled & ~(-1 << slot)) : slot)
   }
 }

@@ -21,7 +21,7 @@ import {
   PAGE_DEPTH,
   ROOT_WORDS,
 } from './list-nodes.ts'
-import { encodeLength, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { encodeSszLengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
 const MAX_DEPTH = 31
@@ -42,13 +42,13 @@ export interface ListTree {
 export type ListChanges = readonly (readonly [index: number, value: Uint8Array])[]
 
 /** Makes a list of `length` zeros with room for 2^depth values. */
-export function zeroList(depth: number, length = 0): ListTree {
+export function createZeroMerkleList(depth: number, length = 0): ListTree {
   assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
   return { depth, length, tree: undefined, root: undefined }
 }
 
 /** Returns the level of the top of a list's tree: the lowest that has room for a page and for all values. */
-function heightOf({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number {
+function computeListTreeHeight({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number {
   return Math.min(depth, Math.max(PAGE_DEPTH, 32 - Math.clz32(Math.max(0, length - 1))))
 }
 
@@ -56,7 +56,7 @@ function heightOf({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number
  * Makes a list of `length` values by calling `getValue` for each index. If it returns undefined, the value at
  * that index is all zeros.
  */
-export function buildList(
+export function buildMerkleList(
   depth: number,
   length: number,
   getValue: (index: number) => Uint8Array | undefined,
@@ -76,42 +76,43 @@ export function buildList(
       const value = getValue(index)
       if (value !== undefined) values.push([index, value])
     }
-    return applyChanges(undefined, level, values, 0, values.length)
+    return applyChangesToListSubtree(undefined, level, values, 0, values.length)
   }
-  return { depth, length, tree: buildSubtree(heightOf({ depth, length }), 0), root: undefined }
+  return { depth, length, tree: buildSubtree(computeListTreeHeight({ depth, length }), 0), root: undefined }
 }
 
-export function buildListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
-  return buildList(depth, values.length, (index) => values[index])
+export function buildMerkleListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
+  return buildMerkleList(depth, values.length, (index) => values[index])
 }
 
-export function valueAt(list: ListTree, index: number): Uint8Array {
-  return viewAt(list, index).slice()
+export function copyListValueAt(list: ListTree, index: number): Uint8Array {
+  return viewListValueAt(list, index).slice()
 }
 
 /**
  * Returns the value at an index without copying it. Callers must not change the value. They should not store
  * it either, because it keeps its whole page in memory.
  */
-export function viewAt(list: ListTree, index: number): Uint8Array {
-  return pageOf(list, index)?.view(slotIn(PAGE_DEPTH, index)) ?? ZERO_ROOT
+export function viewListValueAt(list: ListTree, index: number): Uint8Array {
+  return findListPageOfIndex(list, index)?.view(pageSlotOfIndex(PAGE_DEPTH, index)) ?? ZERO_ROOT
 }
 
-function pageOf(list: ListTree, index: number): ListPage | undefined {
+function findListPageOfIndex(list: ListTree, index: number): ListPage | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
 
   let { tree } = list
-  let level = heightOf(list)
-  while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as ListBranch, index, --level)
+  let level = computeListTreeHeight(list)
+  while (level > PAGE_DEPTH && tree !== undefined)
+    tree = selectChildTowardsIndex(tree as ListBranch, index, --level)
   return tree as ListPage | undefined
 }
 
 /** Returns the offset of a list index within its page. The page holds 2^level values. */
-function slotIn(level: number, index: number): number {
+function pageSlotOfIndex(level: number, index: number): number {
   return index & ((1 << level) - 1)
 }
 
-function childOf(branch: ListBranch, index: number, level: number): ListSubtree {
+function selectChildTowardsIndex(branch: ListBranch, index: number, level: number): ListSubtree {
   return isRightChild(index, level) ? branch.right : branch.left
 }
 
@@ -119,15 +120,15 @@ function isRightChild(index: number, level: number): boolean {
   return ((index >>> level) & 1) === 1
 }
 
-export function withValue(list: ListTree, index: number, value: Uint8Array): ListTree {
-  return withValues(list, [[index, value]])
+export function withListValue(list: ListTree, index: number, value: Uint8Array): ListTree {
+  return withListValues(list, [[index, value]])
 }
 
 /**
  * Replaces the values at several indexes, which must be different and ascending. A node above several changed
  * values is copied only once.
  */
-export function withValues(list: ListTree, changes: ListChanges): ListTree {
+export function withListValues(list: ListTree, changes: ListChanges): ListTree {
   const [first, last] = [changes[0], changes.at(-1)]
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
@@ -136,13 +137,13 @@ export function withValues(list: ListTree, changes: ListChanges): ListTree {
   return {
     depth,
     length,
-    tree: applyChanges(tree, heightOf(list), changes, 0, changes.length),
+    tree: applyChangesToListSubtree(tree, computeListTreeHeight(list), changes, 0, changes.length),
     root: undefined,
   }
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
-function applyChanges(
+function applyChangesToListSubtree(
   tree: ListSubtree,
   level: number,
   changes: ListChanges,
@@ -153,9 +154,9 @@ function applyChanges(
 
   if (level <= PAGE_DEPTH) {
     let slots = 0
-    for (let i = from; i < to; i++) slots |= 1 << slotIn(level, changes[i]![0])
+    for (let i = from; i < to; i++) slots |= 1 << pageSlotOfIndex(level, changes[i]![0])
     const page = (tree as ListPage | undefined)?.createNextVersion(slots) ?? new ListPage(slots)
-    for (let i = from; i < to; i++) page.set(slotIn(level, changes[i]![0]), changes[i]![1])
+    for (let i = from; i < to; i++) page.set(pageSlotOfIndex(level, changes[i]![0]), changes[i]![1])
     return page
   }
 
@@ -163,77 +164,81 @@ function applyChanges(
   let split = from
   while (split < to && !isRightChild(changes[split]![0], level - 1)) split++
   return new ListBranch(
-    applyChanges(branch?.left, level - 1, changes, from, split),
-    applyChanges(branch?.right, level - 1, changes, split, to),
+    applyChangesToListSubtree(branch?.left, level - 1, changes, from, split),
+    applyChangesToListSubtree(branch?.right, level - 1, changes, split, to),
   )
 }
 
-export function withAppended(list: ListTree, value: Uint8Array): ListTree {
-  return withValuesFrom(list, list.length, [value])
+export function withListValueAppended(list: ListTree, value: Uint8Array): ListTree {
+  return withListValuesFrom(list, list.length, [value])
 }
 
 /**
  * Writes `values` starting at index `first`. Overwrites existing values, and extends the list if necessary.
  */
-export function withValuesFrom(list: ListTree, first: number, values: readonly Uint8Array[]): ListTree {
+export function withListValuesFrom(list: ListTree, first: number, values: readonly Uint8Array[]): ListTree {
   const length = Math.max(list.length, first + values.length)
   assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')
 
   const { depth } = list
   let { tree } = list
-  for (let level = heightOf(list); tree !== undefined && level < heightOf({ depth, length }); level++)
+  for (
+    let level = computeListTreeHeight(list);
+    tree !== undefined && level < computeListTreeHeight({ depth, length });
+    level++
+  )
     tree = new ListBranch(tree, undefined)
 
-  return withValues(
+  return withListValues(
     { depth, length, tree, root: undefined },
     values.map((value, i) => [first + i, value]),
   )
 }
 
 export function* iterateValues(list: ListTree): IterableIterator<Uint8Array> {
-  for (let index = 0; index < list.length; index++) yield valueAt(list, index)
+  for (let index = 0; index < list.length; index++) yield copyListValueAt(list, index)
 }
 
 /** Computes the SSZ `hash_tree_root` of the list. */
-export function listRoot(list: ListTree): Uint8Array {
-  if (list.root === undefined) hashSameShape([list], heightOf(list), list.depth)
+export function computeMerkleListRoot(list: ListTree): Uint8Array {
+  if (list.root === undefined) hashListsOfSameShape([list], computeListTreeHeight(list), list.depth)
   assert(list.root !== undefined, 'a hashed list has its root')
   return list.root
 }
 
 /** Computes the missing roots of many lists side by side, because each call of the hasher has a fixed cost. */
-export function hashLists(lists: readonly ListTree[]): void {
+export function computeMerkleListRoots(lists: readonly ListTree[]): void {
   const unhashed = lists.filter(({ root }) => root === undefined)
-  for (const [shape, group] of groupBy(unhashed, (list) => SHAPES * list.depth + heightOf(list)))
+  for (const [shape, group] of groupBy(unhashed, (list) => SHAPES * list.depth + computeListTreeHeight(list)))
     for (let first = 0; first < group.length; first += MAX_PAIRS)
-      hashSameShape(group.slice(first, first + MAX_PAIRS), shape % SHAPES, Math.floor(shape / SHAPES))
+      hashListsOfSameShape(group.slice(first, first + MAX_PAIRS), shape % SHAPES, Math.floor(shape / SHAPES))
 }
 
 /** Computes the roots of lists whose trees have the same height and depth, with one call a level. */
-function hashSameShape(lists: readonly ListTree[], height: number, depth: number): void {
+function hashListsOfSameShape(lists: readonly ListTree[], height: number, depth: number): void {
   const tops = lists.map(({ tree }) => tree).filter((tree) => tree !== undefined)
-  hashNodes(
+  hashListNodesAtLevel(
     tops.filter(({ hasRoot }) => !hasRoot),
     height,
   )
 
   const pairs = HASHED.subarray(0, 2 * lists.length * ROOT_BYTES)
   const parents = HASHED.subarray(0, lists.length * ROOT_BYTES)
-  for (const [slot, { tree }] of lists.entries()) writeRootOf(tree, height, slot)
+  for (const [slot, { tree }] of lists.entries()) writeSubtreeRootToHashBuffer(tree, height, slot)
   for (let level = height; level < depth; level++) {
-    pairEachWith(lists.length, zeroHash(level))
+    pairBufferedNodesWithSibling(lists.length, zeroHash(level))
     hashInto(pairs, parents)
   }
 
-  pairEachWith(lists.length, ZERO_ROOT)
+  pairBufferedNodesWithSibling(lists.length, ZERO_ROOT)
   const view = new DataView(HASHED.buffer)
   for (const [slot, { length }] of lists.entries()) view.setUint32((2 * slot + 1) * ROOT_BYTES, length, true)
   hashInto(pairs, parents)
-  for (const [slot, list] of lists.entries()) list.root = copyHashedSlot(slot)
+  for (const [slot, list] of lists.entries()) list.root = copyNodeFromHashBuffer(slot)
 }
 
 /** Moves each of the first `count` nodes in `HASHED` to twice its slot, and puts `sibling` after it. */
-function pairEachWith(count: number, sibling: Uint8Array): void {
+function pairBufferedNodesWithSibling(count: number, sibling: Uint8Array): void {
   const last = (2 * count - 1) * ROOT_WORDS
   HASHED.set(sibling, 4 * last)
   for (let from = (count - 1) * ROOT_WORDS; from >= 0; from -= ROOT_WORDS)
@@ -243,24 +248,26 @@ function pairEachWith(count: number, sibling: Uint8Array): void {
     }
 }
 
-function copyHashedSlot(slot: number): Uint8Array {
+function copyNodeFromHashBuffer(slot: number): Uint8Array {
   return HASHED.slice(slot * ROOT_BYTES, (slot + 1) * ROOT_BYTES)
 }
 
 /** Returns a copy of a subtree's root, and computes that root if it is missing. */
 function hashSubtree(tree: ListSubtree, level: number): Uint8Array {
   if (tree === undefined) return zeroHash(level).slice()
-  if (!tree.hasRoot) hashNodes([tree], level)
+  if (!tree.hasRoot) hashListNodesAtLevel([tree], level)
   tree.writeRoot(0)
-  return copyHashedSlot(0)
+  return copyNodeFromHashBuffer(0)
 }
 
 /**
  * Computes the roots of these nodes, which are all on one level. First computes any missing roots below them.
  */
-function hashNodes(nodes: readonly (ListPage | ListBranch)[], level: number): void {
+function hashListNodesAtLevel(nodes: readonly (ListPage | ListBranch)[], level: number): void {
   if (level <= PAGE_DEPTH) {
-    hashFromLeaves(nodes as readonly ListPage[], level, (page, slot) => page.writeValues(slot, 1 << level))
+    computeNodeRootsFromLeaves(nodes as readonly ListPage[], level, (page, slot) =>
+      page.writeValues(slot, 1 << level),
+    )
     return
   }
 
@@ -269,21 +276,21 @@ function hashNodes(nodes: readonly (ListPage | ListBranch)[], level: number): vo
     if (left !== undefined && !left.hasRoot) unhashedChildren.push(left)
     if (right !== undefined && !right.hasRoot) unhashedChildren.push(right)
   }
-  if (unhashedChildren.length > 0) hashNodes(unhashedChildren, level - 1)
+  if (unhashedChildren.length > 0) hashListNodesAtLevel(unhashedChildren, level - 1)
 
-  hashFromLeaves(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
-    writeRootOf(left, level - 1, slot)
-    writeRootOf(right, level - 1, slot + 1)
+  computeNodeRootsFromLeaves(nodes as readonly ListBranch[], 1, ({ left, right }, slot) => {
+    writeSubtreeRootToHashBuffer(left, level - 1, slot)
+    writeSubtreeRootToHashBuffer(right, level - 1, slot + 1)
   })
 }
 
-function writeRootOf(tree: ListSubtree, level: number, slot: number): void {
+function writeSubtreeRootToHashBuffer(tree: ListSubtree, level: number, slot: number): void {
   if (tree === undefined) HASHED.set(zeroHash(level), slot * ROOT_BYTES)
   else tree.writeRoot(slot)
 }
 
 /** Computes each node's root from its 2^levels leaves, which `writeLeaves` copies to `slot` in `HASHED`. */
-function hashFromLeaves<N extends ListPage | ListBranch>(
+function computeNodeRootsFromLeaves<N extends ListPage | ListBranch>(
   nodes: readonly N[],
   levels: number,
   writeLeaves: (node: N, slot: number) => void,
@@ -299,7 +306,7 @@ function hashFromLeaves<N extends ListPage | ListBranch>(
 }
 
 /**
- * Returns the Merkle branch from a value to {@link listRoot}: the siblings from the leaf up, then the list's
+ * Returns the Merkle branch from a value to {@link computeMerkleListRoot}: the siblings from the leaf up, then the list's
  * length.
  */
 export function buildListBranch(list: ListTree, index: number): readonly Uint8Array[] {
@@ -308,19 +315,19 @@ export function buildListBranch(list: ListTree, index: number): readonly Uint8Ar
   const upperSiblings: Uint8Array[] = []
   let { tree } = list
   let level = list.depth
-  while (level > heightOf(list)) upperSiblings.push(hashSubtree(undefined, --level))
+  while (level > computeListTreeHeight(list)) upperSiblings.push(hashSubtree(undefined, --level))
   while (level > PAGE_DEPTH) {
     level -= 1
     const branch = tree as ListBranch | undefined
     upperSiblings.push(hashSubtree(isRightChild(index, level) ? branch?.left : branch?.right, level))
-    tree = branch && childOf(branch, index, level)
+    tree = branch && selectChildTowardsIndex(branch, index, level)
   }
 
   const page = tree as ListPage | undefined
   return [
-    ...buildPageBranch(page, slotIn(level, index), level),
+    ...buildPageBranch(page, pageSlotOfIndex(level, index), level),
     ...upperSiblings.reverse(),
-    encodeLength(list.length),
+    encodeSszLengthChunk(list.length),
   ]
 }
 
@@ -330,7 +337,7 @@ function buildPageBranch(page: ListPage | undefined, slot: number, level: number
 
   const siblings: Uint8Array[] = []
   for (let index = slot, bytes = ROOT_BYTES << level; siblings.length < level; index >>= 1, bytes /= 2) {
-    siblings.push(copyHashedSlot(index ^ 1))
+    siblings.push(copyNodeFromHashBuffer(index ^ 1))
     if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
   }
   return siblings

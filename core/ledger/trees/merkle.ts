@@ -8,7 +8,7 @@ import { sha256 } from '../../crypto/index.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>
 
-export function checkProved(isProved: boolean, detail: string): ProofResult {
+export function toProofResult(isProved: boolean, detail: string): ProofResult {
   return isProved ? ok(undefined) : refuse('bad-proof', detail)
 }
 
@@ -32,7 +32,7 @@ export function hashLevel(nodes: Uint8Array, level: number): Uint8Array {
 }
 
 /** Returns the chunk that SSZ mixes into the root of a list: its length as 32 little-endian bytes. */
-export function encodeLength(length: number): Uint8Array {
+export function encodeSszLengthChunk(length: number): Uint8Array {
   const chunk = new Uint8Array(ROOT_BYTES)
   new DataView(chunk.buffer).setBigUint64(0, BigInt(length), true)
   return chunk
@@ -60,7 +60,7 @@ export function computeBranchRoot(
  * Whether the branch proves that `leaf` is element `index` of the SSZ list with this `root`. The list holds
  * up to 2^depth elements. Safe to call with hostile input.
  */
-export function isInList(
+export function isProvedInMerkleList(
   root: Uint8Array,
   depth: number,
   index: number,
@@ -89,6 +89,6 @@ export function isWellFormedBranch(branch: readonly Uint8Array[], length: number
   return branch.length === length && branch.every((sibling) => sibling.length === ROOT_BYTES)
 }
 
-export function isZero(value: Uint8Array): boolean {
+export function isZeroRoot(value: Uint8Array): boolean {
   return equalBytes(value, ZERO_ROOT)
 }

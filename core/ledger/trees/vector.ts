@@ -29,7 +29,11 @@ export function elementAt<T>(vector: PersistentVector<T>, index: number): T {
 }
 
 /** Replaces the element at `index`, or appends the element if `index` equals the vector's length. */
-export function withElement<T>(vector: PersistentVector<T>, index: number, element: T): PersistentVector<T> {
+export function withVectorElement<T>(
+  vector: PersistentVector<T>,
+  index: number,
+  element: T,
+): PersistentVector<T> {
   assert(index >= 0 && index <= vector.length, 'an index lies inside its vector or just behind it')
 
   const isFull = index === WIDTH ** vector.levels
@@ -38,15 +42,22 @@ export function withElement<T>(vector: PersistentVector<T>, index: number, eleme
   return {
     length: Math.max(vector.length, index + 1),
     levels,
-    root: replaceInBranch(root, levels - 1, index, element),
+    root: replaceElementInVectorBranch(root, levels - 1, index, element),
   }
 }
 
-function replaceInBranch<T>(branch: Branch<T>, level: number, index: number, element: T): Branch<T> {
+function replaceElementInVectorBranch<T>(
+  branch: Branch<T>,
+  level: number,
+  index: number,
+  element: T,
+): Branch<T> {
   const slot = (index >>> (level * BITS)) & (WIDTH - 1)
   const copy = [...branch]
   copy[slot] =
-    level === 0 ? element : replaceInBranch((branch[slot] ?? []) as Branch<T>, level - 1, index, element)
+    level === 0
+      ? element
+      : replaceElementInVectorBranch((branch[slot] ?? []) as Branch<T>, level - 1, index, element)
   return copy
 }
 
@@ -58,7 +69,7 @@ export function* iterateElements<T>(vector: PersistentVector<T>): IterableIterat
  * Returns a function that merges all elements of a vector into one, in order. It remembers the result for
  * each branch, so a later version of the vector costs only its changed branches. `merge` must be associative.
  */
-export function memoizeFold<T extends object>(
+export function memoizeVectorFold<T extends object>(
   merge: (parts: readonly T[]) => T,
 ): (vector: PersistentVector<T>) => T {
   const foldedBranches = new WeakMap<Branch<T>, T>()

@@ -45,7 +45,7 @@ export interface Ending {
   readonly electorates?: number
   /** Counts the acts that void a release. A release names it. */
   readonly revision: number
-  /** Set while the election is closed. `countDeadlineOf` then gives its deadline. */
+  /** Set while the election is closed. `latestCountStartOf` then gives its deadline. */
   readonly awaits?: CountAwaits
   /** The time until which the count waits because of a standstill. */
   readonly calmAt?: number

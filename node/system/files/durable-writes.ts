@@ -25,7 +25,7 @@ import {
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { writeWhole } from '../../../storage/writes.ts'
+import { writeAllBytes } from '../../../storage/writes.ts'
 import { NodeError } from '../../error.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
@@ -94,7 +94,7 @@ export async function writeAtomically<T>(
   options: WriteOptions,
   write: (draft: PendingFile) => Promise<T>,
 ): Promise<T> {
-  const { place = moveOver, failed } = options
+  const { place = renameWithRetries, failed } = options
   const draft = join(dirname(path), `.${randomUUID()}`)
   const value = await writeAndSync(draft, options, write)
 
@@ -108,7 +108,7 @@ export async function writeAtomically<T>(
 }
 
 /** Writes a new file durably, without a temporary file. Fails with `EEXIST` if the name is taken. */
-export async function writeDirectly(
+export async function writeNewFileInPlace(
   path: string,
   options: Omit<WriteOptions, 'place'>,
   write: (draft: PendingFile) => Promise<void>,
@@ -125,7 +125,7 @@ async function writeAndSync<T>(
 ): Promise<T> {
   const file = await open(path, 'wx', mode).catch(failed)
   try {
-    const value = await write({ path, ...writerOf(file, failed) })
+    const value = await write({ path, ...createChunkWriter(file, failed) })
     await file.sync().catch(failed)
     await file.close()
     return value
@@ -137,7 +137,7 @@ async function writeAndSync<T>(
 }
 
 /** Fills an empty file, chunk by chunk. The file must not be open for appending. */
-export function writerOf(
+export function createChunkWriter(
   file: FileHandle,
   failed: WriteOptions['failed'],
 ): Omit<PendingFile, 'path'> & { length(): number } {
@@ -148,7 +148,7 @@ export function writerOf(
       const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk
       const position = length
       length += bytes.length
-      return writeWhole(file, bytes, position).catch(failed)
+      return writeAllBytes(file, bytes, position).catch(failed)
     },
     restart: () => {
       length = 0
@@ -158,11 +158,11 @@ export function writerOf(
 }
 
 /** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
-export async function createFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+export async function createFileAtomically(path: string, content: Uint8Array, mode: number): Promise<void> {
   try {
-    await writeAtomically(path, { mode, place: moveIfAbsent }, (draft) => draft.write(content))
+    await writeAtomically(path, { mode, place: linkOrCopyIfAbsent }, (draft) => draft.write(content))
   } catch (error) {
-    if (!hasCode(error, 'EEXIST')) throw error
+    if (!hasErrorCode(error, 'EEXIST')) throw error
     throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
   }
 }
@@ -171,13 +171,13 @@ export async function createFile(path: string, content: Uint8Array, mode: number
  * Creates or replaces a file durably. After a crash, `path` holds either the complete old file or the
  * complete new one.
  */
-export async function replaceFile(path: string, content: Uint8Array, mode: number): Promise<void> {
+export async function replaceFileAtomically(path: string, content: Uint8Array, mode: number): Promise<void> {
   await writeAtomically(path, { mode }, (draft) => draft.write(content))
 }
 
 /** Renames a file or directory durably. If a file already exists at `to`, it is replaced. */
 export async function moveDurably(from: string, to: string): Promise<void> {
-  await moveOver(from, to)
+  await renameWithRetries(from, to)
   for (const directory of new Set([dirname(to), dirname(from)])) await syncDirectory(directory)
 }
 
@@ -185,23 +185,31 @@ export async function moveDurably(from: string, to: string): Promise<void> {
  * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
  * no hard links. Fails with `EEXIST` if `path` exists.
  */
-export async function moveIfAbsent(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function linkOrCopyIfAbsent(
+  draft: string,
+  path: string,
+  system: FileSystem = SYSTEM,
+): Promise<void> {
   try {
     await system.link(draft, path)
   } catch (error) {
-    if (!hasCode(error, ...NO_LINKS)) throw error
+    if (!hasErrorCode(error, ...NO_LINKS)) throw error
     await system.copyFile(draft, path)
     await system.sync(path, 'r+')
   }
 }
 
 /** Renames `draft` to `path`. On Windows, retries while another program has one of the two files open. */
-export async function moveOver(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function renameWithRetries(
+  draft: string,
+  path: string,
+  system: FileSystem = SYSTEM,
+): Promise<void> {
   for (let attempt = 1; ; attempt++) {
     try {
       return await system.rename(draft, path)
     } catch (error) {
-      const isInUse = system.platform === 'win32' && hasCode(error, 'EPERM', 'EACCES', 'EBUSY')
+      const isInUse = system.platform === 'win32' && hasErrorCode(error, 'EPERM', 'EACCES', 'EBUSY')
       if (!isInUse || attempt === RENAME_ATTEMPTS) throw error
     }
     await wait(RENAME_WAIT_MS)
@@ -216,10 +224,10 @@ export async function moveDirectory(draft: string, path: string, system: FileSys
   try {
     await system.rename(draft, path)
   } catch (error) {
-    if (system.platform !== 'win32' || !hasCode(error, 'EPERM', 'EACCES')) throw error
+    if (system.platform !== 'win32' || !hasErrorCode(error, 'EPERM', 'EACCES')) throw error
     // Windows cannot replace a directory, not even an empty one.
     await system.rmdir(path).catch((reason: unknown) => {
-      throw hasCode(reason, 'ENOENT') ? error : reason
+      throw hasErrorCode(reason, 'ENOENT') ? error : reason
     })
     await system.rename(draft, path)
   }
@@ -229,7 +237,7 @@ export async function moveDirectory(draft: string, path: string, system: FileSys
  * Creates and fills a directory atomically. Only the current user may read the directory. Fails with `code`
  * if the directory exists and is not empty.
  */
-export async function createDirectory<T>(
+export async function createDirectoryAtomically<T>(
   path: string,
   code: 'home-exists' | 'file-exists',
   fill: (draft: string) => Promise<T>,
@@ -254,7 +262,7 @@ export async function createDirectory<T>(
     return value
   } catch (error) {
     await rm(draft, { recursive: true, force: true })
-    throw hasCode(error, 'ENOTEMPTY', 'EEXIST') ? notEmptyError(error) : error
+    throw hasErrorCode(error, 'ENOTEMPTY', 'EEXIST') ? notEmptyError(error) : error
   }
 }
 
@@ -265,7 +273,7 @@ export async function createDirectory<T>(
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
   if (system.platform === 'win32') return
   await system.sync(path, 'r').catch((error: unknown) => {
-    if (!hasCode(error, ...NO_DIRECTORY_SYNC)) throw error
+    if (!hasErrorCode(error, ...NO_DIRECTORY_SYNC)) throw error
   })
 }
 
@@ -274,6 +282,6 @@ async function syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
   await file.sync().finally(() => file.close())
 }
 
-function hasCode(error: unknown, ...codes: readonly string[]): boolean {
+function hasErrorCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && codes.includes(String(error.code))
 }

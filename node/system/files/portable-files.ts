@@ -5,11 +5,11 @@
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { type DurableFiles, systemFiles } from '../../../storage/index.ts'
-import { replaceFile } from './durable-writes.ts'
+import { replaceFileAtomically } from './durable-writes.ts'
 
 export const portableFiles: DurableFiles = {
   ...systemFiles,
   prepare: async (path) => void (await mkdir(dirname(path), { recursive: true, mode: 0o700 })),
-  replace: (path, bytes) => replaceFile(path, bytes, 0o600),
+  replace: (path, bytes) => replaceFileAtomically(path, bytes, 0o600),
   remove: (path) => rm(path, { force: true }),
 }

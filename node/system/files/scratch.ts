@@ -13,14 +13,14 @@ export type ScratchSpace = <T>(
   use: (joined: StoredBytes) => Promise<T>,
 ) => Promise<T>
 
-export const memoryScratch: ScratchSpace = async (parts, use) => {
+export const withMemoryScratch: ScratchSpace = async (parts, use) => {
   const collected: Uint8Array[] = []
   for await (const part of parts) collected.push(part)
   return use(concatAll(collected))
 }
 
 /** Serves one call at a time. The file loses its name at once, so a crash leaves no data behind. */
-export function fileScratch(path: string): ScratchSpace {
+export function createFileScratchSpace(path: string): ScratchSpace {
   return async (parts, use) => {
     const file = await open(path, 'w+', 0o600)
     try {
@@ -34,7 +34,7 @@ export function fileScratch(path: string): ScratchSpace {
 }
 
 /** Restores the bytes of a {@link ScratchSpace} on another thread, where a file arrives without its method. */
-export function restoreScratch(sent: StoredBytes): StoredBytes {
+export function reviveScratchBytesInWorker(sent: StoredBytes): StoredBytes {
   return sent instanceof Uint8Array ? sent : new ScratchFile((sent as ScratchFile).descriptor, sent.length)
 }
 

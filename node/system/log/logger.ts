@@ -7,7 +7,7 @@
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'
 import { LOG_LEVELS, type LogFormat, type LogLevel } from './levels.ts'
-import { openStderr } from './writer.ts'
+import { openStderrLogWriter } from './writer.ts'
 
 export * from './levels.ts'
 
@@ -60,7 +60,7 @@ const BLOCK_ID_DIGITS = 8
 
 /** Returns a log stream that writes to stderr, because commands print their results to stdout. */
 export async function createLogStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
-  const stream = openStderr()
+  const stream = openStderrLogWriter()
   if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
 
   const pretty = await createLineFormatter(terminal)
@@ -76,7 +76,7 @@ export async function createLineFormatter(terminal?: LogTerminal): Promise<(line
   const { prettyFactory } = (await import('pino-pretty')).default
   if (terminal === undefined) {
     const pretty = prettyFactory({ colorize: false, singleLine: true, translateTime: false })
-    return (line) => pretty(withoutControls(line.trimEnd()))
+    return (line) => pretty(replaceControlCharacters(line.trimEnd()))
   }
 
   const pretty = prettyFactory({
@@ -85,7 +85,7 @@ export async function createLineFormatter(terminal?: LogTerminal): Promise<(line
     translateTime: 'SYS:HH:MM:ss',
     customPrettifiers: { time: String },
     hideObject: true,
-    messageFormat: (log) => withoutControls(messageText(log, terminal)),
+    messageFormat: (log) => replaceControlCharacters(formatLogMessage(log, terminal)),
   })
   return (line) => `${terminal.wrap(pretty(line).trimEnd()).join('\n')}\n`
 }
@@ -93,24 +93,24 @@ export async function createLineFormatter(terminal?: LogTerminal): Promise<(line
 /**
  * Writes the message and its fields as `name=value`. The node's name is left out, because it never changes.
  */
-function messageText(
+function formatLogMessage(
   { level, time, node, msg, ...fields }: Record<string, unknown>,
   terminal: LogTerminal,
 ): string {
   if (typeof fields.peer === 'string') fields.peer = terminal.nameOf(fields.peer)
   if (level === 'info' && typeof fields.blockId === 'string')
     fields.blockId = fields.blockId.slice(0, BLOCK_ID_DIGITS)
-  return [msg, ...Object.entries(fields).map(([name, value]) => `${name}=${valueText(value)}`)].join(' ')
+  return [msg, ...Object.entries(fields).map(([name, value]) => `${name}=${formatLogValue(value)}`)].join(' ')
 }
 
-function valueText(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(valueText).join(', ')}]`
+function formatLogValue(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatLogValue).join(', ')}]`
   if (typeof value !== 'string') return JSON.stringify(value)
   // Inner quotes get no backslash, because the text may have a command to copy.
   return /^[^\s"=]+$/.test(value) ? value : `"${value.replace(/\n\s*/g, ' ')}"`
 }
 
-function withoutControls(text: string): string {
+function replaceControlCharacters(text: string): string {
   return text.replace(/\p{C}/gu, '\ufffd')
 }
 

@@ -65,7 +65,7 @@ export class LogWriter {
 }
 
 /** Opens a writer to stderr, which gets a last chance when the process exits. */
-export function openStderr(): LogWriter {
+export function openStderrLogWriter(): LogWriter {
   const fd = reopenStderrNonBlocking()
   const writer = new LogWriter((bytes) => writeSync(fd, bytes), systemClock)
   process.once('exit', () => writer.flush())

@@ -4,7 +4,7 @@
  */
 import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
-import { agendaOf, type State } from '../../../core/ledger/index.ts'
+import { type State, sumLiveElectionAgendas } from '../../../core/ledger/index.ts'
 import { measureResidentBytes } from './resident-memory.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
@@ -27,21 +27,22 @@ export function keepHeapSmall(isWanted = true): void {
  * Keeps the heap small while an election with shuffles has a large roll, because its count needs the room. At
  * other times, a small heap would only cost a tenth of the node's highest rate.
  */
-export function fitHeapTo(state: State): void {
-  keepHeapSmall(agendaOf(state).shuffledVoters >= LARGE)
+export function keepHeapSmallForLargeShuffle(state: State): void {
+  keepHeapSmall(sumLiveElectionAgendas(state).shuffledVoters >= LARGE)
 }
 
 /**
  * Frees all garbage and compacts the heap, if the next step of a count is large and the process may be large
  * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
-export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
+export async function collectGarbageIfMemoryTight(ciphertexts: number): Promise<void> {
   const residentBytes = measureResidentBytes()
-  if (residentBytes === undefined || residentBytes > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
+  if (residentBytes === undefined || residentBytes > ROOMY_BYTES)
+    await collectGarbageIfCountLarge(ciphertexts)
 }
 
 /** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */
-export async function collectGarbageFor(count: number): Promise<void> {
+export async function collectGarbageIfCountLarge(count: number): Promise<void> {
   if (count >= LARGE) await collectGarbage()
 }
 

@@ -32,8 +32,8 @@ const SMALL_CODE = '--max-inlined-bytecode-size-cumulative=250 --no-turbo-loop-p
  * code of Node.js' built-in modules, so any later thread starts more slowly.
  */
 export function delayJit(task: 'daemon' | 'audit'): void {
-  setBudget(BUDGET_BYTES[task])
-  if (task === 'daemon') setFlags(SMALL_CODE)
+  setJitInterruptBudget(BUDGET_BYTES[task])
+  if (task === 'daemon') setV8FlagsOnNode20(SMALL_CODE)
 }
 
 /** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
@@ -42,14 +42,14 @@ export function scheduleEndOfJitDelay(daemon: Pick<Daemon, 'onBlock'>): void {
   daemon.onBlock(({ transactions }) => {
     if (left <= 0) return
     left -= transactions < CROWD_BLOCK.from ? transactions : Math.max(transactions, CROWD_BLOCK.countsAs)
-    if (left <= 0) setBudget(BUDGET_BYTES.default)
+    if (left <= 0) setJitInterruptBudget(BUDGET_BYTES.default)
   })
 }
 
-function setBudget(bytes: number): void {
-  setFlags(`--interrupt-budget=${bytes}`)
+function setJitInterruptBudget(bytes: number): void {
+  setV8FlagsOnNode20(`--interrupt-budget=${bytes}`)
 }
 
-function setFlags(flags: string): void {
+function setV8FlagsOnNode20(flags: string): void {
   if (process.versions.node.startsWith('20.')) setFlagsFromString(flags)
 }

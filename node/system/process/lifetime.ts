@@ -17,7 +17,7 @@ export interface ServiceLifetime {
 
 /**
  * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the
- * service in the log. `directory` is the service's home directory, which {@link nodeError} mentions in its
+ * service in the log. `directory` is the service's home directory, which {@link toNodeErrorWithAdvice} mentions in its
  * repair advice.
  */
 export function createLifetime(
@@ -39,13 +39,13 @@ export function createLifetime(
         await close(false)
         settle?.resolve()
       } catch (error) {
-        const failure = nodeError(error)
+        const failure = toNodeErrorWithAdvice(error)
         settle?.reject(failure)
         throw failure
       }
     },
     fail: (error) => {
-      const failure = nodeError(error, directory)
+      const failure = toNodeErrorWithAdvice(error, directory)
       logger.error(`the ${name} stops`, { code: failure.code, reason: failure.message })
       void close(true)
         .catch(() => undefined)
@@ -63,20 +63,20 @@ export async function stopOnAbort(signal: AbortSignal | undefined, { stop }: Ser
  * Converts any error to a `NodeError`. If `directory` is given and `psephos repair` can help, the message
  * names that command.
  */
-export function nodeError(error: unknown, directory?: string): NodeError {
-  const failure = withErrorCode(error)
+export function toNodeErrorWithAdvice(error: unknown, directory?: string): NodeError {
+  const failure = toNodeError(error)
   if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure
   const advice = shell`to see what is wrong and repair it, run psephos repair --home ${directory}`
   return new NodeError(failure.code, `${failure.message}; ${advice}`, error)
 }
 
 export function throwNodeError(error: unknown): never {
-  throw nodeError(error)
+  throw toNodeErrorWithAdvice(error)
 }
 
 const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing', 'key-in-use'])
 
-function withErrorCode(error: unknown): NodeError {
+function toNodeError(error: unknown): NodeError {
   if (error instanceof NodeError) return error
   if (error instanceof StorageError) return new NodeError(STORAGE_CODES[error.code], error.message, error)
   if (error instanceof NetworkError)

@@ -18,10 +18,10 @@ const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 1
  * Switches tree hashing to the native library. If the library does not work on this machine, changes nothing
  * and returns false.
  */
-export async function hashNatively(): Promise<boolean> {
+export async function tryEnableNativeHasher(): Promise<boolean> {
   try {
     const native = await import('@chainsafe/hashtree')
-    if (!equalBytes(hashSample(native.hashInto), hashSample(portable.hashInto))) return false
+    if (!equalBytes(hashSelfTestInput(native.hashInto), hashSelfTestInput(portable.hashInto))) return false
 
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
     // Load the SSZ module first. When that module loads, it installs the portable hasher, which would undo
@@ -34,7 +34,7 @@ export async function hashNatively(): Promise<boolean> {
   }
 }
 
-function hashSample(hashInto: (pairs: Uint8Array, hashes: Uint8Array) => void): Uint8Array {
+function hashSelfTestInput(hashInto: (pairs: Uint8Array, hashes: Uint8Array) => void): Uint8Array {
   const hashes = new Uint8Array(SAMPLE.length / 2)
   hashInto(SAMPLE, hashes)
   return hashes

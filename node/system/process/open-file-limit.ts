@@ -5,11 +5,11 @@
 import { readFile } from 'node:fs/promises'
 import { MAX_WEBSOCKET_SOCKETS } from '../../../network/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { type NodeSettings, withDefaults } from '../../home/settings.ts'
+import { applyDefaultSettings, type NodeSettings } from '../../home/settings.ts'
 import { FILES_PER_THREAD, MIN_SHARED_FILES, RESERVED_FILES } from '../../limits.ts'
 import { MAX_HTTP_CONNECTIONS } from '../../operator-api/limits.ts'
 import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../web/limits.ts'
-import { listHttpSockets } from '../../web/listen-address.ts'
+import { listBoundSocketAddresses } from '../../web/listen-address.ts'
 
 /** The factors, above 0 and at most 1, by which the usual limits of connections are multiplied. */
 export interface SocketShares {
@@ -24,10 +24,10 @@ export async function readFileLimit(): Promise<number> {
 }
 
 /** If files are short, the ports for peers get up to half of them, and the pages get the others. */
-export function computeSocketShares(fileLimit: number, settings: NodeSettings): SocketShares {
+export function computeConnectionLimitShares(fileLimit: number, settings: NodeSettings): SocketShares {
   const { listen, pages, httpListen } = settings
-  const threads = FILES_PER_THREAD * withDefaults(settings).verifierThreads
-  const metrics = MAX_HTTP_CONNECTIONS * listHttpSockets(httpListen).length
+  const threads = FILES_PER_THREAD * applyDefaultSettings(settings).verifierThreads
+  const metrics = MAX_HTTP_CONNECTIONS * listBoundSocketAddresses(httpListen).length
   const free = Math.max(MIN_SHARED_FILES, fileLimit - RESERVED_FILES - threads - metrics)
 
   // libp2p holds as many sockets as one port for WebSockets holds before libp2p sees them.

@@ -1,5 +1,5 @@
 /** Says what is outdated in the runtime: the version of Node.js, or the data about time zones. */
-import { zoneData } from '../time/time-zones.ts'
+import { loadTimeZoneDataOnce } from '../time/time-zones.ts'
 
 export interface RuntimeVersions {
   /** The version of Node.js, such as `24.1.0`. */
@@ -29,7 +29,7 @@ const END_OF_LIFE: Readonly<Record<number, string>> = {
 /** Returns what is outdated at the time `now`, by default in this process. None of it stops psephos. */
 export function listRuntimeWarnings(
   now: number,
-  { node, zones }: RuntimeVersions = { node: process.versions.node, zones: zoneData().version },
+  { node, zones }: RuntimeVersions = { node: process.versions.node, zones: loadTimeZoneDataOnce().version },
 ): readonly RuntimeWarning[] {
   const warnings: RuntimeWarning[] = []
   const hasEnded = (day: string): boolean => now > Date.parse(`${day}T23:59:59.999Z`)

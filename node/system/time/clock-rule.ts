@@ -50,9 +50,9 @@ export interface ClockDoubt {
 }
 
 /** Applies rule 2. Returns undefined if there is no doubt. */
-export function findDoubt(evidence: ClockEvidence): ClockDoubt | undefined {
+export function findClockDoubt(evidence: ClockEvidence): ClockDoubt | undefined {
   const { wall, lastBlockTime, witnessTimes, awaitsNtp } = evidence
-  if (wall < lastBlockTime && !isNear(wall, lastBlockTime))
+  if (wall < lastBlockTime && !isWithinClockTolerance(wall, lastBlockTime))
     return { reason: 'last-block', aheadMs: wall - lastBlockTime }
 
   const differing = witnessTimes
@@ -68,11 +68,11 @@ export function findDoubt(evidence: ClockEvidence): ClockDoubt | undefined {
 }
 
 /** Applies rule 4: whether the last block has the wall clock's time, and not the time that the node holds. */
-export function isJumpCertified(wall: number, heldTime: number, lastBlockTime: number): boolean {
-  return heldTime < wall && heldTime < lastBlockTime && isNear(lastBlockTime, wall)
+export function isClockJumpBackedByBlock(wall: number, heldTime: number, lastBlockTime: number): boolean {
+  return heldTime < wall && heldTime < lastBlockTime && isWithinClockTolerance(lastBlockTime, wall)
 }
 
 /** Whether two readings count as the same time. */
-export function isNear(a: number, b: number): boolean {
+export function isWithinClockTolerance(a: number, b: number): boolean {
   return Math.abs(a - b) <= MAX_CLOCK_STEP_MS
 }

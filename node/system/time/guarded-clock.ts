@@ -9,7 +9,7 @@
 
 import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, UPTIME_PRECISION_MS } from '../../limits.ts'
 import type { Clock } from './clock.ts'
-import { isNear } from './clock-rule.ts'
+import { isWithinClockTolerance } from './clock-rule.ts'
 
 export interface GuardedClock extends Clock {
   wall(): number
@@ -20,7 +20,10 @@ export interface GuardedClock extends Clock {
 }
 
 /** `uptimeMs` reads a clock that cannot be set, and that runs while the machine sleeps. */
-export function guardClock(system: Clock, uptimeMs: () => number = () => system.monotonic()): GuardedClock {
+export function createJumpGuardedClock(
+  system: Clock,
+  uptimeMs: () => number = () => system.monotonic(),
+): GuardedClock {
   let isGuarding = false
   let readAt = system.monotonic()
   let uptimeReadAt = readAt
@@ -46,13 +49,15 @@ export function guardClock(system: Clock, uptimeMs: () => number = () => system.
     const slewMs = (at - readAt) * MAX_CLOCK_SLEW
     readAt = at
     // Reading the uptime costs system calls.
-    if (!isNear(offset, jump?.offset ?? believed) || at - uptimeReadAt > UPTIME_PRECISION_MS) countSleep()
+    if (!isWithinClockTolerance(offset, jump?.offset ?? believed) || at - uptimeReadAt > UPTIME_PRECISION_MS)
+      countSleep()
 
-    if (isNear(offset, believed)) {
+    if (isWithinClockTolerance(offset, believed)) {
       // Follow slowly, so that many small steps add up to a jump.
       believed += Math.max(-slewMs, Math.min(slewMs, offset - believed))
       jump = undefined
-    } else if (jump === undefined || !isNear(offset, jump.offset)) jump = { offset, since: at }
+    } else if (jump === undefined || !isWithinClockTolerance(offset, jump.offset))
+      jump = { offset, since: at }
     else if (at - jump.since >= CLOCK_HOLD_MS) [believed, jump] = [offset, undefined]
     return jump === undefined ? wall : Math.min(wall, Math.round(at + believed))
   }

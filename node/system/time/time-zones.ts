@@ -26,15 +26,18 @@ export interface ZoneData {
 let machineData: ZoneData | undefined
 
 /** Returns this machine's data. The first call reads it. */
-export function zoneData(): ZoneData {
-  machineData ??= readZoneData('/usr/share/zoneinfo')
+export function loadTimeZoneDataOnce(): ZoneData {
+  machineData ??= readTimeZoneData('/usr/share/zoneinfo')
   return machineData
 }
 
 /** Combines all sources. `directory` has the system's files, and may be missing. */
-export function readZoneData(directory: string): ZoneData {
+export function readTimeZoneData(directory: string): ZoneData {
   const builtIn = process.versions.tz ?? ''
-  const newer = [loadSystemSource(directory), { version: BUNDLED.version, offsetsOf: unpackBundledOffsets }]
+  const newer = [
+    loadSystemTimeZones(directory),
+    { version: BUNDLED.version, offsetsOf: unpackBundledOffsets },
+  ]
     .filter(({ version }) => version > builtIn)
     .sort((a, b) => (a.version < b.version ? 1 : -1))
 
@@ -43,17 +46,17 @@ export function readZoneData(directory: string): ZoneData {
     version: newer[0]?.version ?? builtIn,
     offsetAt: (ms, timeZone) => {
       // Node.js corrects the case of the name, and refuses a name that is a path.
-      const name = formatterOf(timeZone).resolvedOptions().timeZone
+      const name = getZoneOffsetFormatter(timeZone).resolvedOptions().timeZone
       if (!zones.has(name)) zones.set(name, newer.flatMap(({ offsetsOf }) => offsetsOf(name) ?? [])[0])
       // Sources differ about the years before 1970.
-      return (ms < 0 ? undefined : zones.get(name)?.(ms)) ?? builtInOffsetAt(ms, timeZone)
+      return (ms < 0 ? undefined : zones.get(name)?.(ms)) ?? computeIntlZoneOffset(ms, timeZone)
     },
   }
 }
 
 /** Returns the offset with which `Intl` and `Date` write a time. */
-export function builtInOffsetAt(ms: number, timeZone: string): number {
-  const parts = formatterOf(timeZone).formatToParts(ms)
+export function computeIntlZoneOffset(ms: number, timeZone: string): number {
+  const parts = getZoneOffsetFormatter(timeZone).formatToParts(ms)
   const offset = parts.find(({ type }) => type === 'timeZoneName')?.value
   assert(offset !== undefined, 'the format names the offset')
 
@@ -65,7 +68,7 @@ export function builtInOffsetAt(ms: number, timeZone: string): number {
 
 const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function formatterOf(timeZone: string): Intl.DateTimeFormat {
+function getZoneOffsetFormatter(timeZone: string): Intl.DateTimeFormat {
   // A name can be written in any case, so only the lower case keeps the map small.
   const key = timeZone.toLowerCase()
   const formatter =
@@ -101,20 +104,20 @@ function base60MinutesToMs(text: string): number {
   return (text.startsWith('-') ? -1 : 1) * Math.round((digits * 60_000) / 60 ** fraction.length)
 }
 
-function loadSystemSource(directory: string): Source {
+function loadSystemTimeZones(directory: string): Source {
   // Linux has the first file, and macOS the second.
-  const index = `${readIfPossible(join(directory, 'tzdata.zi')) ?? readIfPossible(join(directory, '+VERSION'))}`
+  const index = `${tryReadFile(join(directory, 'tzdata.zi')) ?? tryReadFile(join(directory, '+VERSION'))}`
   return {
     version: /^(?:# version )?(\d{4}[a-z])/.exec(index)?.[1] ?? '',
     offsetsOf: (timeZone) => {
       // Node.js uses former names such as Europe/Kiev, for which Debian 13 and Ubuntu 24.04 have no files.
       const link = index.split('\n').find((line) => line.startsWith('L ') && line.endsWith(` ${timeZone}`))
-      return decodeTzifOffsets(readIfPossible(join(directory, link?.split(' ')[1] ?? timeZone)))
+      return decodeTzifOffsets(tryReadFile(join(directory, link?.split(' ')[1] ?? timeZone)))
     },
   }
 }
 
-function readIfPossible(path: string): Buffer | undefined {
+function tryReadFile(path: string): Buffer | undefined {
   try {
     return readFileSync(path)
   } catch {
@@ -131,7 +134,7 @@ const HEADER_BYTES = 44
 function decodeTzifOffsets(file: Buffer | undefined): Offsets | undefined {
   const text = file?.toString('latin1') ?? ''
 
-  const rule = parseRuleOffsets(/\n([ -~]+)\n$/.exec(text)?.[1] ?? '')
+  const rule = parsePosixTzRule(/\n([ -~]+)\n$/.exec(text)?.[1] ?? '')
   if (file === undefined || !/^TZif[2-9]/.test(text) || rule === undefined) return undefined
   try {
     // The data comes twice. The first block has times of 32 bits.
@@ -162,7 +165,7 @@ const CHANGE = ',M(\\d+\\.\\d\\.\\d)(?:/([-\\d:]+))?'
 const RULE = new RegExp(`^${NAME}([-\\d:]+)(?:${NAME}([-\\d:]+)?${CHANGE}${CHANGE})?$`)
 
 /** Reads a rule such as `EET-2EEST,M3.5.0/3,M10.5.0/4` (RFC 8536, 3.3), unless it counts days of the year. */
-function parseRuleOffsets(rule: string): Offsets | undefined {
+function parsePosixTzRule(rule: string): Offsets | undefined {
   const [, west, summerWest, firstDay, firstTime = '2', lastDay, lastTime = '2'] = RULE.exec(rule) ?? []
   if (west === undefined) return undefined
   const standard = 0 - hoursToMs(west)
@@ -170,8 +173,8 @@ function parseRuleOffsets(rule: string): Offsets | undefined {
   const summer = summerWest === undefined ? standard + hoursToMs('1') : 0 - hoursToMs(summerWest)
   return (ms) => {
     const year = new Date(ms).getUTCFullYear()
-    const begin = findRuleDay(year, firstDay) + hoursToMs(firstTime) - standard
-    const end = findRuleDay(year, lastDay) + hoursToMs(lastTime) - summer
+    const begin = computeDstChangeDay(year, firstDay) + hoursToMs(firstTime) - standard
+    const end = computeDstChangeDay(year, lastDay) + hoursToMs(lastTime) - summer
     const isSummer = begin < end ? ms >= begin && ms < end : ms >= begin || ms < end
     return isSummer ? summer : standard
   }
@@ -184,7 +187,7 @@ function hoursToMs(text: string): number {
 }
 
 /** Returns midnight (UTC) of a day such as `3.5.0`: in March, the fifth or else the last Sunday. */
-function findRuleDay(year: number, day: string): number {
+function computeDstChangeDay(year: number, day: string): number {
   const [month = 1, week = 1, weekday = 0] = day.split('.').map(Number)
   const earliest = week === 5 ? Date.UTC(year, month, -6) : Date.UTC(year, month - 1, 7 * week - 6)
   return earliest + ((weekday - new Date(earliest).getUTCDay() + 7) % 7) * hoursToMs('24')

@@ -4,7 +4,10 @@ import type { CallHandler } from '../connections/call.ts'
 const PREFIX = '/.well-known/acme-challenge/'
 
 /** Returns the handler for port 80. `answers` has the responses to the open challenges by token. */
-export function createChallengeHandler(address: string, answers: ReadonlyMap<string, string>): CallHandler {
+export function createAcmeChallengeHandler(
+  address: string,
+  answers: ReadonlyMap<string, string>,
+): CallHandler {
   const { href, origin } = new URL(address)
   return (call) => {
     const { url } = call

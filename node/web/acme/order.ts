@@ -44,23 +44,25 @@ const TOO_MANY_REQUESTS = 429
 const BAD_NONCE = 'urn:ietf:params:acme:error:badNonce'
 
 /** Returns a chain of certificates and its private key, in PEM. A thread runs one order at a time. */
-export async function orderCertificate(order: AcmeOrder): Promise<Buffer> {
+export async function orderTlsCertificate(order: AcmeOrder): Promise<Buffer> {
   const { acme, name, store, now, roots } = order
-  const observations = configureHttpClient(roots)
+  const observations = configureAcmeHttpClient(roots)
   const accountKey = await store.loadOrCreateAccountKey()
   const client = new Client({ directoryUrl: acme.directory, accountKey, backoffMin: 1000 })
 
   try {
-    await openAccount(client, acme)
+    await findOrCreateAcmeAccount(client, acme)
     const openOrder = await store.loadOrder(now)
     const earlierCertificate = openOrder && (await fetchOrderedCertificate(client, openOrder))
-    return earlierCertificate ?? (await placeOrder(client, order))
+    return earlierCertificate ?? (await placeAcmeOrder(client, order))
   } catch (error) {
-    throw observations.pause ?? new AcmeError(reasonOf(error), chooseAdvice(error, observations, name))
+    throw (
+      observations.pause ?? new AcmeError(reasonOf(error), chooseAcmeFailureAdvice(error, observations, name))
+    )
   }
 }
 
-function chooseAdvice(error: unknown, { isChallengeInvalid }: Observations, name: string): string {
+function chooseAcmeFailureAdvice(error: unknown, { isChallengeInvalid }: Observations, name: string): string {
   if (isChallengeInvalid)
     return `check that every address of ${name} leads to this machine, and that port 80 is open to everybody`
   if (error instanceof AuthorityRefusal && error.isTemporary)
@@ -68,11 +70,13 @@ function chooseAdvice(error: unknown, { isChallengeInvalid }: Observations, name
   return 'check pages.acme, and that this machine can reach the authority; an own one needs pages.acme.trust'
 }
 
-async function openAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
+async function findOrCreateAcmeAccount(client: Client, { email, agreeToTerms }: AcmeSettings): Promise<void> {
   if (email === undefined) {
     // Look the account up first, because the library would send an existing one an empty update, which an
     // authority may refuse.
-    const existing = await client.createAccount({ onlyReturnExisting: true }).catch(ignoreLastingRefusal)
+    const existing = await client
+      .createAccount({ onlyReturnExisting: true })
+      .catch(ignorePermanentAcmeRefusal)
     if (existing) return
   }
 
@@ -82,19 +86,19 @@ async function openAccount(client: Client, { email, agreeToTerms }: AcmeSettings
 
 /** Returns undefined if the authority has no certificate for an earlier order, and will issue none. */
 async function fetchOrderedCertificate(client: Client, { url, key }: OpenOrder): Promise<Buffer | undefined> {
-  const order = await client.getOrder({ url } as Order).catch(ignoreLastingRefusal)
+  const order = await client.getOrder({ url } as Order).catch(ignorePermanentAcmeRefusal)
   if (order?.status !== 'valid' && order?.status !== 'processing') return undefined
 
-  const chain = await client.getCertificate(order).catch(ignoreLastingRefusal)
+  const chain = await client.getCertificate(order).catch(ignorePermanentAcmeRefusal)
   return chain === undefined ? undefined : Buffer.from(`${chain}\n${key}`)
 }
 
-function ignoreLastingRefusal(error: unknown): undefined {
+function ignorePermanentAcmeRefusal(error: unknown): undefined {
   if (error instanceof AuthorityRefusal && !error.isTemporary) return undefined
   throw error
 }
 
-async function placeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
+async function placeAcmeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
   const [key, csr] = await crypto.createCsr({ altNames: [name] }, generatePrivateKey())
 
   // `auto` has no callback for the new order, which must be on disk before a certificate is issued.
@@ -117,7 +121,7 @@ async function placeOrder(client: Client, { name, store, now, answers }: AcmeOrd
 }
 
 /** Limits the requests of the library. The result changes as responses arrive. */
-function configureHttpClient(roots: Buffer | undefined): Readonly<Observations> {
+function configureAcmeHttpClient(roots: Buffer | undefined): Readonly<Observations> {
   Object.assign(axios.defaults, {
     httpsAgent: new Agent({ ca: roots, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }),
     proxy: false,

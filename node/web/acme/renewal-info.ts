@@ -24,7 +24,7 @@ const AUTHORITY_KEY = /0603551d2304(?:81)?..30(?:81)?..80(..)(.*)/
 /**
  * Returns the name of a certificate in requests (section 4.1), or undefined if it does not name its issuer.
  */
-export function renewalIdOf(pem: Buffer): string | undefined {
+export function computeAcmeRenewalId(pem: Buffer): string | undefined {
   const { raw, serialNumber } = new X509Certificate(pem)
   const [, length, rest] = AUTHORITY_KEY.exec(raw.toString('hex')) ?? []
   if (length === undefined || rest === undefined) return undefined
@@ -45,7 +45,7 @@ export async function fetchSuggestedRenewalTime(
   roots: Buffer | undefined,
 ): Promise<number | undefined> {
   try {
-    const id = renewalIdOf(pem)
+    const id = computeAcmeRenewalId(pem)
     if (id === undefined) return undefined
 
     const { renewalInfo } = DIRECTORY.parse(await fetchJson(directory, roots))

@@ -5,17 +5,17 @@
 import { assert, reasonOf } from '../../../core/base/index.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'
 import { CERTIFICATE_CHECK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
-import { listen, type WebListener } from '../listener.ts'
+import { startHttpListener, type WebListener } from '../listener.ts'
 import { PortOpener } from '../port-opener.ts'
-import { type AcmeSettings, challengeAddressOf, hostOf, type PagesSettings } from '../settings.ts'
+import { type AcmeSettings, acmeListenAddressOf, hostOf, type PagesSettings } from '../settings.ts'
 import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
-import { type CertificateState, loadRoots } from '../tls-certificate.ts'
+import { type CertificateState, loadAcmeRootCertificates } from '../tls-certificate.ts'
 import { computeNextAttemptTime } from './backoff.ts'
-import { createChallengeHandler } from './challenges.ts'
+import { createAcmeChallengeHandler } from './challenges.ts'
 import { AcmeError } from './error.ts'
 import { MAX_HOURLY_FAILURES, REISSUE_MS, RENEWAL_INFO_MS } from './limits.ts'
 import { fetchSuggestedRenewalTime } from './renewal-info.ts'
-import { AcmeStore, type FailedAttempt, type IssuedCertificate, toIssuedCertificate } from './store.ts'
+import { AcmeStore, type FailedAttempt, type IssuedCertificate, parseIssuedTlsCertificate } from './store.ts'
 
 export interface RenewalOptions extends PagesSettings, Pick<WebThreadOptions, 'socketShare'> {
   readonly home: string
@@ -81,7 +81,7 @@ export class CertificateRenewal {
     this.#report({
       closedPorts: this.#opener.listClosedPorts(),
       current: this.#current,
-      problem: lastFailure && describeFailure(lastFailure),
+      problem: lastFailure && toCertificateProblem(lastFailure),
       failures: Math.max(this.#failures.length, this.#failuresSinceStart),
     })
   }
@@ -103,7 +103,7 @@ export class CertificateRenewal {
     this.#askAt = this.#clock.monotonic() + RENEWAL_INFO_MS
 
     const { home, acme } = this.#options
-    const roots = await loadRoots(home, acme)
+    const roots = await loadAcmeRootCertificates(home, acme)
     if (!roots.ok) return
     const renewAt = await fetchSuggestedRenewalTime(acme.directory, current.cert, roots.value)
     if (renewAt === undefined || renewAt >= current.renewAt) return
@@ -146,12 +146,12 @@ export class CertificateRenewal {
 
   async #fetchNewCertificate(): Promise<IssuedCertificate> {
     const { home, acme } = this.#options
-    const roots = await loadRoots(home, acme)
+    const roots = await loadAcmeRootCertificates(home, acme)
     if (!roots.ok) throw new AcmeError(roots.error.detail, 'correct pages.acme.trust')
 
     // The library is large, and a node needs it once in many weeks.
-    const { orderCertificate } = await import('./order.ts')
-    const pem = await orderCertificate({
+    const { orderTlsCertificate } = await import('./order.ts')
+    const pem = await orderTlsCertificate({
       acme,
       name: this.#name,
       store: this.#store,
@@ -160,7 +160,7 @@ export class CertificateRenewal {
       answers: this.#answers,
     })
 
-    const issued = toIssuedCertificate(this.#name, pem)
+    const issued = parseIssuedTlsCertificate(this.#name, pem)
     if (issued !== undefined) return issued
     throw new AcmeError(
       'the authority sent no certificate for this name and key',
@@ -170,13 +170,13 @@ export class CertificateRenewal {
   }
 
   async #serveChallenges(): Promise<void> {
-    const address = challengeAddressOf(this.#options)
+    const address = acmeListenAddressOf(this.#options)
     assert(address !== undefined, 'settings with acme have an address for challenges')
-    const handler = createChallengeHandler(this.#options.address, this.#answers)
+    const handler = createAcmeChallengeHandler(this.#options.address, this.#answers)
     const maxConnections = Math.ceil((this.#options.socketShare ?? 1) * MAX_CHALLENGE_CONNECTIONS)
 
     await this.#opener.open('pages.acme.listen', address, async () => {
-      this.#challenges = await listen(address, undefined, handler, { maxConnections })
+      this.#challenges = await startHttpListener(address, undefined, handler, { maxConnections })
     })
   }
 
@@ -197,7 +197,7 @@ export class CertificateRenewal {
 
   #logFailure(failure: FailedAttempt): void {
     const fields: Record<string, unknown> = {
-      ...describeFailure(failure),
+      ...toCertificateProblem(failure),
       nextAttempt: new Date(this.#computeNextOrderTime()),
     }
     if (this.#current !== undefined) fields.expires = new Date(this.#current.expiresAt)
@@ -205,7 +205,7 @@ export class CertificateRenewal {
   }
 }
 
-function describeFailure({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
+function toCertificateProblem({ reason, advice }: FailedAttempt): NonNullable<CertificateState['problem']> {
   return {
     reason: reason ?? 'the node stopped during the attempt',
     advice: advice ?? 'wait for the next one',

@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
-import { replaceFile } from '../../system/files/durable-writes.ts'
+import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
 import type { AcmeSettings } from '../settings.ts'
 import type { DatedCertificate } from '../tls-certificate.ts'
 import {
@@ -76,7 +76,7 @@ export class AcmeStore {
   /** Returns undefined if the certificate is missing or damaged. */
   async loadCertificate(): Promise<IssuedCertificate | undefined> {
     const pem = await this.#load('certificate.pem')
-    return pem && toIssuedCertificate(this.#name, pem)
+    return pem && parseIssuedTlsCertificate(this.#name, pem)
   }
 
   /** Stores the certificate, which ends the open order. */
@@ -112,7 +112,7 @@ export class AcmeStore {
 
   async #save(file: string, content: Buffer): Promise<void> {
     await mkdir(this.folder, { recursive: true, mode: 0o700 })
-    await replaceFile(join(this.folder, file), content, 0o600)
+    await replaceFileAtomically(join(this.folder, file), content, 0o600)
   }
 }
 
@@ -126,7 +126,7 @@ export function generatePrivateKey(): Buffer {
  * Returns the certificate in `pem` if it is for the name and fits the key beside it. Its dates are not
  * checked, because browsers judge them by their own clocks.
  */
-export function toIssuedCertificate(name: string, pem: Buffer): IssuedCertificate | undefined {
+export function parseIssuedTlsCertificate(name: string, pem: Buffer): IssuedCertificate | undefined {
   try {
     createSecureContext({ cert: pem, key: pem })
     const leaf = new X509Certificate(pem)

@@ -55,11 +55,14 @@ export async function openApiReader(
     const responses: RecordedResponses = new Map()
     const result = await recording.run(responses, () => query(client))
     if (!result.ok) throw new ApiError(result.error.code, result.error.detail)
-    return { value: result.value, answerTo: (...request) => responses.get(responseKeyOf(...request)) ?? [] }
+    return {
+      value: result.value,
+      answerTo: (...request) => responses.get(buildRecordedResponseKey(...request)) ?? [],
+    }
   }
 }
 
-function responseKeyOf(protocol: Protocol, request?: Uint8Array): string {
+function buildRecordedResponseKey(protocol: Protocol, request?: Uint8Array): string {
   return request === undefined ? protocol : `${protocol} ${toHex(request)}`
 }
 
@@ -84,7 +87,10 @@ function createRecordingTransport(
     penalise: () => undefined,
     request: (_, protocol, request, signal = new AbortController().signal) => {
       const chunks: Uint8Array[] = []
-      recording.getStore()?.set(responseKeyOf(protocol, request), chunks).set(responseKeyOf(protocol), chunks)
+      recording
+        .getStore()
+        ?.set(buildRecordedResponseKey(protocol, request), chunks)
+        .set(buildRecordedResponseKey(protocol), chunks)
       return recordChunks(ask(protocol, API_CLIENT, request, signal), chunks)
     },
   }

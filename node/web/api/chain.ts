@@ -35,24 +35,24 @@ export async function fetchNewestHeader(read: ApiReader): Promise<HeaderDetails>
   // The proof of the validators is the smallest answer under the newest header, and needs no disk.
   const { answerTo } = await read((client) => asResult(client.validators()))
   const { head } = unwrap(decodeCertifiedResponse(firstChunkOf(answerTo('validators'))))
-  return describeHeader(unwrap(decodeSignedHead(head)))
+  return buildBlockHeaderJson(unwrap(decodeSignedHead(head)))
 }
 
 export async function fetchBlockDetails(read: ApiReader, heightText: string): Promise<BlockDetails> {
-  const height = await requireFinalHeight(read, heightText)
+  const height = await parseAndCheckBlockHeight(read, heightText)
   const { value: block } = await read((client) => asResult(client.block(height)))
-  return describeBlock(block)
+  return buildBlockJson(block)
 }
 
 export async function fetchValidatorList(read: ApiReader, heightText: string): Promise<ValidatorList> {
-  const height = await requireFinalHeight(read, heightText)
+  const height = await parseAndCheckBlockHeight(read, heightText)
   const { value: block } = await read((client) => asResult(client.header(height)))
   const { value: offices } = await read((client) => asResult(client.genesis()))
 
   const nameValidators = (keys: readonly Uint8Array[], atHeight: number): readonly ListedValidator[] =>
     keys.map((key) => present({ publicKey: toHex(key), name: offices.nameOf('validator', key, atHeight) }))
   const list = {
-    ...describeHeader(block),
+    ...buildBlockHeaderJson(block),
     quorum: quorum(block.validators.length),
     validators: nameValidators(block.validators, height),
   }
@@ -76,7 +76,7 @@ export async function fetchBallotDetails(
   const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
 
   const { value, answerTo } = standing ?? lookup
-  const finalFields = standing && describeFinalBallot(standing, id)
+  const finalFields = standing && buildFinalBallotJson(standing, id)
   return {
     uuid,
     tracker,
@@ -86,11 +86,11 @@ export async function fetchBallotDetails(
     ...finalFields,
     height: value.height,
     time: isoTime(value.time),
-    certificate: describeCertificate(firstChunkOf(answerTo('ballot'))),
+    certificate: buildCertifiedProofJson(firstChunkOf(answerTo('ballot'))),
   }
 }
 
-function describeFinalBallot(
+function buildFinalBallotJson(
   { value, answerTo }: ProvenValue<Standing>,
   id: Uint8Array,
 ): Partial<BallotDetails> {
@@ -109,26 +109,26 @@ function firstChunkOf([chunk]: readonly Uint8Array[]): Uint8Array {
 }
 
 /** Describes a verified block. It works in slices, so that voters' requests do not wait for a full block. */
-export async function describeBlock(block: VerifiedBlock): Promise<BlockDetails> {
+export async function buildBlockJson(block: VerifiedBlock): Promise<BlockDetails> {
   const transactions: BlockTransaction[] = []
   for (const bytes of block.transactions) {
     if (transactions.length % TRANSACTIONS_PER_SLICE === 0) await pause()
     transactions.push(describeTransaction(bytes))
   }
-  return { ...describeHeader(block.head), transactions }
+  return { ...buildBlockHeaderJson(block.head), transactions }
 }
 
 /** Returns the bytes of a certified response as JSON. */
-export function describeCertificate(chunk: Uint8Array): ApiCertificate {
+export function buildCertifiedProofJson(chunk: Uint8Array): ApiCertificate {
   const { head, proof } = unwrap(decodeCertifiedResponse(chunk))
-  return { ...describeHeaderCertificate(head), proof: toBase64(proof) }
+  return { ...buildHeaderCertificateJson(head), proof: toBase64(proof) }
 }
 
-function describeHeaderCertificate({ header, certificate }: CertifiedHead): HeaderCertificate {
+function buildHeaderCertificateJson({ header, certificate }: CertifiedHead): HeaderCertificate {
   return { header: toBase64(header), signatures: toBase64(certificate) }
 }
 
-function describeHeader(head: SignedHead): HeaderDetails {
+function buildBlockHeaderJson(head: SignedHead): HeaderDetails {
   const { header } = head
   return {
     network: toHex(header.networkId),
@@ -141,12 +141,12 @@ function describeHeader(head: SignedHead): HeaderDetails {
     stateRoot: toHex(header.stateRoot),
     validatorsRoot: toHex(header.validatorsRoot),
     nextValidatorsRoot: toHex(header.nextValidatorsRoot),
-    certificate: describeHeaderCertificate(encodeSignedHead(head)),
+    certificate: buildHeaderCertificateJson(encodeSignedHead(head)),
   }
 }
 
 /** Returns the height that an address names. Fails unless the node has that block. */
-async function requireFinalHeight(read: ApiReader, text: string): Promise<number> {
+async function parseAndCheckBlockHeight(read: ApiReader, text: string): Promise<number> {
   if (!/^[1-9]\d{0,14}$/.test(text))
     throw new ApiError('invalid-parameter', 'a height is a whole number from 1; api/head.json has the newest')
 

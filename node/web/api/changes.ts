@@ -4,10 +4,10 @@ import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import {
   closingOf,
   companionOf,
-  countDeadlineOf,
   type ElectionRecord,
   type ElectionSummary,
   isRoster,
+  latestCountStartOf,
   type MadeAct,
   madeChanges,
   membershipOf,
@@ -18,11 +18,11 @@ import {
 import type { ApiAgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } from './types.ts'
 
 /** Returns the times that now apply, and the fields that qualify the status. */
-export function describeCourse(
+export function buildElectionTimesJson(
   election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending' | 'reconciliation'>,
 ): CourseFields {
   const { closesAt, cancelledAt, successor, awaitsOpening } = election.course ?? {}
-  const heldUntil = countDeadlineOf(election)
+  const heldUntil = latestCountStartOf(election)
   const { ending } = election
   return present({
     opensAt: isoTime(openingOf(election)),
@@ -38,12 +38,12 @@ export function describeCourse(
   })
 }
 
-/** Like {@link describeCourse}, but with the series, provisions, standstills and the registrars' acts. */
-export function describePlans(record: ElectionRecord): PlanFields {
+/** Like {@link buildElectionTimesJson}, but with the series, provisions, standstills and the registrars' acts. */
+export function buildPlansAndChangesJson(record: ElectionRecord): PlanFields {
   const { provisions, corrects } = companionOf(record)
   const changes = madeChanges(record).map((made) => ({
-    ...describeChange(made.request.change),
-    ...describeAgreedAct(record, made),
+    ...buildPlanChangeJson(made.request.change),
+    ...buildActTimeAndSignersJson(record, made),
     reason: made.request.reason,
     ...present({ hadBallot: made.hadBallot || undefined }),
   }))
@@ -51,23 +51,23 @@ export function describePlans(record: ElectionRecord): PlanFields {
   const periods = standstills.map(({ from, to }) => ({ from: isoTime(from), to: isoTime(to) }))
 
   return present({
-    ...describeCourse({ ...record.draft, ...record }),
+    ...buildElectionTimesJson({ ...record.draft, ...record }),
     series: membershipOf(record)?.id,
     provisions,
     corrects,
     isRoster: isRoster(record) || undefined,
     changes: omitIfEmpty(changes),
-    ...describeEnding(record),
+    ...buildElectionEndingJson(record),
     standstills: omitIfEmpty(periods),
     unlistedStandstills: unlistedStandstills || undefined,
   })
 }
 
-function describeAgreedAct(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
+function buildActTimeAndSignersJson(record: ElectionRecord, act: MadeAct): ApiAgreedAct {
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 
-function describeEnding(record: ElectionRecord): EndingFields {
+function buildElectionEndingJson(record: ElectionRecord): EndingFields {
   const { release, declaration, unfinishedStrikes } = record.ending ?? {}
   const successions = successionsOf(record).map((succession) => {
     const { office, leaving, joining, name } = succession
@@ -76,15 +76,15 @@ function describeEnding(record: ElectionRecord): EndingFields {
       leaving: toHex(leaving),
       joining: toHex(joining),
       name,
-      ...describeAgreedAct(record, succession),
+      ...buildActTimeAndSignersJson(record, succession),
     }
   })
 
   return present({
-    release: release && describeAgreedAct(record, release),
+    release: release && buildActTimeAndSignersJson(record, release),
     unfinishedStrikes,
     declaration: declaration && {
-      ...describeAgreedAct(record, declaration),
+      ...buildActTimeAndSignersJson(record, declaration),
       lots: declaration.lots,
       remark: declaration.reason,
     },
@@ -92,7 +92,7 @@ function describeEnding(record: ElectionRecord): EndingFields {
   })
 }
 
-function describeChange(change: PlanChange): ChangeFields {
+function buildPlanChangeJson(change: PlanChange): ChangeFields {
   if (change.kind === 'move') return { ...change, from: isoTime(change.from), to: isoTime(change.to) }
   return change.kind === 'withdraw' ? change : { kind: change.kind }
 }

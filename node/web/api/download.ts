@@ -20,7 +20,7 @@ import { createUnavailableResponse } from './routes.ts'
 const runLimited = createSemaphore()
 
 /** Sends the archive of an election that has a board. Rejects if the download breaks off. */
-export async function sendArchive(
+export async function sendGzippedElectionArchive(
   uuid: string,
   host: string,
   call: HttpCall,
@@ -40,10 +40,10 @@ export async function sendArchive(
   try {
     const request = { protocol: 'archive', host, body: encodeUuid(uuid), call } as const
     return await rpc.serveLongResponse(request, (ask, signal) =>
-      call.stream(headers, gzipChunks(skipProof(ask(signal)))),
+      call.stream(headers, gzipChunks(skipLeadingProofChunk(ask(signal)))),
     )
   } catch (error) {
-    if (call.hasAnswer || !(error instanceof NetworkError)) throw error
+    if (call.hasResponseBegun || !(error instanceof NetworkError)) throw error
     const { file, status } = await createUnavailableResponse()
     sendFile(file, call, status)
     return 'busy'
@@ -51,7 +51,7 @@ export async function sendArchive(
 }
 
 /** Drops the first chunk of the node's response, which is the proof of the election. */
-async function* skipProof(answer: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* skipLeadingProofChunk(answer: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let count = 0
   for await (const chunk of answer) if (count++ > 0) yield chunk
   assert(count > 1, 'an election with a board has an archive')

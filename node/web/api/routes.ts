@@ -24,13 +24,13 @@ import { fetchBallotDetails, fetchBlockDetails, fetchNewestHeader, fetchValidato
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
-  describeElection,
-  describeElectionList,
-  describeFactorProofs,
-  describePoll,
-  describeResult,
-  requireCompanion,
-  tabulateElections,
+  buildElectionCsvRows,
+  buildElectionJson,
+  buildElectionListJson,
+  buildElectionResultJson,
+  buildFactorProofsJson,
+  buildPollJson,
+  requireElectionCompanion,
 } from './views.ts'
 
 /** A response with its HTTP status. */
@@ -49,18 +49,20 @@ type FetchContent<T> = (read: ApiReader, id: string, tracker: string) => Promise
 
 const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiResponses[Path]> } = {
   'elections.json': async (read) =>
-    describeElectionList(await read((client) => asResult(client.elections()))),
+    buildElectionListJson(await read((client) => asResult(client.elections()))),
   'elections.csv': async (read) => {
     const { value } = await read((client) => asResult(client.elections()))
-    return tabulateElections(value.elections)
+    return buildElectionCsvRows(value.elections)
   },
-  'elections/{uuid}.json': async (read, uuid) => describeElection(await fetchElection(read, uuid)),
-  'elections/{uuid}/result.json': async (read, id) => describeResult(await fetchResult(read, id)),
-  'elections/{uuid}/result.csv': async (read, id) => groupTable((await fetchResult(read, id)).value),
+  'elections/{uuid}.json': async (read, uuid) => buildElectionJson(await fetchElection(read, uuid)),
+  'elections/{uuid}/result.json': async (read, id) =>
+    buildElectionResultJson(await fetchElectionGroupResult(read, id)),
+  'elections/{uuid}/result.csv': async (read, id) =>
+    groupTable((await fetchElectionGroupResult(read, id)).value),
   'elections/{uuid}/proofs.json': async (read, uuid) =>
-    describeFactorProofs((await read((client) => asResult(client.result(uuid)))).value.record),
+    buildFactorProofsJson((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
-    requireCompanion((await fetchElection(read, uuid)).value.record),
+    requireElectionCompanion((await fetchElection(read, uuid)).value.record),
   'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
     const { record } = (await fetchElection(read, uuid)).value
     if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
@@ -68,7 +70,7 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
   },
   'elections/{uuid}/ballots/{tracker}.json': fetchBallotDetails,
   'polls/{id}.json': async (read, id) =>
-    describePoll(await read((client) => asResult(client.pollResult(id)))),
+    buildPollJson(await read((client) => asResult(client.pollResult(id)))),
   'polls/{id}.csv': async (read, id) =>
     groupTable((await read((client) => asResult(client.pollResult(id)))).value),
   'head.json': fetchNewestHeader,
@@ -81,7 +83,7 @@ function fetchElection(read: ApiReader, uuid: string): Promise<ProvenValue<Certi
 }
 
 /** Reads the result of an election, a poll or a series. Fails with `not-tallied` if there is none. */
-function fetchResult(read: ApiReader, id: string): Promise<ProvenValue<GroupResult>> {
+function fetchElectionGroupResult(read: ApiReader, id: string): Promise<ProvenValue<GroupResult>> {
   return read((client) => asResult(client.group(id).then(countGroup).then(requireResult)))
 }
 
@@ -130,7 +132,7 @@ const STATUS: Readonly<Record<ApiErrorCode, number>> = {
 export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiResponse | ArchiveDownload>
 
 /** Creates the API, which gets its data through `read`. */
-export function createApi(read: ApiReader): Api {
+export function createPublicApiHandler(read: ApiReader): Api {
   const cache = createCache()
   // Blocks have a cache of their own, so that they never take the room of a result.
   const blockCache = createCache()
@@ -143,13 +145,13 @@ export function createApi(read: ApiReader): Api {
     if (!isRead) return createErrorResponse('read-only', 'these addresses can only be read: use GET')
 
     const route = ROUTES.find(({ pattern }) => pattern.test(address))
-    const load = (): ReturnType<Api> => fetchResponse(address, route, read)
+    const load = (): ReturnType<Api> => fetchApiRouteResponse(address, route, read)
     if (route?.queue === undefined) return cache.getOrLoad(address, load)
     const cached = blockCache.get(address)
     if (cached !== undefined) return cached
 
     // Wait outside the cache, so that the refusal of one host does not reach the others.
-    const releaseSlot = await queues[route.queue].enter(host)
+    const releaseSlot = await queues[route.queue].acquireSlot(host)
     if (releaseSlot === undefined) return createUnavailableResponse()
     const response = route.queue === 'blocks' ? blockCache.getOrLoad(address, load) : load()
     return response.finally(releaseSlot)
@@ -171,7 +173,7 @@ function createCache(): ResponseCache<ApiResponse | ArchiveDownload> {
   })
 }
 
-async function fetchResponse(
+async function fetchApiRouteResponse(
   address: string,
   route: (typeof ROUTES)[number] | undefined,
   read: ApiReader,
@@ -199,7 +201,7 @@ async function createErrorResponse(code: ApiErrorCode, message: string): Promise
 }
 
 async function createResponse(status: number, value: Content, mayCache = false): Promise<ApiResponse> {
-  const { type, text } = formatContent(value)
+  const { type, text } = formatAsJsonOrCsv(value)
   const headers: Record<string, string> = {
     ...DATA_HEADERS,
     'access-control-expose-headers': 'etag, retry-after',
@@ -213,7 +215,7 @@ async function createResponse(status: number, value: Content, mayCache = false):
   return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }
 }
 
-function formatContent(value: Content): { readonly type: string; readonly text: string } {
+function formatAsJsonOrCsv(value: Content): { readonly type: string; readonly text: string } {
   if (typeof value === 'string') return { type: 'application/json', text: value }
   if (!Array.isArray(value)) return { type: 'application/json', text: `${JSON.stringify(value)}\n` }
 

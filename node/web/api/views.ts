@@ -30,10 +30,10 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
-import { describeCertificate } from './chain.ts'
+import { buildCertifiedProofJson } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
-import { describeCourse, describePlans } from './changes.ts'
+import { buildElectionTimesJson, buildPlansAndChangesJson } from './changes.ts'
 import type {
   ApiElectionList,
   ApiElectionResult,
@@ -51,7 +51,7 @@ import type {
 } from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
-export function describeElectionList(
+export function buildElectionListJson(
   proven: ProvenValue<{
     readonly elections: readonly ElectionSummary[]
     readonly administrators?: readonly string[]
@@ -61,18 +61,22 @@ export function describeElectionList(
   }>,
 ): ApiElectionList {
   const { elections, administrators, omitted = 0, height, time } = proven.value
-  const list = { elections: summariseElections(elections, administrators), height, time: isoTime(time) }
+  const list = {
+    elections: buildElectionSummariesJson(elections, administrators),
+    height,
+    time: isoTime(time),
+  }
 
   // If the list omits elections, it has no certificates. Each election's own URL still has a certificate.
   if (omitted > 0) return { ...list, certificates: [], omitted }
-  return { ...list, certificates: collectPageCertificates(proven, elections.length) }
+  return { ...list, certificates: collectElectionListProofs(proven, elections.length) }
 }
 
 /**
  * An entry that is really an exchange of credentials (docs/guides/exchange.md) has the field `exchangeFor`,
  * with the uuid of the election that the exchange belongs to.
  */
-function summariseElections(
+function buildElectionSummariesJson(
   elections: readonly ElectionSummary[],
   administrators?: readonly string[],
 ): readonly ApiListedElection[] {
@@ -89,7 +93,7 @@ function summariseElections(
       phase,
       status: statusOf(election),
       ...present({ poll: pollIdIn(uuid), exchangeFor: exchanges.get(uuid), series: seriesIdIn(uuid) }),
-      ...describeCourse(election),
+      ...buildElectionTimesJson(election),
       voters: eligibleOf(election)?.voters ?? 0,
       voted,
       ballots,
@@ -115,15 +119,15 @@ const ELECTION_COLUMNS: readonly (keyof ApiListedElection)[] = [
 ]
 
 /** Returns the CSV table of elections, with its heading. */
-export function tabulateElections(elections: readonly ElectionSummary[]): CsvRows {
-  const rows = summariseElections(elections).map((summary) =>
+export function buildElectionCsvRows(elections: readonly ElectionSummary[]): CsvRows {
+  const rows = buildElectionSummariesJson(elections).map((summary) =>
     ELECTION_COLUMNS.map((column) => String(summary[column] ?? '')),
   )
   return [ELECTION_COLUMNS, ...rows]
 }
 
 /** Describes one election, without its result. */
-export function describeElection(proven: ProvenValue<CertifiedElection>): ElectionDetails {
+export function buildElectionJson(proven: ProvenValue<CertifiedElection>): ElectionDetails {
   const { record, height, time } = proven.value
   const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
@@ -135,10 +139,10 @@ export function describeElection(proven: ProvenValue<CertifiedElection>): Electi
     status: statusOf(record),
     ...present({ reason: record.reason, waiting: waitingText(proven.value) }),
     missing: missingNames(proven.value),
-    ...describePlans(record),
+    ...buildPlansAndChangesJson(record),
     questions,
     ...present({ rules, timeZone }),
-    ...describeTurnout(record),
+    ...buildTurnoutJson(record),
     height,
     time: isoTime(time),
     certificate: findElectionCertificate(proven, uuid),
@@ -146,14 +150,17 @@ export function describeElection(proven: ProvenValue<CertifiedElection>): Electi
 }
 
 /** Describes the result of an election, a poll or a series. */
-export function describeResult(
+export function buildElectionResultJson(
   proven: ProvenValue<GroupResult>,
 ): ApiElectionResult | CountedPoll | SeriesResult {
   const group = proven.value
   const { id, name, kind, isComplete, missing } = group
-  if (kind === 'poll') return { questions: [], ...describePoll(proven) }
+  if (kind === 'poll') return { questions: [], ...buildPollJson(proven) }
 
-  const members = group.members.map((member) => ({ name: member.name, ...describeMember(proven, member) }))
+  const members = group.members.map((member) => ({
+    name: member.name,
+    ...buildMemberElectionJson(proven, member),
+  }))
   if (kind !== 'election') {
     const questions = members.flatMap((member) => member.questions ?? [])
     return { id, name, kind, isComplete, missing, questions, ...groupDecision(group), members }
@@ -168,7 +175,7 @@ export function describeResult(
  * Returns the proofs that the trustees' decryption factors are correct. The response is the file that
  * `psephos audit` reads together with the election's archive.
  */
-export function describeFactorProofs(record: ElectionRecord): ReturnType<typeof proofsJson> {
+export function buildFactorProofsJson(record: ElectionRecord): ReturnType<typeof proofsJson> {
   const proofs = factorProofsOf(record)
   if (proofs === undefined)
     throw new ApiError(
@@ -179,38 +186,41 @@ export function describeFactorProofs(record: ElectionRecord): ReturnType<typeof 
 }
 
 /** Returns the election's companion byte for byte, because the election names its hash. */
-export function requireCompanion({ companion }: ElectionRecord): string {
+export function requireElectionCompanion({ companion }: ElectionRecord): string {
   if (companion !== undefined) return companion
   throw new ApiError('no-companion', 'the network has no rules, translations or time zone for this election')
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function describePoll(proven: ProvenValue<GroupResult>): PollResult {
+export function buildPollJson(proven: ProvenValue<GroupResult>): PollResult {
   const { id, name, members, isComplete, otherDescriptions, otherQuestions } = proven.value
   const figures = publishedPollFigures(proven.value)
-  const questions = figures && describeVotes(decide(figures))
+  const questions = figures && buildQuestionVotesJson(decide(figures))
   return {
     id,
     name,
     isComplete,
     ...present({ otherDescriptions, otherQuestions, questions }),
     ...groupDecision(proven.value),
-    electorates: members.map((member) => ({ electorate: member.name, ...describeMember(proven, member) })),
+    electorates: members.map((member) => ({
+      electorate: member.name,
+      ...buildMemberElectionJson(proven, member),
+    })),
     end: findElectionCertificate(proven, electorateUuid(id, members.length)),
   }
 }
 
-function describeMember(proven: ProvenValue<unknown>, member: CountedMember): ApiMember {
+function buildMemberElectionJson(proven: ProvenValue<unknown>, member: CountedMember): ApiMember {
   const { record, height, time } = member.read
   const { uuid } = record.draft
-  const questions = member.result && describeVotes(decide(recordFigures(record)))
+  const questions = member.result && buildQuestionVotesJson(decide(recordFigures(record)))
   const description = {
     uuid,
     phase: record.phase,
     status: statusOf(record),
-    ...describePlans(record),
+    ...buildPlansAndChangesJson(record),
     ...present({ questions }),
-    ...describeTurnout(record),
+    ...buildTurnoutJson(record),
     height,
     time: isoTime(time),
     certificate: findElectionCertificate(proven, uuid),
@@ -225,7 +235,7 @@ function describeMember(proven: ProvenValue<unknown>, member: CountedMember): Ap
 }
 
 /** The record may lack the votes of a large count. */
-function describeTurnout(record: ElectionRecord): ApiTurnout {
+function buildTurnoutJson(record: ElectionRecord): ApiTurnout {
   const { roll = 0, voters, cast } = turnoutOf(turnoutFigures(record))
   return { voters: roll, voted: record.voted, votedOnPaper: Number(voters.paper ?? 0n), ballots: cast }
 }
@@ -234,7 +244,7 @@ function describeTurnout(record: ElectionRecord): ApiTurnout {
  * Returns the votes for each answer. Rankings and grades are counted by the method that their question
  * specifies.
  */
-function describeVotes({ questions }: DecidedElection): readonly QuestionVotes[] {
+function buildQuestionVotesJson({ questions }: DecidedElection): readonly QuestionVotes[] {
   return questions.map((decided) => {
     const { question } = decided.question
     if (decided.kind === 'numbers') {
@@ -243,29 +253,29 @@ function describeVotes({ questions }: DecidedElection): readonly QuestionVotes[]
     }
 
     const answers = decided.rows.flatMap((row) =>
-      row.kind === 'blank' ? [] : [{ answer: row.name, ...describeVoteAmounts(row) }],
+      row.kind === 'blank' ? [] : [{ answer: row.name, ...buildVoteAmountsJson(row) }],
     )
     const blank = decided.rows.find(({ kind }) => kind === 'blank')
     if (blank === undefined) return { question, answers }
-    return { question, answers, blank: describeVoteAmounts(blank) }
+    return { question, answers, blank: buildVoteAmountsJson(blank) }
   })
 }
 
-function describeVoteAmounts({ electronic, paper, sum }: VoteAmounts): ApiVotes {
+function buildVoteAmountsJson({ electronic, paper, sum }: VoteAmounts): ApiVotes {
   if (paper === undefined) return { electronic: Number(electronic), sum: Number(sum) }
   return { electronic: Number(electronic), paper: Number(paper), sum: Number(sum) }
 }
 
 function findElectionCertificate(proven: ProvenValue<unknown>, uuid: string): ApiCertificate | undefined {
   const [chunk] = proven.answerTo('election', encodeUuid(uuid))
-  return chunk && describeCertificate(chunk)
+  return chunk && buildCertifiedProofJson(chunk)
 }
 
 /**
  * Returns a certificate for each page of the list of elections, because each page is proved against its own
  * block header.
  */
-function collectPageCertificates(
+function collectElectionListProofs(
   proven: ProvenValue<unknown>,
   electionCount: number,
 ): readonly ListCertificate[] {
@@ -275,7 +285,7 @@ function collectPageCertificates(
     const [first, ...others] = proven.answerTo('elections', encodeElectionsRequest({ from }))
     if (first === undefined) break
 
-    const { proof, ...head } = describeCertificate(first)
+    const { proof, ...head } = buildCertifiedProofJson(first)
     certificates.push({ from, ...head, proofs: [proof, ...others.map(toBase64)] })
     from += 1 + others.length
   }

@@ -67,7 +67,7 @@ export class HttpCall {
   }
 
   /** Whether a response has begun. */
-  get hasAnswer(): boolean {
+  get hasResponseBegun(): boolean {
     return this.#hasAnswer
   }
 

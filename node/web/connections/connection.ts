@@ -26,7 +26,7 @@ export class WebConnection implements CallConnection {
     this.control = control
   }
 
-  get hasBallot(): boolean {
+  get hasBallotInProgress(): boolean {
     for (const call of this.calls) if (call.hasBallot) return true
     return false
   }

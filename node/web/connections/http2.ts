@@ -13,7 +13,7 @@ import {
   type ServerHttp2Stream,
 } from 'node:http2'
 import type { TLSSocket } from 'node:tls'
-import { createChunkLimit } from '../../../network/index.ts'
+import { createTinyChunkLimiter } from '../../../network/index.ts'
 import {
   type ConnectionLimits,
   MAX_CONTROL_FRAMES,
@@ -46,7 +46,7 @@ const WINDOW_UPDATE_SHARE = 1 / 50
 const ABORTED = new Error('the answer was aborted')
 
 const ignore = (): void => undefined
-const refuseHeaders: CallHandler = (call) => call.send(431, {})
+const refuseOversizedHeaders: CallHandler = (call) => call.send(431, {})
 
 export class Http2Control implements ConnectionControl {
   readonly #socket: TLSSocket
@@ -126,8 +126,12 @@ export class Http2Control implements ConnectionControl {
     const headerBytes = countHeaderBytes(headers)
     this.#explainedBytes += FRAMING_BYTES + headerBytes
     if (headers.expect === '100-continue') stream.additionalHeaders({ ':status': 100 })
-    const handler = headerBytes > MAX_HEADER_BYTES ? refuseHeaders : undefined
-    const call = this.#table.serve(this.#connection, createHttp2Wire(stream, headers), handler)
+    const handler = headerBytes > MAX_HEADER_BYTES ? refuseOversizedHeaders : undefined
+    const call = this.#table.dispatchRequest(
+      this.#connection,
+      createHttp2CallAdapter(stream, headers),
+      handler,
+    )
 
     stream.on('aborted', call.abort)
     // This also counts the resets that a client provokes with a wrong frame.
@@ -144,7 +148,7 @@ export class Http2Control implements ConnectionControl {
     call.onClose(endUpload)
     stream.on('end', endUpload)
 
-    const allowsChunk = createChunkLimit()
+    const allowsChunk = createTinyChunkLimiter()
     stream.on('data', ({ length }: Uint8Array) => {
       this.#explainedBytes += FRAMING_BYTES + length
       if (!allowsChunk(length)) this.#disconnectForAbuse()
@@ -161,7 +165,7 @@ export class Http2Control implements ConnectionControl {
   }
 }
 
-function createHttp2Wire(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): CallWire {
+function createHttp2CallAdapter(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): CallWire {
   return {
     method: headers[':method'] ?? '',
     url: headers[':path'] ?? '',

@@ -86,7 +86,7 @@ export class ConnectionTable {
   }
 
   /** Gives a request to the handler, if there is room for it. */
-  serve(connection: WebConnection, wire: CallWire, handler: CallHandler = this.#handler): HttpCall {
+  dispatchRequest(connection: WebConnection, wire: CallWire, handler: CallHandler = this.#handler): HttpCall {
     const call = new HttpCall(wire, connection)
     if (this.#connections.has(connection)) this.#addCall(connection, call)
     else call.abort()
@@ -202,7 +202,7 @@ export class ConnectionTable {
       if (this.#closing.has(connection)) return connection
       if (!hasMore) continue
       if (connection.calls.size === 0) return connection
-      if (oldestBusy === undefined && !connection.hasBallot) oldestBusy = connection
+      if (oldestBusy === undefined && !connection.hasBallotInProgress) oldestBusy = connection
     }
     return oldestBusy
   }
@@ -211,7 +211,9 @@ export class ConnectionTable {
   #findBusiestConnection(): WebConnection | undefined {
     const busiestHost = maxBy(this.#hosts.values(), ({ parallelCalls }) => parallelCalls)
     assert(busiestHost !== undefined, 'each parallel call belongs to a host')
-    return maxBy(busiestHost.connections, ({ hasBallot, calls }) => (hasBallot ? 0 : calls.size - 1))
+    return maxBy(busiestHost.connections, ({ hasBallotInProgress, calls }) =>
+      hasBallotInProgress ? 0 : calls.size - 1,
+    )
   }
 
   #evict(connection: WebConnection): void {

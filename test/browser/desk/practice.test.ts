@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { lockFileOf } from '../../../apps/desk/index.ts'
 import { TEXTS } from '../../../apps/locales/compiled/vote.ts'
-import { exists } from '../../../node/home/home.ts'
+import { pathExists } from '../../../node/home/home.ts'
 import { deskArchive, FOLDER } from '../../../scripts/desk-archive/archive.ts'
 import { SYSTEMS } from '../../../scripts/desk-archive/systems.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -102,7 +102,7 @@ describe('a newcomer at the desk', () => {
       const lock = lockFileOf(join(directory, 'psephos-desk'))
       const url = /url=([^"]+)/.exec(readFileSync(lock, 'utf8'))![1]!
       await practise(url).finally(async () => (await aBrowser(url)).send('practice/close', {}))
-      await until('the end of the desk', async () => ((await exists(lock)) ? undefined : true))
+      await until('the end of the desk', async () => ((await pathExists(lock)) ? undefined : true))
     })
   })
 })

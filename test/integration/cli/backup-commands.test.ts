@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex, unwrap } from '../../../core/base/index.ts'
-import { decodeManifest } from '../../../node/backup/manifest.ts'
+import { decodeBackupManifest } from '../../../node/backup/manifest.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -21,7 +21,7 @@ describe('psephos backup', () => {
       assert.equal(run.exitCode, 0, run.stderr)
       const report = JSON.parse(run.stdout) as Readonly<Record<string, unknown>>
       assert.deepEqual([report.ok, report.height, report.network], [true, height, toHex(networkId)])
-      const manifest = unwrap(decodeManifest(readFileSync(join(out, 'backup.json'))))
+      const manifest = unwrap(decodeBackupManifest(readFileSync(join(out, 'backup.json'))))
       const paths = manifest.files.map(({ path }) => path)
       for (const path of ['genesis.json', 'node.yaml', 'peer-id', 'keys/validator.key', 'data/chain/CURRENT'])
         assert.ok(paths.includes(path), path)
@@ -102,10 +102,15 @@ describe('psephos restore', () => {
       await runCommand(['testnet', town, '--validators', '1'])
       const home = join(town, 'node-1')
       const one = { network: 'aa', election: 'xVDErXArD7asnG', trustee: 'bb', kind: 'tally' } as const
-      await openDecryptions(home).record({ ...one, hash: 'cc', voters: 7, at: '2026-01-01T00:00:00.000Z' })
+      await openDecryptionRecords(home).recordDecryption({
+        ...one,
+        hash: 'cc',
+        voters: 7,
+        at: '2026-01-01T00:00:00.000Z',
+      })
       // This one does not fit the shared file.
       const later = { ...one, election: 'WnyhTPYF4WmyKH', hash: 'c'.repeat(4 << 20), voters: 7, at: '' }
-      await openDecryptions(home).record(later)
+      await openDecryptionRecords(home).recordDecryption(later)
       const answers = {
         network: 'aa',
         election: one.election,
@@ -114,17 +119,17 @@ describe('psephos restore', () => {
         attempt: 1,
         steps: { share: 'ee' },
       }
-      await openDecryptions(home).saveCeremonyRecord(255, answers)
+      await openDecryptionRecords(home).saveCeremonyRecord(255, answers)
       assert.equal((await runCommand(['backup', '--home', home, '--out', copy])).exitCode, 0)
       const before = Date.now()
       const run = await runCommand(['restore', copy, '--home', restored])
       assert.equal(run.exitCode, 0, run.stderr)
-      const decryptions = openDecryptions(restored)
+      const decryptions = openDecryptionRecords(restored)
       assert.equal((await decryptions.loadDecryption(one))?.hash, 'cc')
       assert.equal((await decryptions.loadDecryption(later))?.voters, 7)
       assert.deepEqual(await decryptions.loadCeremonyRecord(255, one), answers)
       assert.ok(((await decryptions.loadRestoredAt()) ?? 0) >= before)
-      assert.equal(await openDecryptions(home).loadRestoredAt(), undefined)
+      assert.equal(await openDecryptionRecords(home).loadRestoredAt(), undefined)
     }))
 
   it('T31 makes a home of a backup, with the chain as it was and a validator that has no vote yet', () =>

@@ -5,7 +5,7 @@ import { trustOf } from '../../../apps/office/network/connection.ts'
 import { changesIn, withCheckpointsCompared } from '../../../apps/office/output/pages/checkpoints.ts'
 import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
-import { checkpointFile, lastValidatorChangeOf } from '../../../client/index.ts'
+import { encodeCheckpointFile, lastValidatorChangeOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { aCopy, viewOf } from '../../support/client/certified-peers.ts'
@@ -26,7 +26,7 @@ import { runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { until } from '../../support/processes/processes.ts'
 
-const fileOf = (chain: TestChain): Uint8Array => checkpointFile(chain.networkId, checkpointOf(chain))
+const fileOf = (chain: TestChain): Uint8Array => encodeCheckpointFile(chain.networkId, checkpointOf(chain))
 
 function saveCheckpoint({ write }: ChainCommands, chain: TestChain, name = 'checkpoint.json'): string {
   return write(name, Buffer.from(fileOf(chain)).toString())

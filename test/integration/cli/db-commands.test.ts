@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
-import { turnoutKey } from '../../../core/ledger/state/image.ts'
+import { encodeTurnoutDbKey } from '../../../core/ledger/state/image.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -30,7 +30,9 @@ async function db(command: string, home: string): Promise<Report> {
 
 async function hasTurnout(home: string): Promise<boolean> {
   const database = await openLevelDatabase(dataPaths(home).database)
-  const turnout = await database.get(keyIn(BUCKET.state, turnoutKey(0))).finally(() => database.close())
+  const turnout = await database
+    .get(buildBucketKey(BUCKET.state, encodeTurnoutDbKey(0)))
+    .finally(() => database.close())
   return turnout !== undefined
 }
 
@@ -109,10 +111,14 @@ describe('psephos db', () => {
     }))
 
   for (const [what, keyOf, why] of [
-    ['a certificate in the middle', () => keyIn(BUCKET.certificate, uint64(3)), /certificate of height 3/],
+    [
+      'a certificate in the middle',
+      () => buildBucketKey(BUCKET.certificate, encodeUint64(3)),
+      /certificate of height 3/,
+    ],
     [
       'an entry of the index of elections',
-      (uuid: string) => keyIn(BUCKET.subject, subjectOf(uuid), uint64(1)),
+      (uuid: string) => buildBucketKey(BUCKET.subject, subjectOf(uuid), encodeUint64(1)),
       /index of elections does not have block 1/,
     ],
   ] as const)
@@ -157,9 +163,9 @@ describe('psephos db', () => {
         await database.close()
       }
       await remove(
-        keyIn(BUCKET.certificate, uint64(3)),
-        keyIn(BUCKET.block, uint64(5)),
-        keyIn(BUCKET.subject, subjectOf(uuid), uint64(1)),
+        buildBucketKey(BUCKET.certificate, encodeUint64(3)),
+        buildBucketKey(BUCKET.block, encodeUint64(5)),
+        buildBucketKey(BUCKET.subject, subjectOf(uuid), encodeUint64(1)),
       )
       const run = await runCommand(['db', 'check', '--home', home])
       assert.equal(run.exitCode, 1)

@@ -7,7 +7,7 @@ import { toHex } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import {
   type ElectionDraft,
-  isVoided,
+  isCancelledAfterCount,
   pollDrafts,
   provisionsOf,
   resultFigures,
@@ -328,6 +328,6 @@ describe('psephos change cancel after the count', () => {
       }
       const asked = await says(change(1, 'cancel', north, ...WHY), /This voids the result/)
       await says(change(2, 'sign', south, idIn(asked)), /The change is made/)
-      assert.ok([north, south].every((uuid) => isVoided(b.recordOf(chain, uuid))))
+      assert.ok([north, south].every((uuid) => isCancelledAfterCount(b.recordOf(chain, uuid))))
     }))
 })

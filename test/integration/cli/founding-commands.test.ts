@@ -5,7 +5,7 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { MAX_LISTEN_ADDRESSES } from '../../../node/home/limits.ts'
-import { loadKey, openHome, type ValidatorCard } from '../../../node/index.ts'
+import { loadHomeWithKeys, loadKey, type ValidatorCard } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -206,7 +206,7 @@ describe('psephos genesis', () => {
       assert.ok(shown.replace(/\s/g, '').endsWith(id), 'the id to compare stands at the end')
       for (const name of FOUNDERS) {
         assert.equal((await done(`genesis join --home @${name} @genesis.json`)).network, id)
-        assert.equal(toHex((await openHome(at(name))).networkId), id)
+        assert.equal(toHex((await loadHomeWithKeys(at(name))).networkId), id)
       }
       await done('genesis join --home @city @again.json')
     }))

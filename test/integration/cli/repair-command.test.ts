@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { HomeGuards, isRestored, markRestored } from '../../../node/repair/restored-home.ts'
-import { openGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import { HomeGuards, isHomeMarkedRestored, markHomeRestored } from '../../../node/repair/restored-home.ts'
+import { openDoubleSignGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { testnet } from '../../support/processes/town.ts'
@@ -76,7 +76,7 @@ describe('psephos repair', () => {
       assert.equal(setAside.length, 1)
       assert.match(setAside[0] ?? '', /last-signed\.set-aside-\d{4}-\d\d-\d\dT/)
       assert.deepEqual(readFileSync(setAside[0] ?? ''), before)
-      const { wal, lastSigned } = await openGuards(paths, 0)
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
       assert.equal(wal.height(), HEIGHT)
       const last = { height: HEIGHT, round: 2 ** 32 - 1, step: 3 }
       for (const slot of [SIGNED.slot, { height: HEIGHT, round: 9, step: 3 }, last]) {
@@ -117,7 +117,7 @@ describe('psephos repair', () => {
       assert.match((await report('--home', home)).steps.join(), /^mark the home as restored/)
       const { steps } = await report('--home', home, '--yes', '--alone')
       assert.match(steps.join(), /begin the journal anew and go on: the last-signed record stays/)
-      const { wal, lastSigned } = await openGuards(dataPaths(home), 0)
+      const { wal, lastSigned } = await openDoubleSignGuards(dataPaths(home), 0)
       const again = await lastSigned.sign(SIGNED.slot, Uint8Array.of(1), (bytes) => bytes)
       assert.equal(again.ok, false, 'what was signed is not forgotten')
       const next = await lastSigned.sign({ ...SIGNED.slot, round: 2 }, Uint8Array.of(1), (bytes) => bytes)
@@ -152,10 +152,10 @@ describe('psephos repair', () => {
       await rm(paths.lastSigned)
       // As good as new; then as a repair leaves it that is killed before the mark of the home goes.
       for (let i = 0; i < 2; i++) {
-        await markRestored(paths, 'Restored.')
+        await markHomeRestored(paths, 'Restored.')
         const { done } = await report('--home', home, '--alone', '--yes')
-        assert.deepEqual([done, await isRestored(paths)], [true, false])
-        const { wal, lastSigned } = await openGuards(paths, 0)
+        assert.deepEqual([done, await isHomeMarkedRestored(paths)], [true, false])
+        const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
         await wal.close()
         await lastSigned.close()
       }
@@ -163,16 +163,16 @@ describe('psephos repair', () => {
 
   it('T31 confirms only the last block of a stopped home', () =>
     withHome(1, async (home) => {
-      await markRestored(dataPaths(home), 'Restored.')
+      await markHomeRestored(dataPaths(home), 'Restored.')
       const confirm = (block: string) =>
         runCommand(['repair', '--home', home, '--confirm-block', block, '--yes'])
       assert.match((await confirm('0')).stderr, /^error: usage: .*like 1520-3fa29c1e/)
       const { stderr } = await confirm('0-00000000')
-      assert.ok(await isRestored(dataPaths(home)))
+      assert.ok(await isHomeMarkedRestored(dataPaths(home)))
       const [, block = ''] =
         /^error: other-block: the last block of this home is (\S+), not/m.exec(stderr) ?? []
       assert.equal((await confirm(block.toUpperCase())).exitCode, 0)
-      assert.ok(!(await isRestored(dataPaths(home))))
+      assert.ok(!(await isHomeMarkedRestored(dataPaths(home))))
     }))
 
   it('T31 lets one of several restored validators go first, and no home that was not restored', () =>
@@ -180,11 +180,11 @@ describe('psephos repair', () => {
       const paths = dataPaths(home)
       const first = ['repair', '--home', home, '--first', '--yes']
       assert.match((await runCommand(first)).stderr, /^error: not-restored: /m)
-      await markRestored(paths, 'Restored.')
+      await markHomeRestored(paths, 'Restored.')
       assert.match((await runCommand([...first, '--alone'])).stderr, /^error: usage: /)
       const { done, steps } = await report('--home', home, '--first', '--yes')
       assert.equal(done, true)
       assert.match(steps.join(), /^vote again before the other .*on one validator only/)
-      assert.equal((await HomeGuards.open(home, 0)).goesFirst, true)
+      assert.equal((await HomeGuards.open(home, 0)).votesFirstAfterRestore, true)
     }))
 })

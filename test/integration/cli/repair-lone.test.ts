@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -24,7 +24,7 @@ describe('psephos repair for the only validator', () => {
     withLoneHome(async (home, height) => {
       const { database: path } = dataPaths(home)
       const database = await openLevelDatabase(path)
-      await database.write([{ type: 'remove', key: keyIn(BUCKET.certificate, uint64(3)) }])
+      await database.write([{ type: 'remove', key: buildBucketKey(BUCKET.certificate, encodeUint64(3)) }])
       await database.close()
       const before = readdirSync(dirname(path))
       const run = await repair(home, '--thorough')

@@ -9,12 +9,12 @@ import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../a
 import { encodeReply, fingerprintOfCards } from '../../../apps/office/plans/founding/reply.ts'
 import { isVacancy } from '../../../apps/office/reading/drafts/vacancy.ts'
 import { createOfficeKey } from '../../../apps/office/signing/keys.ts'
-import { validatorAddresses, validatorPages } from '../../../client/index.ts'
+import { interleaveValidatorAddresses, listValidatorPageUrls } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import { isOfNoNetwork, readHome, readSettings } from '../../../node/home/home.ts'
-import { chooseOtherHosts } from '../../../node/web/hosts.ts'
+import { isHomeWithoutGenesis, readHome, readSettings } from '../../../node/home/home.ts'
+import { chooseOtherNodeWebAddresses } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
@@ -113,13 +113,16 @@ describe('psephos setup', () => {
       await setup(b, `found --network Votes ${await answers('b')}`)
       const { network } = JSON.parse((await setup(a, `--card ${b}/card.json`)).stdout)
       await refuses(b, `--card ${a}/card.json --id ${'0'.repeat(64)}`, /group \d+ differs/)
-      assert.ok((await isOfNoNetwork(a)) && (await isOfNoNetwork(b)))
+      assert.ok((await isHomeWithoutGenesis(a)) && (await isHomeWithoutGenesis(b)))
       await setup(b, `--card ${a}/card.json --id ${network}`)
       const { genesis, settings } = await readHome(b)
-      assert.deepEqual(validatorPages(genesis.validators), ['https://a.example/', 'https://b.example/'])
-      assert.equal(validatorAddresses(genesis.validators).length, 2)
-      assert.deepEqual(chooseOtherHosts(settings.pages!, genesis), ['https://a.example/'])
-      assert.deepEqual(chooseOtherHosts({ hosts: [] }, genesis), [])
+      assert.deepEqual(listValidatorPageUrls(genesis.validators), [
+        'https://a.example/',
+        'https://b.example/',
+      ])
+      assert.equal(interleaveValidatorAddresses(genesis.validators).length, 2)
+      assert.deepEqual(chooseOtherNodeWebAddresses(settings.pages!, genesis), ['https://a.example/'])
+      assert.deepEqual(chooseOtherNodeWebAddresses({ hosts: [] }, genesis), [])
 
       const file = join(directory, 'invitation.json')
       const invitation = Buffer.from(await invitationOf(b, genesis)).toString()

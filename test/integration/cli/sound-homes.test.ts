@@ -20,14 +20,14 @@ import { basename, dirname, join } from 'node:path'
 import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
-import { encodeManifest, loadManifest, syncAndHashFiles } from '../../../node/backup/manifest.ts'
-import { formatDatedName } from '../../../node/backup/rotation.ts'
+import { encodeBackupManifest, loadBackupManifest, syncAndHashFiles } from '../../../node/backup/manifest.ts'
+import { formatDatedBackupName } from '../../../node/backup/rotation.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { listOperatorTasks } from '../../../node/health/operator-tasks.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
-import { loadNote } from '../../../node/home/notes.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
+import { loadHomeNote } from '../../../node/home/notes.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { memoize } from '../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -80,7 +80,7 @@ function withScene(validators: number, use: (scene: Scene) => Promise<void>): Pr
 /** Flips a bit of an old block's certificate, which a node does not read at its start. */
 async function rot(home: string): Promise<void> {
   const database = await openLevelDatabase(dataPaths(home).database)
-  const key = keyIn(BUCKET.certificate, uint64(2))
+  const key = buildBucketKey(BUCKET.certificate, encodeUint64(2))
   const value = (await database.get(key))!.map((byte, at, all) => (at === all.length - 9 ? byte ^ 1 : byte))
   await database.write([{ type: 'put', key, value }])
   await database.close()
@@ -103,8 +103,8 @@ describe('the check of a home', () => {
       cpSync(at('good'), at('bad'), { recursive: true })
       rmSync(at('bad/backup.json'))
       for (const home of ['home', 'bad']) await rot(at(home))
-      const manifest = { ...(await loadManifest(at('good'))), files: await syncAndHashFiles(at('bad')) }
-      writeFileSync(at('bad/backup.json'), encodeManifest(manifest))
+      const manifest = { ...(await loadBackupManifest(at('good'))), files: await syncAndHashFiles(at('bad')) }
+      writeFileSync(at('bad/backup.json'), encodeBackupManifest(manifest))
 
       const why = /no quorum signed block 2/
       for (const line of [
@@ -120,7 +120,7 @@ describe('the check of a home', () => {
       assert.match(repair.stdout, /no quorum signed block 2.*psephos restore \S+good --home NEW/s)
       assert.match(repair.stderr, /^error: only-copy: /m)
       assert.deepEqual(readdirSync(at('.')).sort(), ['bad', 'good', 'home'])
-      const note = await loadNote(at('home'), 'backup')
+      const note = await loadHomeNote(at('home'), 'backup')
       assert.deepEqual(
         [note?.good?.place, note?.good?.height, note?.failed?.isDamage],
         [at('good'), height, true],
@@ -158,7 +158,7 @@ describe('the check of a home', () => {
           .join()
       mkdirSync(at('disk/backups'), { recursive: true })
       await done('backup --home ./home --out ./disk/backups/one')
-      const isLocal = (await loadNote(at('home'), 'backup'))!.good!.directoryIds!.length > 0
+      const isLocal = (await loadHomeNote(at('home'), 'backup'))!.good!.directoryIds!.length > 0
       const gone = isLocal ? /no longer in .*one/ : /^(?!.*no longer)/
       assert.doesNotMatch(await texts(), /no longer/)
 
@@ -188,7 +188,7 @@ describe('the check of a home', () => {
         assert.match(start.stderr, /^error: storage-damaged: .*psephos repair --home/m)
         assert.match((await run('backup --home ./home --out ./copy')).stderr, /the copy is damaged/)
         assert.match((await done('repair --home ./home --yes')).stdout, /chain\.set-aside.*psephos start/s)
-        assert.equal((await loadNote(at('home'), 'backup'))?.failed, undefined)
+        assert.equal((await loadHomeNote(at('home'), 'backup'))?.failed, undefined)
       }))
 
   it('sees that a lone validator has lost its last blocks, and names a backup that has them', () =>
@@ -267,7 +267,7 @@ describe('the check of a home', () => {
         /home\/trustee\/decrypted\.json is missing/,
       )
       await done('repair --home ./home --yes')
-      assert.notEqual(await openDecryptions(at('home')).loadRestoredAt(), undefined)
+      assert.notEqual(await openDecryptionRecords(at('home')).loadRestoredAt(), undefined)
       await done('backup --home ./home --out ./next')
     }))
 
@@ -355,7 +355,7 @@ describe('a backup', () => {
 
   it('deletes only older backups of its own home that it replaces', () =>
     withScene(1, async ({ at, done, write }) => {
-      const day = (number: number): string => formatDatedName(number * DAY_MS)
+      const day = (number: number): string => formatDatedBackupName(number * DAY_MS)
       const backUp = async (number: number, keep = 2): Promise<readonly string[]> => {
         const options = {
           home: at('home'),

@@ -2,8 +2,8 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { openHome, type TrusteeCard, trusteePublicKey } from '../../../node/index.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { deriveTrusteePublicKey, loadHomeWithKeys, type TrusteeCard } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
@@ -81,10 +81,10 @@ describe('psephos trustee init', () => {
     withStage(async (stage) => {
       const peer = '/dns4/vote.example.org/tcp/4001/p2p/12D3KooWGzBUMwHoFmPGhNDzUmZ1gTXFDVM3yBVzYmYAqHrwUZdR'
       const { card, encrypted } = await done(init(stage, '--peer', peer, ...stage.home))
-      const home = await openHome(stage.at('notary'), async () => HOME)
+      const home = await loadHomeWithKeys(stage.at('notary'), async () => HOME)
       assert.deepEqual(Object.keys(home.keys).sort(), ['network', 'trusteeSeed'])
       assert.deepEqual(home.settings, { name: NAME, listen: [], peers: [peer], logLevel: 'info' })
-      const publicKey = toHex(trusteePublicKey(home.keys.trusteeSeed ?? new Uint8Array(0)))
+      const publicKey = toHex(deriveTrusteePublicKey(home.keys.trusteeSeed ?? new Uint8Array(0)))
       assert.deepEqual(card, { name: NAME, publicKey })
       assert.deepEqual(JSON.parse(readFileSync(stage.at('notary/card.json'), 'utf8')), card)
       assert.equal(encrypted, true)
@@ -105,7 +105,7 @@ describe('psephos trustee init', () => {
       assert.ok(!existsSync(stage.at('notary')))
       const run = await runCommand(init(stage, '--unencrypted'))
       assert.match(run.stderr, /^warning: the keys in .* are unencrypted/)
-      await openHome(stage.at('notary'))
+      await loadHomeWithKeys(stage.at('notary'))
     }))
 
   it('never touches a home that is there, and refuses what is no genesis file, name or peer', () =>
@@ -136,7 +136,7 @@ describe('psephos trustee backup', () => {
     withStage(async (stage) => {
       const { file, card } = await aBackup(stage)
       assert.equal(statSync(file).mode & 0o777, 0o600)
-      const { keys } = await openHome(stage.at('notary'), async () => HOME)
+      const { keys } = await loadHomeWithKeys(stage.at('notary'), async () => HOME)
       const text = readFileSync(file, 'utf8')
       assert.ok(text.includes(card.publicKey))
       assert.ok(!text.includes(toHex(keys.trusteeSeed ?? new Uint8Array(1))))
@@ -179,9 +179,9 @@ describe('psephos trustee allow', () => {
     withStage(async (stage) => {
       await done(init(stage, ...stage.home))
       const home = ['--home', stage.at('notary')]
-      const decryptions = openDecryptions(stage.at('notary'))
+      const decryptions = openDecryptionRecords(stage.at('notary'))
       assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, /^No election waits/)
-      await decryptions.saveWaiting([waiting])
+      await decryptions.saveAwaitingPermission([waiting])
       const shown = /The bridge \(xVDErXArD7asnG\).*voters whose votes are in the sum: 2\n/s
       assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, shown)
       const allow = ['trustee', 'allow', of.election, ...home]
@@ -198,7 +198,7 @@ describe('psephos trustee allow', () => {
       await done(init(stage, ...stage.home))
       const marked = { ...waiting, reason: 'restored', cause: 'copy-behind' } as const
       for (const one of [marked, { ...marked, isEarly: true }, { ...waiting, reason: 'no-copy' }] as const) {
-        await openDecryptions(stage.at('notary')).saveWaiting([one])
+        await openDecryptionRecords(stage.at('notary')).saveAwaitingPermission([one])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
         assert.match(
           stdout,
@@ -214,7 +214,7 @@ describe('psephos trustee allow', () => {
       await done(init(stage, ...stage.home))
       const successors = [{ name: 'Court', publicKey: 'dd' }]
       for (const reason of ['successors', 'restored'] as const) {
-        await openDecryptions(stage.at('notary')).saveWaiting([
+        await openDecryptionRecords(stage.at('notary')).saveAwaitingPermission([
           { ...waiting, kind: 'tickets', reason, successors },
         ])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
@@ -242,10 +242,10 @@ describe('psephos trustee restore', () => {
       const start = Date.now()
       const restored = await done([...args, '--old-is-stopped', ...stage.home, ...stage.safe])
       assert.deepEqual(restored.card, card)
-      const restoredAt = await openDecryptions(stage.at('new')).loadRestoredAt()
+      const restoredAt = await openDecryptionRecords(stage.at('new')).loadRestoredAt()
       assert.ok((restoredAt ?? 0) >= start, 'it asks about elections that have closed already')
       const [before, after] = await Promise.all(
-        ['notary', 'new'].map((name) => openHome(stage.at(name), async () => HOME)),
+        ['notary', 'new'].map((name) => loadHomeWithKeys(stage.at(name), async () => HOME)),
       )
       assert.deepEqual(after?.keys.trusteeSeed, before?.keys.trusteeSeed)
       assert.notDeepEqual(after?.keys.network, before?.keys.network)
@@ -320,8 +320,8 @@ describe('psephos trustee restore', () => {
       await refused('passphrase-wrong', [...args, '--passphrase-file', stage.at('safe.txt')])
       assert.ok(!existsSync(join(node, 'keys/trustee.seed')))
       assert.deepEqual((await done([...args, ...stage.home])).card, card)
-      const home = await openHome(node, async () => HOME)
-      assert.equal(toHex(trusteePublicKey(home.keys.trusteeSeed ?? new Uint8Array(0))), card.publicKey)
+      const home = await loadHomeWithKeys(node, async () => HOME)
+      assert.equal(toHex(deriveTrusteePublicKey(home.keys.trusteeSeed ?? new Uint8Array(0))), card.publicKey)
       assert.ok(home.keys.validator !== undefined)
       const backup = [
         'trustee',
@@ -349,7 +349,7 @@ describe('T38 the commands about keys', () => {
       }
       await say(...init(stage, ...stage.home))
       const keys = async (home: string): Promise<readonly Uint8Array[]> =>
-        Object.values((await openHome(home, async () => HOME)).keys)
+        Object.values((await loadHomeWithKeys(home, async () => HOME)).keys)
       const secrets = [...(await keys(stage.at('notary'))), ...(await keys(stage.at('town/node-1')))]
       await say(
         'trustee',

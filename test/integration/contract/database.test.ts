@@ -4,18 +4,18 @@ import { instrumentDatabase } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
 import { type Database, openFileDatabase, openLevelDatabase } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { databaseSuite } from '../../support/contract/database-suite.ts'
 
 databaseSuite('in memory', {
   isDurable: false,
-  with: (use) => use(memoryDatabase(), notDurable),
+  with: (use) => use(createMemoryDatabase(), notDurable),
 })
 
 databaseSuite('with a counter in front', {
   isDurable: false,
-  with: (use) => use(instrumentDatabase(memoryDatabase(), new Instruments()), notDurable),
+  with: (use) => use(instrumentDatabase(createMemoryDatabase(), new Instruments()), notDurable),
 })
 
 for (const [name, open] of [

@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { memoryFiles, systemFiles } from '../../../storage/index.ts'
+import { createMemoryFiles, systemFiles } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { filesSuite } from '../../support/contract/files-suite.ts'
 
-filesSuite('in memory', { with: (use) => use(memoryFiles(), '/home/data/file') })
+filesSuite('in memory', { with: (use) => use(createMemoryFiles(), '/home/data/file') })
 
 filesSuite('of the system', {
   with: (use) =>

@@ -8,13 +8,13 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
+  buildProtocolUrlPath,
   decodeForm,
+  encodeStreamedHttpBody,
   NetworkError,
   PROTOCOL_LIMITS,
   RESPONSE_TYPE,
-  responseBody,
   type Transport,
-  webPath,
 } from '../../../network/index.ts'
 import { collect, failsWith } from '../../support/contract/transport-suite.ts'
 
@@ -47,9 +47,12 @@ describe('requests over HTTP', () => {
 
   const answerWith = (chunks: (request: Uint8Array) => AsyncIterable<Uint8Array>): void => {
     respond = async (request, response, path) => {
-      assert.equal(path, `/town/${webPath(NETWORK_ID, 'blocks')}`)
+      assert.equal(path, `/town/${buildProtocolUrlPath(NETWORK_ID, 'blocks')}`)
       const options = { signal: new AbortController().signal, onFailure: () => undefined }
-      await pipeline(Readable.from(responseBody('blocks', () => chunks(request), options)), response)
+      await pipeline(
+        Readable.from(encodeStreamedHttpBody('blocks', () => chunks(request), options)),
+        response,
+      )
     }
   }
   const ask = (request: Uint8Array = Uint8Array.of(1, 2)): Promise<Uint8Array[]> =>

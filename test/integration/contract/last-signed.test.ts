@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { type LastSigned, memoryLastSigned, openLastSigned } from '../../../storage/index.ts'
+import { createMemoryLastSigned, type LastSigned, openLastSigned } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { lastSignedSuite } from '../../support/contract/last-signed-suite.ts'
 
-lastSignedSuite('in memory', { isDurable: false, with: (use) => use(memoryLastSigned(), notDurable) })
+lastSignedSuite('in memory', { isDurable: false, with: (use) => use(createMemoryLastSigned(), notDurable) })
 
 lastSignedSuite('in a file', {
   isDurable: true,

@@ -443,11 +443,11 @@ describe('libp2p transport, among peers that keep to no rule', () => {
         return ids.length === peers.length && peers.every(({ self }) => ids.includes(self))
       })
     await hasOnly(one!)
-    transport.keep([one!.addresses()[0]!, other!.addresses()[0]!])
+    transport.setPersistentPeers([one!.addresses()[0]!, other!.addresses()[0]!])
     await hasOnly(one!, other!)
-    transport.keep([third!.addresses()[0]!, transport.addresses()[0]!])
+    transport.setPersistentPeers([third!.addresses()[0]!, transport.addresses()[0]!])
     await hasOnly(third!)
-    assert.throws(() => transport.keep(['/ip4/127.0.0.1/tcp/1']), failsWith('malformed'))
+    assert.throws(() => transport.setPersistentPeers(['/ip4/127.0.0.1/tcp/1']), failsWith('malformed'))
     await hasOnly(third!)
     assert.deepEqual(told.sort(), [
       ...[one!, other!, third!].map(({ self }) => `peer connected: ${self}`).sort(),

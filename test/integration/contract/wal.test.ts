@@ -1,9 +1,9 @@
 import { join } from 'node:path'
-import { memoryWal, openWal, type WriteAheadLog } from '../../../storage/index.ts'
+import { createMemoryWal, openWal, type WriteAheadLog } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { walSuite } from '../../support/contract/wal-suite.ts'
 
-walSuite('in memory', { isDurable: false, with: (use) => use(memoryWal(), notDurable) })
+walSuite('in memory', { isDurable: false, with: (use) => use(createMemoryWal(), notDurable) })
 
 walSuite('in a file', {
   isDurable: true,

@@ -8,7 +8,7 @@ import { reasonError } from '../../../apps/office/plans/changes/requests.ts'
 import {
   type ElectionRecord,
   elections,
-  isCopy,
+  isCorrectedElectionCopy,
   madeChanges,
   statusOf,
   votersOnPaper,
@@ -43,7 +43,8 @@ const words = ({ text }: DeskReply): string =>
     .replace(/(<[^>]+>|\s)+/g, ' ')
 const nextIn = ({ text }: DeskReply): string =>
   /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
-const copiesOn = ({ chain }: DeskScene): readonly ElectionRecord[] => elections(chain.state).filter(isCopy)
+const copiesOn = ({ chain }: DeskScene): readonly ElectionRecord[] =>
+  elections(chain.state).filter(isCorrectedElectionCopy)
 
 /** A clerk who comes back to the desk, and looks at the vote's tasks. */
 interface Sitting extends DeskBrowser {

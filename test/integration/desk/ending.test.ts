@@ -4,8 +4,8 @@ import { unzipSync } from 'fflate'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
+  buildDraftWithCurrentOfficers,
   companionOf,
-  draftWithSuccessors,
   elections,
   pollDrafts,
   pollIdIn,
@@ -551,7 +551,9 @@ describe('a seat whose key the validators have replaced', () => {
       const preview = await browser.open(`successor?election=${roster}`)
       assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
       await browser.sign(preview)
-      assert.deepEqual(draftWithSuccessors(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
+      assert.deepEqual(buildDraftWithCurrentOfficers(recordOf(chain, roster)).trustees, [
+        aTrustee('trustee 2'),
+      ])
     }))
 
   it('is a task of the administrator if no registrar remains', () =>

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import { elections, isCopy, statusOf } from '../../../core/ledger/index.ts'
+import { elections, isCorrectedElectionCopy, statusOf } from '../../../core/ledger/index.ts'
 import { openPapers, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import { PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
@@ -49,7 +49,7 @@ describe('a correction while people vote', () => {
         await clerk.sign(review)
         assert.deepEqual(records().map(statusOf), ['cancelled', 'open', 'open'])
 
-        const { draft } = elections(chain.state).find(isCopy)!
+        const { draft } = elections(chain.state).find(isCorrectedElectionCopy)!
         const { uuid } = draft
         extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
         extend(chain, [], draft.opensAt)

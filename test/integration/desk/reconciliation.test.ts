@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
-import { isVoided, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
+import { isCancelledAfterCount, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
@@ -311,7 +311,7 @@ describe('a result with a paper ballot that has no strike', () => {
       const { reason } = recordOf(chain, election).requests!.waiting[0]!
       const after = await browser.send('change', { election, act: 'void', reason, passphrase })
       assert.match(after.text, /voided the result.*Hold the election again/s)
-      assert.ok(isVoided(recordOf(chain, election)))
+      assert.ok(isCancelledAfterCount(recordOf(chain, election)))
       assert.deepEqual(provisionsOf(recordOf(chain, await publishCopy(browser, after))), RECONCILED)
     }))
 

@@ -8,7 +8,7 @@ import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
 import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/output/mail/limits.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aMailServer, smtpRejection } from '../../support/office/mail-server.ts'
 import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
@@ -32,7 +32,7 @@ describe('the e-mails of an enrolment server', () => {
           ...messagesOf(settings, { electionName: 'The bridge', registrar: 'Athens', password })!,
           pauseMs: 1,
         },
-        (await EntryStore.open(memoryDatabase(), () => undefined)).book,
+        (await EntryStore.open(createMemoryDatabase(), () => undefined)).book,
         async (name) => ({ name, email: 'ada@athens.example' }),
         createLogger('info', { write: (line) => void log.push(line) }),
       )
@@ -61,7 +61,7 @@ describe('the e-mails of an enrolment server', () => {
         if (tries++ > 0 && isLimited) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
       },
     })
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     const log: string[] = []
     const messenger = new ConfirmationMailer(
       {
@@ -97,7 +97,7 @@ describe('the e-mails of an enrolment server', () => {
       refuses: (address) =>
         relays ? undefined : smtpRejection(554, `5.7.1 <${address}>: Relay access denied`),
     })
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     const log: string[] = []
     const messenger = new ConfirmationMailer(
       {
@@ -127,7 +127,7 @@ describe('the e-mails of an enrolment server', () => {
 
   it('do not count as sent if the server breaks off instead of answering', async () => {
     const server = await aMailServer({ reacts: (_mail, drop) => drop() })
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     const log: string[] = []
     const messenger = new ConfirmationMailer(
       {

@@ -4,7 +4,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { ConfirmationSettings } from '../../../apps/enrolment/serving/mail-settings.ts'
 import type { Entry } from '../../../client/index.ts'
 import { StorageError } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { forbiddenIn, type LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
@@ -58,7 +58,7 @@ describe('an enrolment server', () => {
   }
 
   it('tells people by e-mail, also after a restart, and notes whom it could not tell', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const keeping = { ...database, close: async () => {} }
     for (const name of ['get', 'write', 'entries'] as const)
       Object.assign(keeping, { [name]: database[name].bind(database) })
@@ -91,7 +91,7 @@ describe('an enrolment server', () => {
   })
 
   it('T38 logs counts and troubles, but nobody, whatever goes wrong', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const isFull = { now: false }
     const write = database.write.bind(database)
     database.write = async (batch) => {

@@ -13,7 +13,7 @@ import type { Entry } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { createCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anEnrolmentSigner, SERVER_ELECTION } from '../../support/enrolment/enrolment-server.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
@@ -78,7 +78,7 @@ describe('the merged evidence of several servers', () => {
       terms = TERMS,
     }: { readonly keys?: readonly JWK[]; readonly terms?: EnrolmentTerms } = {},
   ): Promise<string> => {
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     await book.keepKeys(keys)
     for (const [place, entry] of entries.entries())
       await book.enter({ entry, at: 1, nonce: toHex(systemRandom(32)), place, isTold: false })

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { freePorts } from '../../../apps/cli/ports.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { anEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../support/enrolment/log-in-entries.ts'
@@ -20,7 +20,7 @@ describe('the metrics of an enrolment server', () => {
       provider,
       voters: 'name,email\nAda,ada@x.example\nBen,ben@x.example\n',
       settings: { metrics: `127.0.0.1:${port}`, opensAt: now - 1, closesAt: now + 2 * DAY_MS },
-      dependencies: { database: memoryDatabase(), now: () => now },
+      dependencies: { database: createMemoryDatabase(), now: () => now },
     })
     const read = async (): Promise<string> => {
       const answer = await fetch(`http://127.0.0.1:${port}/metrics`)

@@ -16,7 +16,7 @@ import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
 import { voterIndexOf } from '../../../apps/enrolment/start.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anEnrolmentServer, anEnrolmentSigner } from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../support/enrolment/identity-provider.ts'
@@ -142,7 +142,7 @@ describe('a server that accepts sessions', () => {
       tickets: [],
     }
     const warns = async (written: object): Promise<boolean> => {
-      const database = memoryDatabase()
+      const database = createMemoryDatabase()
       const { book } = await EntryStore.open(database, () => 0)
       await book.enter({ entry, nonce: 'a'.repeat(64), place: 0, at: 5000, isTold: false })
       const options = { provider: { issuer }, written, voters: VOTERS, dependencies: { database } }
@@ -165,7 +165,7 @@ describe('a server with entries that release 0.5 took without email_verified', (
     const { issuer, server } = await aStandIn({})
     const token = new UnsecuredJWT({ email: 'ada@athens.example', iat: 5000, auth_time: 5000 }).encode()
     const logWith = async (written: object): Promise<string> => {
-      const database = memoryDatabase()
+      const database = createMemoryDatabase()
       const { book } = await EntryStore.open(database, () => 0)
       const entry = { token, network: '', salt: '', tickets: [] }
       await book.enter({ entry, nonce: 'a'.repeat(64), place: 0, at: 5000, isTold: false })

@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { dataPaths, withKeyLock } from '../../../node/home/index.ts'
+import { dataPaths, withKeyFilesLock } from '../../../node/home/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -79,13 +79,13 @@ describe('the lock of a home’s keys', () => {
         spawnSync(process.execPath, ['-e', script, dataPaths(home).keyLock], { cwd: ROOT, encoding: 'utf8' })
           .stdout
 
-      await withKeyLock(home, async () => {
+      await withKeyFilesLock(home, async () => {
         await assert.rejects(
-          withKeyLock(home, async () => {}),
+          withKeyFilesLock(home, async () => {}),
           { code: 'home-in-use' },
         )
         assert.equal(tryElsewhere(), 'LEVEL_LOCKED\n')
       })
-      assert.equal(await withKeyLock(home, async () => 'again'), 'again')
+      assert.equal(await withKeyFilesLock(home, async () => 'again'), 'again')
     }))
 })

@@ -8,9 +8,9 @@ import { systemClock } from '../../../node/system/time/clock.ts'
 import { computeNextAttemptTime } from '../../../node/web/acme/backoff.ts'
 import { HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
 import { CertificateRenewal, type RenewalOptions } from '../../../node/web/acme/renewal.ts'
-import { fetchSuggestedRenewalTime, renewalIdOf } from '../../../node/web/acme/renewal-info.ts'
-import { AcmeStore, type FailedAttempt, toIssuedCertificate } from '../../../node/web/acme/store.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { computeAcmeRenewalId, fetchSuggestedRenewalTime } from '../../../node/web/acme/renewal-info.ts'
+import { AcmeStore, type FailedAttempt, parseIssuedTlsCertificate } from '../../../node/web/acme/store.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import type { ThreadLog } from '../../../node/web/thread-messages.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -19,7 +19,7 @@ import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts
 
 const NAME = 'vote.town.example'
 const PEM = Buffer.concat([readFileSync(SERVER_CERTIFICATE), readFileSync(SERVER_KEY)])
-const ISSUED = toIssuedCertificate(NAME, PEM)!
+const ISSUED = parseIssuedTlsCertificate(NAME, PEM)!
 
 const fixture = (name: string): Buffer => readFileSync(join(SERVER_CERTIFICATE, '..', name))
 
@@ -83,12 +83,15 @@ describe('the renewal by ACME', () => {
   })
 
   it('takes no certificate for another name or without its key', () => {
-    assert.equal(toIssuedCertificate('other.example', PEM), undefined)
-    assert.equal(toIssuedCertificate(NAME, readFileSync(SERVER_CERTIFICATE)), undefined)
+    assert.equal(parseIssuedTlsCertificate('other.example', PEM), undefined)
+    assert.equal(parseIssuedTlsCertificate(NAME, readFileSync(SERVER_CERTIFICATE)), undefined)
   })
 
   it('renews a certificate of six days halfway, and a long one after two thirds', () => {
-    const short = toIssuedCertificate(NAME, Buffer.concat([fixture('expired.pem'), fixture('local.key')]))!
+    const short = parseIssuedTlsCertificate(
+      NAME,
+      Buffer.concat([fixture('expired.pem'), fixture('local.key')]),
+    )!
     assert.equal(short.renewAt, Date.parse('2020-01-04'))
     assert.equal(ISSUED.renewAt, Math.round((ISSUED.beginsAt + 2 * ISSUED.expiresAt) / 3))
   })
@@ -104,7 +107,7 @@ describe('the renewal by ACME', () => {
 
   it('names a certificate as RFC 9773 does, and follows only a valid window', async () => {
     const id = 'aYhba4dGQEHhs3uEe6CuLN4ByNQ.AIdlQyE'
-    assert.equal(renewalIdOf(RFC_9773), id)
+    assert.equal(computeAcmeRenewalId(RFC_9773), id)
     const [start, end] = ['2030-01-01T00:00:00Z', '2030-01-03T01:00:00+01:00']
     let next = { status: 200, body: '' }
     const answer: RequestListener = ({ url, headers }, response) => {
@@ -192,7 +195,7 @@ describe('the renewal by ACME', () => {
     withAuthority(
       (_, response) => void response.end('x'.repeat(MAX_RESPONSE_BYTES + 1)),
       async (options) => {
-        const { port, close } = await listen('127.0.0.1:0', undefined, () => {})
+        const { port, close } = await startHttpListener('127.0.0.1:0', undefined, () => {})
         const acme = { ...options.acme, listen: `127.0.0.1:${port}` }
         const stop = new AbortController()
         const seen: string[] = []

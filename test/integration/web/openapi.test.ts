@@ -13,16 +13,16 @@ import { text } from 'node:stream/consumers'
 import { unwrap } from '../../../core/base/index.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { decodeTransaction, encodeWithId, genesisFile } from '../../../core/ledger/index.ts'
-import { encodeUuid, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
+import { buildProtocolUrlPath, encodeUuid, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createMetrics } from '../../../node/metrics/metrics.ts'
-import { createNodeEndpoints } from '../../../node/operator-api/endpoints.ts'
-import { startHttpServer } from '../../../node/operator-api/server.ts'
+import { createOperatorEndpoints } from '../../../node/operator-api/endpoints.ts'
+import { startOperatorHttpServer } from '../../../node/operator-api/server.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
-import { createChallengeHandler } from '../../../node/web/acme/challenges.ts'
-import { parseHttpListen, startWeb } from '../../../node/web/index.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { createAcmeChallengeHandler } from '../../../node/web/acme/challenges.ts'
+import { parseListenAddress, startWebServer } from '../../../node/web/index.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDeclaredMayor } from '../../support/client/declared.ts'
 import { decrypt, type EndingScene, MOTION } from '../../support/client/ending-scenes.ts'
@@ -114,7 +114,7 @@ describe('the OpenAPI document', () => {
       await withNode(chain, async ({ networkId, genesis, answer }, fill) => {
         const settings = { listen: '127.0.0.1:0', office: { name: 'Town hall' } }
         const options = { directory, pages, settings, networkId, genesis: genesisFile(genesis) }
-        const web = await startWeb({ ...options, answer, startThread, logger: SILENT })
+        const web = await startWebServer({ ...options, answer, startThread, logger: SILENT })
         try {
           await call(web.url, [['/api/elections.json', 503]])
           await fill()
@@ -126,7 +126,7 @@ describe('the OpenAPI document', () => {
               .replace('{tracker}', 'A'.repeat(43)),
           )
           const files = ['/', '/index.html', '/site.json', '/genesis.json', '/checkpoint.json', translation]
-          const question = `/${webPath(networkId, 'election')}`
+          const question = `/${buildProtocolUrlPath(networkId, 'election')}`
           const answered = await call(web.url, [
             ...[...api, ...files].flatMap((path): Call[] => [
               [path, 200],
@@ -161,13 +161,13 @@ describe('the OpenAPI document', () => {
     const metrics = createMetrics()
     const history = metrics.startHistory(node, network.clock)
     const endpoints = [
-      ...createNodeEndpoints(node),
+      ...createOperatorEndpoints(node),
       metrics.createEndpoint(node, network.disks[0]!),
       history.endpoint,
     ]
-    const address = parseHttpListen('127.0.0.1:0')!
-    const open = await startHttpServer({ address }, endpoints)
-    const guarded = await startHttpServer({ address, token: 'a token' }, endpoints)
+    const address = parseListenAddress('127.0.0.1:0')!
+    const open = await startOperatorHttpServer({ address }, endpoints)
+    const guarded = await startOperatorHttpServer({ address, token: 'a token' }, endpoints)
     const all = (status: number, options: RequestOptions = {}): Call[] =>
       endpoints.map(({ path }) => [path, status, options])
     try {
@@ -187,10 +187,10 @@ describe('the OpenAPI document', () => {
   })
 
   it('describes the responses to a certificate authority', async () => {
-    const server = await listen(
+    const server = await startHttpListener(
       '127.0.0.1:0',
       undefined,
-      createChallengeHandler('https://town.example/', new Map([['open', 'answer']])),
+      createAcmeChallengeHandler('https://town.example/', new Map([['open', 'answer']])),
     )
     await call(`http://127.0.0.1:${server.port}`, [
       ['/.well-known/acme-challenge/open', 200],

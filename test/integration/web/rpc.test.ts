@@ -12,7 +12,7 @@ import {
 } from '../../../network/index.ts'
 import { SUBMISSION_PATIENCE_MS } from '../../../node/mempool/limits.ts'
 import { PATIENCE_MS, RPC_QUEUES } from '../../../node/web/limits.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { aBridge, type TestBridge } from '../../support/node/bridge.ts'
@@ -26,7 +26,7 @@ function aGathering(count: number): { readonly isFull: Promise<void>; arrive(): 
 }
 
 describe("the queries of the pages' visitors", () => {
-  let listener: Awaited<ReturnType<typeof listen>>
+  let listener: Awaited<ReturnType<typeof startHttpListener>>
   let bridge: TestBridge
   let rpc: WebRpc
   afterEach(async () => {
@@ -39,7 +39,7 @@ describe("the queries of the pages' visitors", () => {
     bridge = aBridge(answer)
     rpc = new WebRpc(bridge)
     const closed: Promise<unknown>[] = []
-    listener = await listen('127.0.0.1:0', undefined, (call) => {
+    listener = await startHttpListener('127.0.0.1:0', undefined, (call) => {
       closed.push(new Promise<void>((resolve) => call.onClose(resolve)))
       const [, protocol, host] = call.url.split('/')
       void rpc.serve(protocol as Protocol, host!, call)

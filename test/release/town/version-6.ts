@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { DECRYPTED_PATH, openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { DECRYPTED_PATH, openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { MAX_SHARED_RECORD_BYTES } from '../../../node/trustee/limits.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { publish } from './declared.ts'
@@ -97,7 +97,7 @@ async function assertNoSecondTally(stage: ReleaseStage): Promise<void> {
   assert.ok(recorded.length >= 2)
   for (const decryption of recorded)
     await assert.rejects(
-      openDecryptions(stage.path(NODE)).record({ ...decryption, hash: 'ff' }),
+      openDecryptionRecords(stage.path(NODE)).recordDecryption({ ...decryption, hash: 'ff' }),
       /was decrypted, so ff is refused/,
     )
 }

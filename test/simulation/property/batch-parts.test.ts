@@ -1,7 +1,7 @@
 /** The fast reader of batches against the SSZ library, which defines their format. */
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { splitBatch } from '../../../network/messages/batch-parts.ts'
+import { splitBatchIntoTransactions } from '../../../network/messages/batch-parts.ts'
 import { BATCH } from '../../../network/messages/transactions.ts'
 
 const BYTES = fc.uint8Array({ maxLength: 12 })
@@ -17,7 +17,7 @@ describe('the fast reader of batches', () => {
         const message = Uint8Array.of(9, ...BATCH.encode(batch), 9).subarray(1, -1 - cut)
         for (const [at, byte] of changes) message[at % message.length] = byte
         const read = BATCH.decode(message)
-        assert.deepEqual(splitBatch(message), read.ok ? read.value : undefined)
+        assert.deepEqual(splitBatchIntoTransactions(message), read.ok ? read.value : undefined)
       }),
       { numRuns: 5000 },
     )

@@ -7,21 +7,24 @@ import { type BoardSize, type GrowthProof, verifyExtends } from '../../../core/l
 import { BOARD_DEPTH } from '../../../core/ledger/limits.ts'
 import {
   buildListBranch,
-  buildListFromValues,
+  buildMerkleListFromValues,
+  computeMerkleListRoot,
+  copyListValueAt,
   type ListTree,
-  listRoot,
-  valueAt,
 } from '../../../core/ledger/trees/list-tree.ts'
 
 const id = (name: string | number): Uint8Array => sha256(`ballot ${name}`)
 const ids = (count: number): readonly Uint8Array[] => Array.from({ length: count }, (_, i) => id(i))
-const board = (all: readonly Uint8Array[]): ListTree => buildListFromValues(BOARD_DEPTH, all)
-const sizeOf = (list: ListTree): BoardSize => ({ ballotsRoot: listRoot(list), ballots: list.length })
+const board = (all: readonly Uint8Array[]): ListTree => buildMerkleListFromValues(BOARD_DEPTH, all)
+const sizeOf = (list: ListTree): BoardSize => ({
+  ballotsRoot: computeMerkleListRoot(list),
+  ballots: list.length,
+})
 
 /** What `proveExtends` says, of a list. */
 function proofOf(later: ListTree, ballots: number): GrowthProof | undefined {
   return ballots < later.length
-    ? { ballotId: valueAt(later, ballots), branch: buildListBranch(later, ballots) }
+    ? { ballotId: copyListValueAt(later, ballots), branch: buildListBranch(later, ballots) }
     : undefined
 }
 
@@ -86,6 +89,6 @@ describe('that a board extends an earlier one', () => {
       const earlier = board(ids(short))
       assert.equal(unwrap(verifyExtends(sizeOf(earlier), sizeOf(far), proofOf(far, short))), true)
     }
-    assert.equal(toHex(listRoot(board(ids(3)))), toHex(listRoot(BOARDS[3]!)))
+    assert.equal(toHex(computeMerkleListRoot(board(ids(3)))), toHex(computeMerkleListRoot(BOARDS[3]!)))
   })
 })

@@ -18,10 +18,10 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { dataPaths, openHome } from '../../../node/home/home.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
-import { openChainStore, openGuards, openLevelDatabase } from '../../../storage/index.ts'
+import { dataPaths, loadHomeWithKeys } from '../../../node/home/home.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
+import { openChainStore, openDoubleSignGuards, openLevelDatabase } from '../../../storage/index.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -93,7 +93,7 @@ for (const validators of [1, 4])
         cpSync(original.home, place, { recursive: true })
         const database = await openLevelDatabase(dataPaths(place).database)
         await database.write([
-          { type: 'put', key: keyIn(BUCKET.certificate, uint64(2)), value: Uint8Array.of(1) },
+          { type: 'put', key: buildBucketKey(BUCKET.certificate, encodeUint64(2)), value: Uint8Array.of(1) },
         ])
         await database.close()
         await assert.rejects(requireContent(original, place, undefined), /blocks/)
@@ -128,7 +128,7 @@ async function search(original: Original, place: string, seed: number): Promise<
     if (home === undefined) return verdict
     const isSame = (name: string): boolean =>
       readFileSync(join(home, name)).equals(readFileSync(join(original.home, name)))
-    const isRecordSafe = isSame(RECORD) || (await openDecryptions(home).loadRestoredAt()) !== undefined
+    const isRecordSafe = isSame(RECORD) || (await openDecryptionRecords(home).loadRestoredAt()) !== undefined
     assert.ok(isRecordSafe && isSame('node.yaml'), 'a change was not seen')
     return verdict
   } catch (error) {
@@ -189,7 +189,9 @@ async function follow(
 /** Fails unless the home waits for others, does not start, or refuses other bytes in the last signed slot. */
 async function requireNoSecondChain({ blocks }: Original, home: string): Promise<void> {
   const paths = dataPaths(home)
-  const guards = existsSync(paths.restored) ? undefined : await openGuards(paths, 0).catch(() => undefined)
+  const guards = existsSync(paths.restored)
+    ? undefined
+    : await openDoubleSignGuards(paths, 0).catch(() => undefined)
   if (guards === undefined) return
   const slot = { height: blocks.length, round: 0, step: 3 }
   const signed = await guards.lastSigned.sign(slot, Uint8Array.of(1), (bytes) => bytes)
@@ -213,8 +215,8 @@ async function requireContent(
   if (height === original.blocks.length) assert.ok(state.join() === original.state.join(), 'state')
   if (existsSync(dataPaths(home).restored))
     return assert.ok(original.validators > 1, 'it would wait for ever')
-  const { wal, lastSigned } = await openGuards(dataPaths(home), height)
-  const mayGoOn = original.validators > 1 || (lastSigned.last()?.height ?? 0) <= height
+  const { wal, lastSigned } = await openDoubleSignGuards(dataPaths(home), height)
+  const mayGoOn = original.validators > 1 || (lastSigned.lastSlot()?.height ?? 0) <= height
   await wal.close()
   await lastSigned.close()
   assert.ok(mayGoOn, 'it would never sign again')
@@ -222,7 +224,7 @@ async function requireContent(
 
 /** Reads a copy of the database, because opening it moves its log into a table. */
 async function contentOf(home: string): Promise<Content> {
-  const { keys, networkId, peerId } = await openHome(home)
+  const { keys, networkId, peerId } = await loadHomeWithKeys(home)
   const [identity, blocks, state] = [{ keys, networkId, peerId }, [] as string[], [] as string[]]
   await inTemporaryDirectory(async (copy) => {
     if (existsSync(dataPaths(home).database)) cpSync(dataPaths(home).database, copy, { recursive: true })

@@ -18,9 +18,9 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   type ChangeRequest,
-  chooseUnstrikeAct,
   companionOf,
   electionCeremony,
+  findOrCreateUnstrikeAct,
   memberUuid,
   NEWEST_VERSION,
   type PlanChange,
@@ -137,7 +137,7 @@ function* play(
           chain,
           `registrar ${by}`,
           uuid,
-          chooseUnstrikeAct(recordOf(chain, uuid), [credentialOf(3)]),
+          findOrCreateUnstrikeAct(recordOf(chain, uuid), [credentialOf(3)]),
         ),
       ])
       if (undoers.add(by).size === 2) for (const signers of [strikers, undoers]) signers.clear()

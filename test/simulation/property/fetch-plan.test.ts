@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { type FetchRange, type FetchView, planFetches } from '../../../node/block-sync/fetch-plan.ts'
+import { type FetchRange, type FetchView, planBlockRequests } from '../../../node/block-sync/fetch-plan.ts'
 import {
   SYNC_BATCH_BLOCKS,
   SYNC_BUFFER_BYTES,
@@ -61,7 +61,7 @@ describe('a plan of what to fetch', () => {
   it('asks each peer for one range at most, and for nothing that it does not claim', () => {
     fc.assert(
       fc.property(views, (view) => {
-        const ranges = planFetches(view)
+        const ranges = planBlockRequests(view)
         assert.equal(new Set(ranges.map(({ peer }) => peer)).size, ranges.length)
         for (const { peer, from, to } of ranges) {
           const claimed = view.free.find((one) => one.peer === peer)
@@ -76,7 +76,7 @@ describe('a plan of what to fetch', () => {
   it('asks for no height twice, but for the one that everything waits for when it is late', () => {
     fc.assert(
       fc.property(views, (view) => {
-        const ranges = planFetches(view)
+        const ranges = planBlockRequests(view)
         const seconds = ranges.filter((range) => isSecond(view, range))
         assert.ok(seconds.length <= 1)
         for (const _ of seconds) {
@@ -97,7 +97,7 @@ describe('a plan of what to fetch', () => {
   it('keeps the limits of ranges and bytes, with one range more for what everything waits for', () => {
     fc.assert(
       fc.property(views, (view) => {
-        const ranges = planFetches(view)
+        const ranges = planBlockRequests(view)
         const others = ranges.filter(({ from }) => from !== view.head + 1)
         if (others.length === 0) return assert.ok(ranges.length <= 1)
         const count = view.underWay.length + ranges.length
@@ -109,7 +109,7 @@ describe('a plan of what to fetch', () => {
 
   it('asks for a whole batch, not for one block, when an import makes room in a full window', () => {
     const planAt = (head: number) =>
-      planFetches({
+      planBlockRequests({
         head,
         end: Number.POSITIVE_INFINITY,
         nowMs: NOW,
@@ -130,7 +130,7 @@ describe('a plan of what to fetch', () => {
           view.hasArrived(next) || view.underWay.some(({ from, to }) => from <= next && next < to)
         const isClaimed = view.free.some(({ height }) => height >= next)
         if (isCovered || !isClaimed) return
-        assert.ok(planFetches(view).some(({ from }) => from === next))
+        assert.ok(planBlockRequests(view).some(({ from }) => from === next))
       }),
     )
   })
@@ -196,7 +196,7 @@ function race(target: number, runners: readonly Runner[], limitMs: number): Race
       heldBytes: 0,
       end: target + 1,
     }
-    for (const range of planFetches(view)) {
+    for (const range of planBlockRequests(view)) {
       askedAt.set(range.peer, nowMs)
       underWay.push({ ...range, first: range.from, sinceMs: nowMs, lastMs: nowMs })
     }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
 import fc from 'fast-check'
-import { countFields } from '../../../network/gossip/gossip-fields.ts'
+import { countGossipFrameFields } from '../../../network/gossip/gossip-fields.ts'
 
 /** Numbers, some of them padded. */
 const number = fc.constantFrom(
@@ -41,7 +41,7 @@ describe('a gossip frame whose fields are counted', () => {
     const prune = fields(1).map((bytes) => wrapped(0x1a, wrapped(0x22, bytes)))
     const property = fc.property(fc.oneof(fields(2), prune), (bytes) => {
       const frame = Uint8Array.from(bytes)
-      const counted = countFields(frame)
+      const counted = countGossipFrameFields(frame)
       if (counted !== undefined) assert.ok(countIn(RPC.decode(frame)) <= counted)
     })
     fc.assert(property, { seed: 1, numRuns: 20_000 })

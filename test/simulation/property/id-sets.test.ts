@@ -8,11 +8,11 @@ import {
   EMPTY_TRIE,
   findIdPosition,
   type IdTrie,
-  isProvedAbsent,
-  proveAbsence,
+  isIdProvedAbsentFromTrie,
+  proveIdAbsentFromTrie,
   trieRoot,
-  withId,
-  withIds,
+  withIdInTrie,
+  withIdsInTrie,
 } from '../../../core/ledger/trees/id-trie.ts'
 
 /** The definition, from all ids at once: their hexadecimal digits say where each goes. */
@@ -36,7 +36,7 @@ const ANY_ID = fc
 const ANY_SET = fc.uniqueArray(ANY_ID, { maxLength: 120, selector: toHex })
 
 function trieOf(ids: readonly Uint8Array[]): IdTrie {
-  return ids.reduce((trie, id, i) => withId(trie, id, i), EMPTY_TRIE)
+  return ids.reduce((trie, id, i) => withIdInTrie(trie, id, i), EMPTY_TRIE)
 }
 
 describe('a set of ids', () => {
@@ -45,7 +45,7 @@ describe('a set of ids', () => {
       fc.property(ANY_SET, fc.array(fc.boolean()), (ids, asked) => {
         let trie = EMPTY_TRIE
         for (const [i, id] of ids.entries()) {
-          trie = withId(trie, id, i)
+          trie = withIdInTrie(trie, id, i)
           if (asked[i]) assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, i + 1).map(toHex)))
         }
         const root = toHex(plainRoot(ids.map(toHex)))
@@ -59,9 +59,9 @@ describe('a set of ids', () => {
 
   it('proves an absence through several levels of branches', () => {
     const [absent, ...ids] = Array.from({ length: 40 }, (_, i) => sha256(`id ${i}`).with(0, 0xab))
-    const proof = proveAbsence(trieOf(ids), absent!)
+    const proof = proveIdAbsentFromTrie(trieOf(ids), absent!)
     assert.equal(proof.siblings.length, 3 * 15)
-    assert.ok(isProvedAbsent(plainRoot(ids.map(toHex)), absent!, proof))
+    assert.ok(isIdProvedAbsentFromTrie(plainRoot(ids.map(toHex)), absent!, proof))
   })
 
   it('is the same of ids that were put in together, and every older version stays as it was', () => {
@@ -72,7 +72,7 @@ describe('a set of ids', () => {
           const [trie, length] = versions.at(-1)!
           if (isAsked) trieRoot(trie)
           const more = ids.slice(length, length + count)
-          versions.push([withIds(trie, more, length), length + more.length])
+          versions.push([withIdsInTrie(trie, more, length), length + more.length])
         }
         for (const [trie, length] of versions) {
           for (const [i, id] of ids.entries())
@@ -93,12 +93,14 @@ describe('a set of ids', () => {
           const [trie, ids] = versions[number % versions.length]!
           const root = plainRoot(ids.map(toHex))
           assert.deepEqual(trieRoot(trie), root)
-          assert.ok(isProvedAbsent(root, sha256('other'), proveAbsence(trie, sha256('other'))))
+          assert.ok(
+            isIdProvedAbsentFromTrie(root, sha256('other'), proveIdAbsentFromTrie(trie, sha256('other'))),
+          )
         }
         for (const [number, { from, count, asked }] of steps.entries()) {
           const [trie, ids] = versions.at(-1 - (from % Math.min(3, versions.length)))!
           const more = Array.from({ length: count }, (_, i) => sha256(`${number} ${i}`).with(0, i % 32))
-          versions.push([withIds(trie, more, ids.length), [...ids, ...more]])
+          versions.push([withIdsInTrie(trie, more, ids.length), [...ids, ...more]])
           if (asked !== null) check(asked)
         }
         for (const number of versions.keys()) check(number)
@@ -114,9 +116,9 @@ describe('a set of ids', () => {
         const root = trieRoot(trie)
         for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), i)
         for (const other of others.filter((id) => findIdPosition(trie, id) === undefined)) {
-          const proof = proveAbsence(trie, other)
-          assert.ok(isProvedAbsent(root, other, proof))
-          for (const id of ids) assert.equal(isProvedAbsent(root, id, proof), false)
+          const proof = proveIdAbsentFromTrie(trie, other)
+          assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
+          for (const id of ids) assert.equal(isIdProvedAbsentFromTrie(root, id, proof), false)
         }
       }),
       { numRuns: 100 },
@@ -133,7 +135,7 @@ describe('a set of ids', () => {
           const id = ids[pick % ids.length]!
           const rest = ids.filter((other) => other !== id)
           const root = trieRoot(trieOf(ids))
-          const without = proveAbsence(trieOf(rest), id)
+          const without = proveIdAbsentFromTrie(trieOf(rest), id)
           const forged: readonly AbsenceProof[] = [
             without,
             { ...without, bucket: [...without.bucket, id].toSorted(compareBytes) },
@@ -141,7 +143,7 @@ describe('a set of ids', () => {
             { ...without, siblings: [] },
             { siblings: without.siblings.slice(0, 15 * drop), bucket: without.bucket },
           ]
-          for (const proof of forged) assert.equal(isProvedAbsent(root, id, proof), false)
+          for (const proof of forged) assert.equal(isIdProvedAbsentFromTrie(root, id, proof), false)
         },
       ),
       { numRuns: 150 },
@@ -153,15 +155,15 @@ describe('a set of ids', () => {
     const trie = trieOf(ids)
     const root = trieRoot(trie)
     const other = sha256('other')
-    const proof = proveAbsence(trie, other)
-    assert.ok(isProvedAbsent(root, other, proof))
+    const proof = proveIdAbsentFromTrie(trie, other)
+    assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
     const parts = [...proof.siblings, ...proof.bucket]
     fc.assert(
       fc.property(fc.nat(parts.length - 1), fc.nat(255), (part, at) => {
         const flipped = parts.with(part, parts[part]!.with(at >> 3, parts[part]![at >> 3]! ^ (1 << (at & 7))))
         const siblings = flipped.slice(0, proof.siblings.length)
         const bucket = flipped.slice(proof.siblings.length)
-        assert.equal(isProvedAbsent(root, other, { siblings, bucket }), false)
+        assert.equal(isIdProvedAbsentFromTrie(root, other, { siblings, bucket }), false)
       }),
       { numRuns: 150 },
     )
@@ -173,7 +175,8 @@ describe('a set of ids', () => {
       { bucket: [new Uint8Array(3)] },
       { bucket: [...proof.bucket].reverse() },
     ]
-    for (const shape of shapes) assert.equal(isProvedAbsent(root, other, { ...proof, ...shape }), false)
-    assert.equal(isProvedAbsent(root, other.slice(1), proof), false)
+    for (const shape of shapes)
+      assert.equal(isIdProvedAbsentFromTrie(root, other, { ...proof, ...shape }), false)
+    assert.equal(isIdProvedAbsentFromTrie(root, other.slice(1), proof), false)
   })
 })

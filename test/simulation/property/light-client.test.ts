@@ -7,9 +7,9 @@ import fc from 'fast-check'
 import {
   changesValidatorSet,
   encodeSignedHead,
+  genesisToTrustedHead,
   toSentLightBlock,
   toTrustedHead,
-  trustedGenesis,
 } from '../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../client/light/light-client.ts'
 import { openLightStore } from '../../../client/light/trusted-store.ts'
@@ -20,7 +20,7 @@ import { maxFaulty, quorum } from '../../../consensus/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { validatorsRoot } from '../../../core/ledger/index.ts'
 import { encodeLightBlock } from '../../../network/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { hexBytes } from '../../support/client/certified-peers.ts'
@@ -80,7 +80,7 @@ describe('a light client, whatever happens', () => {
         heightIn,
         fc.subarray(POOL),
         (chain, from, to, signers) => {
-          const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
+          const trusted = from === 0 ? genesisToTrustedHead(chain.trust) : toTrustedHead(chain.light(from))
           const step = verifyHeader(trusted, chain.light(to, signers))
           assert.equal(step.ok ? 'ok' : step.error.code, oracle(chain, from, to, signers))
         },
@@ -92,7 +92,7 @@ describe('a light client, whatever happens', () => {
   it('reaches the head by what an honest peer shows, wherever it begins', async () => {
     await fc.assert(
       fc.asyncProperty(chains, fc.nat({ max: LENGTH - 1 }), fc.boolean(), async (chain, from, hints) => {
-        const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
+        const trusted = from === 0 ? genesisToTrustedHead(chain.trust) : toTrustedHead(chain.light(from))
         const answer = (request: { readonly from: number; readonly to: number }) =>
           honestResponse(chain, request).slice(hints ? 0 : -1)
         const ask = async (request: { readonly from: number; readonly to: number }) =>
@@ -128,7 +128,7 @@ describe('a light client, whatever happens', () => {
         if (set.length === 0) return
         const height = from + distance
         const root = validatorsRoot(set.map(keyOf))
-        const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
+        const trusted = from === 0 ? genesisToTrustedHead(chain.trust) : toTrustedHead(chain.light(from))
         const header = {
           ...chain.header(1),
           height,
@@ -203,14 +203,14 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
       fc.pre(forged.length > 0)
       const sources = [0, 1].map(() => ({ own: chain, peer: honest(chain) })).concat(forged)
       const { transport } = aLightTransport(Object.fromEntries(sources.map(({ peer }, i) => [i, peer])))
-      const disk = memoryDatabase()
+      const disk = createMemoryDatabase()
       const visit = async (trust: TrustRoot, check: (isTrue: boolean, isBelieved: boolean) => void) => {
         const store = unwrap(await openLightStore(trust, disk))
         const light = new HeaderClient({ trust, peers: Object.keys(sources) }, { transport, store })
         for (const place of order.map((one) => one % sources.length)) {
           const { own } = sources[place]!
           const verified = await light
-            .verify(encodeSignedHead(own.light(own.height)), `${place}`)
+            .verifyCurrentHead(encodeSignedHead(own.light(own.height)), `${place}`)
             .catch(() => undefined)
           check(own === chain, verified?.ok === true)
         }

@@ -7,18 +7,18 @@ import { ByteVectorType, ListCompositeType } from '@chainsafe/ssz'
 import fc from 'fast-check'
 import { toHex } from '../../../core/base/index.ts'
 import {
-  buildVoterIndexes,
+  buildBallotToVoterIndexes,
   NO_VOTERS,
-  voterAt,
-  withVoters,
+  voterIndexAtBoardPosition,
+  withVoterIndexesAppended,
 } from '../../../core/ledger/state/voter-indexes.ts'
 import {
+  computeMerkleListRoot,
+  createZeroMerkleList,
   iterateValues,
   type ListTree,
-  listRoot,
-  withValues,
-  withValuesFrom,
-  zeroList,
+  withListValues,
+  withListValuesFrom,
 } from '../../../core/ledger/trees/list-tree.ts'
 
 /** Four pages. */
@@ -40,18 +40,18 @@ describe('a list that is changed at many places at once', () => {
     fc.assert(
       fc.property(fc.nat(60), fc.array(EDIT, { maxLength: 8 }), fc.boolean(), (length, edits, isAsked) => {
         const versions: [ListTree, readonly number[]][] = [
-          [zeroList(DEPTH, length), new Array<number>(length).fill(0)],
+          [createZeroMerkleList(DEPTH, length), new Array<number>(length).fill(0)],
         ]
         for (const { at, more, byte, back } of edits) {
           const [list, plain] = versions.at(-1 - (back % versions.length))!
-          if (isAsked) listRoot(list)
+          if (isAsked) computeMerkleListRoot(list)
           const places = at.filter((place) => place < plain.length).sort((a, b) => a - b)
-          const changed = withValues(
+          const changed = withListValues(
             list,
             places.map((place) => [place, value(byte)]),
           )
           const longer = more.slice(0, 2 ** DEPTH - plain.length)
-          const next = withValuesFrom(changed, plain.length, longer.map(value))
+          const next = withListValuesFrom(changed, plain.length, longer.map(value))
           versions.push([
             next,
             [...plain.map((old, place) => (places.includes(place) ? byte : old)), ...longer],
@@ -59,7 +59,7 @@ describe('a list that is changed at many places at once', () => {
         }
         for (const [list, plain] of versions) {
           assert.deepEqual([...iterateValues(list)], plain.map(value))
-          assert.equal(toHex(listRoot(list)), toHex(LIST.hashTreeRoot(plain.map(value))))
+          assert.equal(toHex(computeMerkleListRoot(list)), toHex(LIST.hashTreeRoot(plain.map(value))))
         }
       }),
       { numRuns: 200 },
@@ -73,15 +73,15 @@ describe("the list of a board's voters", () => {
       fc.property(fc.array(fc.array(fc.nat(2 ** 20 - 1), { maxLength: 20 }), { maxLength: 8 }), (blocks) => {
         const versions = [NO_VOTERS]
         for (const [i, places] of blocks.entries())
-          versions.push(withVoters(versions[i]!, blocks.slice(0, i).flat().length, places))
+          versions.push(withVoterIndexesAppended(versions[i]!, blocks.slice(0, i).flat().length, places))
         for (const [i, voters] of versions.entries()) {
           const plain = blocks.slice(0, i).flat()
           assert.deepEqual(
-            plain.map((_, position) => voterAt(voters, position)),
+            plain.map((_, position) => voterIndexAtBoardPosition(voters, position)),
             plain,
           )
-          const whole = buildVoterIndexes(plain.length, (position) => plain[position]!)
-          assert.equal(toHex(listRoot(voters)), toHex(listRoot(whole)))
+          const whole = buildBallotToVoterIndexes(plain.length, (position) => plain[position]!)
+          assert.equal(toHex(computeMerkleListRoot(voters)), toHex(computeMerkleListRoot(whole)))
         }
       }),
     )

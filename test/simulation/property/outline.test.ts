@@ -16,13 +16,13 @@ import {
   stateRoot,
   verifyOutline,
 } from '../../../core/ledger/index.ts'
-import { hashFieldRoots } from '../../../core/ledger/proofs/outline.ts'
+import { merkleizeFieldRoots } from '../../../core/ledger/proofs/outline.ts'
 import {
+  computeElectionRecordRoot,
   DRAFT_FIELDS,
   decodeRecord,
   draftCodec,
   RECORD_FIELDS,
-  recordRoot,
 } from '../../../core/ledger/record/record.ts'
 import {
   aBallot,
@@ -149,8 +149,8 @@ describe('an outline', () => {
     for (const state of STATES) {
       const { roots, draftRoots } = proveOutline(state, uuid, ['uuid'])!
       const record = unwrap(decodeRecord(proveRecord(state, uuid)!.record))
-      assert.equal(toHex(hashFieldRoots(roots)), toHex(recordRoot(record)))
-      assert.equal(toHex(hashFieldRoots(draftRoots)), toHex(draftCodec.root(record.draft)))
+      assert.equal(toHex(merkleizeFieldRoots(roots)), toHex(computeElectionRecordRoot(record)))
+      assert.equal(toHex(merkleizeFieldRoots(draftRoots)), toHex(draftCodec.root(record.draft)))
     }
   })
 

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { type DurableFiles, openLastSigned, openWal, StorageError } from '../../../storage/index.ts'
-import { encodeFrame, encodeHeader } from '../../../storage/wal-format.ts'
+import { encodeWalFrame, encodeWalHeader } from '../../../storage/wal-format.ts'
 
 /** Bytes that a disk writes whole or not at all. */
 const SECTOR_BYTES = 512
@@ -47,7 +47,7 @@ const lastFrame = fc
   .map((bytes) => [Uint8Array.of(1, ...bytes)])
 
 function journalOf(height: number, synced: readonly (readonly Uint8Array[])[]): Uint8Array {
-  return new Uint8Array(Buffer.concat([encodeHeader(height), ...synced.map(encodeFrame)]))
+  return new Uint8Array(Buffer.concat([encodeWalHeader(height), ...synced.map(encodeWalFrame)]))
 }
 
 /** What is there, and the whole last frame only where all of it came. */
@@ -76,7 +76,7 @@ describe('a WAL whose last write was torn', () => {
         lastFrame,
         fc.double({ min: 0, max: 1, noNaN: true }),
         async (synced, last, share) => {
-          const [whole, frame] = [journalOf(7, synced), encodeFrame(last)]
+          const [whole, frame] = [journalOf(7, synced), encodeWalFrame(last)]
           const length = Math.floor(share * frame.length)
           const bytes = new Uint8Array([...whole, ...frame.subarray(0, length)])
           await opensWith(bytes, synced, last, length === frame.length)
@@ -92,7 +92,7 @@ describe('a WAL whose last write was torn', () => {
         lastFrame,
         fc.array(fc.boolean(), { minLength: 8, maxLength: 8 }),
         async (synced, last, came) => {
-          const [whole, frame] = [journalOf(7, synced), encodeFrame(last)]
+          const [whole, frame] = [journalOf(7, synced), encodeWalFrame(last)]
           const bytes = new Uint8Array([...whole, ...frame])
           const first = Math.floor(whole.length / SECTOR_BYTES)
           let isWhole = true
@@ -114,7 +114,7 @@ describe('a WAL whose last write was torn', () => {
         const bit = position % (8 * bytes.length)
         bytes[bit >> 3]! ^= 1 << (bit & 7)
         const last = synced.at(-1)
-        const lastBegins = bytes.length - (last === undefined ? 0 : encodeFrame(last).length)
+        const lastBegins = bytes.length - (last === undefined ? 0 : encodeWalFrame(last).length)
         const opened = await openWal(PATH, fileOf(bytes).files).catch((error: unknown) => {
           assert.ok(error instanceof StorageError && error.code === 'damaged', String(error))
           return undefined

@@ -1,12 +1,12 @@
 /** A node with a checkpoint joins a network that began alone, while the founder runs a second chain. */
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
-import { type Checkpoint, checkpointFile, parseCheckpoint } from '../../../client/index.ts'
+import { type Checkpoint, encodeCheckpointFile, parseCheckpoint } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { CheckpointUpdater } from '../../../node/chain/checkpoint-updater.ts'
 import { checkpointPath } from '../../../node/home/checkpoint.ts'
 import { SILENT } from '../../../node/index.ts'
-import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aMotionFor, aPublication } from '../../support/ledger/governance-builders.ts'
@@ -65,9 +65,9 @@ describe('a node with a checkpoint', () => {
   it('follows the true chain, and does not shorten its file meanwhile', () =>
     withCheckpoint(async (real, home) => {
       const keeper = await aKeeper(real, home)
-      const { node, failures } = await real.start(2, aDisk(), { pin: keeper.pin() })
+      const { node, failures } = await real.start(2, aDisk(), { pin: keeper.createBlockConstraint() })
       await keeper.update(node)
-      assert.deepEqual([node.chain.height() < CHANGE, keeper.pin().height], [true, CHANGE])
+      assert.deepEqual([node.chain.height() < CHANGE, keeper.createBlockConstraint().height], [true, CHANGE])
       await real.runUntil(
         () => real.height(2) > CHANGE && !node.vitals().isCatchingUp,
         LIMIT_MS,
@@ -81,7 +81,9 @@ describe('a node with a checkpoint', () => {
     withCheckpoint(async (real, home) => {
       const before = await storedIn(home, real)
       await real.stop(0)
-      await real.disks[0]!.database.write([{ type: 'remove', key: keyIn(BUCKET.block, uint64(CHANGE)) }])
+      await real.disks[0]!.database.write([
+        { type: 'remove', key: buildBucketKey(BUCKET.block, encodeUint64(CHANGE)) },
+      ])
       const { node } = await real.start(0)
       await (await aKeeper(real, home)).update(node)
       assert.deepEqual(await storedIn(home, real), before)
@@ -109,7 +111,9 @@ describe('a node with a checkpoint', () => {
     it(`never reaches the floor of a second chain in which the founder ${kind}, and keeps catching up`, () =>
       withCheckpoint(async (real, home) => {
         const forged = await start()
-        const { node } = await forged.start(2, aDisk(), { pin: (await aKeeper(real, home)).pin() })
+        const { node } = await forged.start(2, aDisk(), {
+          pin: (await aKeeper(real, home)).createBlockConstraint(),
+        })
         await forged.runUntil(() => forged.height(0) > 4 * CHANGE, LIMIT_MS, 'a long second chain')
         assert.deepEqual([forged.height(2), node.vitals().isCatchingUp], [CHANGE - 1, true])
         await forged.stopAll()
@@ -117,7 +121,11 @@ describe('a node with a checkpoint', () => {
 
   it('stops if it meets the true chain after the first blocks of the second, and names the checkpoint', () =>
     withCheckpoint(async (real, home) => {
-      const [forged, disk, pin] = [await alone(500), aDisk(), (await aKeeper(real, home)).pin()]
+      const [forged, disk, pin] = [
+        await alone(500),
+        aDisk(),
+        (await aKeeper(real, home)).createBlockConstraint(),
+      ]
       await forged.start(2, disk, { pin })
       await forged.runUntil(() => forged.height(2) >= 3, LIMIT_MS, 'false blocks')
       await forged.stopAll()
@@ -135,7 +143,7 @@ describe('a node with a checkpoint', () => {
         await assert.rejects(updating, { code: 'checkpoint-conflict' })
         await forged.stopAll()
       }
-      await writeFile(checkpointPath(home), checkpointFile(real.networkId, written).subarray(9))
+      await writeFile(checkpointPath(home), encodeCheckpointFile(real.networkId, written).subarray(9))
       await (await aKeeper(real, home)).update(real.running.get(0)!.node)
       assert.deepEqual(await storedIn(home, real), written)
     }))

@@ -15,9 +15,9 @@ import {
 import type { Chain } from '../../../node/chain/chain.ts'
 import { CountReviewer } from '../../../node/chain/count-reviewer.ts'
 import { findNextOpeningOrClosing } from '../../../node/consensus/block-pacing.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
-import { memoryScratch } from '../../../node/system/files/scratch.ts'
+import { withMemoryScratch } from '../../../node/system/files/scratch.ts'
 import { TRUSTEE_RETRY_MS } from '../../../node/trustee/limits.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
@@ -195,7 +195,7 @@ describe('a trustee that is shown a count with too few ballots', () => {
     const on = await withOneBallot(draft)
     await passTo(on, draft.closesAt)
     assert.equal(recordOn(on, draft.uuid).ending?.awaits, 'ballots')
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const counted = async (): Promise<readonly ElectionWithCeremony[]> => {
       const { record, ceremony } = electionWithCeremonyOn(on, draft.uuid)
       return [{ ceremony, record: { ...record, phase: 'decrypting' } }]
@@ -205,7 +205,7 @@ describe('a trustee that is shown a count with too few ballots', () => {
       adversary: ({ board }) => ({ ...board, elections: counted }),
     })
     await on.clock.advance(TRUSTEE_RETRY_MS)
-    const waiting = (await decryptions.loadWaiting()).map(({ reason, voters }) => [reason, voters])
+    const waiting = (await decryptions.loadAwaitingPermission()).map(({ reason, voters }) => [reason, voters])
     assert.deepEqual(waiting, [['few-voters', 1]])
   })
 })
@@ -235,7 +235,7 @@ describe('a count that has failed', () => {
       chain: { state: () => chain.state } as Chain,
       mempool: { add: async () => assert.fail('it sends nothing') },
       ballots: { loadPiece: pieceLoader(chain) },
-      scratch: memoryScratch,
+      scratch: withMemoryScratch,
       mixer: (job, signal) => {
         jobs++
         return inline(job, signal)

@@ -7,7 +7,7 @@ import { encodeStatementRequest, encodeStatus, type Transport } from '../../../n
 import { SILENCE } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
 import { createSigningBarrier } from '../../../node/repair/signed-slots.ts'
-import { memoryLastSigned, memoryWal } from '../../../storage/index.ts'
+import { createMemoryLastSigned, createMemoryWal } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -118,7 +118,7 @@ describe('a validator key on two machines', () => {
 
     // What `psephos repair --signed-up-to` leaves.
     const barrier = Math.max(...[0, 1, 2].map((index) => network.height(index))) + 2
-    const [wal, lastSigned] = [memoryWal(), memoryLastSigned()]
+    const [wal, lastSigned] = [createMemoryWal(), createMemoryLastSigned()]
     await wal.reset(barrier)
     await wal.append(SILENCE)
     await lastSigned.sign(createSigningBarrier(barrier).slot, new Uint8Array(0), (bytes) => bytes)

@@ -48,7 +48,7 @@ describe('an administrator who floods a trustee with ballots', () => {
     const answers = new EnvelopeHandler(
       { networkId: network.networkId, seed: seedOf(network.genesis.trustees[0]!.name) },
       {
-        chain: { state, loadSnapshot: async () => ({ state, head: () => undefined }) },
+        chain: { state, loadStateWithElection: async () => ({ state, head: () => undefined }) },
         ballots: { loadBallot: async () => (votes[0] as TransactionOf<'ballot'>).ballot },
         sealer: {
           seal: ({ election }) =>
@@ -63,7 +63,11 @@ describe('an administrator who floods a trustee with ballots', () => {
       answers.afterCommit({ block: { transactions }, state: state() } as unknown as CommittedBlock)
     commit(votes.map((transaction) => ({ transaction, id: toHex(transactionId(transaction)) })))
     const ask = (uuid: string, voter: number): Promise<Uint8Array> =>
-      answers.answer({ uuid, credential: credentialOf(voter) }, `host ${voter}`, new AbortController().signal)
+      answers.answerRequest(
+        { uuid, credential: credentialOf(voter) },
+        `host ${voter}`,
+        new AbortController().signal,
+      )
     const endAll = async (): Promise<void> => {
       await settle()
       for (const job of jobs) {

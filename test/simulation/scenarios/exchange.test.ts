@@ -108,7 +108,7 @@ async function exchange(
   }
   await untilPhase(network, draft, 'tallied', 200_000)
   const through = anyNode(network)
-  const state = (await network.running.get(through)!.node.chain.loadSnapshot(draft.uuid)).state()
+  const state = (await network.running.get(through)!.node.chain.loadStateWithElection(draft.uuid)).state()
   const entries: ArchiveEntry[] = []
   for await (const entry of boardEntries(state, draft.uuid, async (id) => ballots.get(toHex(id))!))
     entries.push(entry)

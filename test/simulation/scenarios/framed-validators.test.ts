@@ -83,7 +83,7 @@ describe('T30 a validator that frames an honest one', () => {
     const ballot = cast(aBallot(election, 0, [[0, 1]]))
     const accelerator = unwrap(accelerateBallot(election, aBallot(election, 0, [[1, 0]], 'other')))
     const { chain, mempool } = net.running.get(0)!.node
-    chain.rememberVerified(encodeWithId(ballot).id)
+    chain.markTransactionVerified(encodeWithId(ballot).id)
     const [outcome] = await mempool.addMany(
       [{ bytes: encodeTransaction(ballot), accelerator }],
       'cheat',

@@ -177,7 +177,7 @@ describe('gossip at a node', () => {
     for (const { node } of network.running.values()) {
       assert.ok(
         node.mempool.findWaiting(toHex(ballotId(good))) !== undefined ||
-          node.chain.isVerified(toHex(ballotId(good))),
+          node.chain.isTransactionVerified(toHex(ballotId(good))),
       )
     }
     for (let seed = 0; seed < 6; seed++) {

@@ -40,7 +40,7 @@ describe('a validator that has dropped proven blocks', () => {
 
     await aPeer(hub, 'honest', made, honestly(made), 1)
     await network.runUntil(() => network.height(VALIDATOR) === 1, 10_000, 'block 1')
-    const hasVoted = (): boolean => network.disks[VALIDATOR]!.lastSigned.last()?.height === 2
+    const hasVoted = (): boolean => network.disks[VALIDATOR]!.lastSigned.lastSlot()?.height === 2
     await network.runUntil(hasVoted, 60_000, 'a vote at height 2')
     assert.deepEqual(failures, [])
     await network.stopAll()

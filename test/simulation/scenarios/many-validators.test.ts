@@ -6,7 +6,7 @@ import { convictions, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
 import { SHORT_FORM_VALIDATORS as N } from '../../../node/consensus/limits.ts'
 import { isShortRoundChange } from '../../../node/consensus/short-round-change.ts'
-import { decodeRecord } from '../../../node/consensus/wal-record.ts'
+import { decodeWalRecord } from '../../../node/consensus/wal-record.ts'
 import { SILENT } from '../../../node/index.ts'
 import { signAs } from '../../support/basics/parties.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -103,7 +103,7 @@ describe('round changes of many validators', () => {
     })
     const shortRecords = (): number =>
       network.disks[0]!.wal.records()
-        .map((bytes) => unwrap(decodeRecord(bytes)).input)
+        .map((bytes) => unwrap(decodeWalRecord(bytes)).input)
         .filter((input) => input.type === 'message' && isShortRoundChange(input.message)).length
     await network.runUntil(() => shortRecords() === N, 20_000, 'all round changes')
     await network.stopAll()

@@ -13,7 +13,7 @@ import {
   statusOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aDraft, aPreparation, aRoll, keyOf } from '../../support/ledger/ledger-builders.ts'
@@ -43,7 +43,7 @@ async function untilKey(on: NodeChain, draft: AccompaniedDraft): Promise<number>
 /** Drafts a meeting, and holds its first motion some minutes after trustees were stopped or restored. */
 async function aMotion({ down = 0, restored = 0 }): Promise<{ keyMs: number; status: string }> {
   const on = await aNodeChain()
-  const homes = TRUSTEES.map(() => memoryDecryptions())
+  const homes = TRUSTEES.map(() => createMemoryDecryptionRecords())
   const trustees = TRUSTEES.map((name, i) => startTrusteeOn(on, name, { decryptions: homes[i]! }))
   const terms = aDraft({ ...heldBy(3, TRUSTEES), opensAt: atSecond(600), closesAt: atSecond(3000) })
   const series = { kind: 'meeting', name: 'Club', nonce: terms.uuid, motions: 3 } as const

@@ -7,10 +7,10 @@ import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Statement, statementBytes } from '../../../consensus/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../../network/index.ts'
-import { decodeRecord } from '../../../node/consensus/wal-record.ts'
+import { decodeWalRecord } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
-import { type Database, memoryFiles, openLastSigned, openWal } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryFiles, type Database, openLastSigned, openWal } from '../../../storage/index.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -38,11 +38,11 @@ interface Home {
 }
 
 async function aHome(
-  database: Database = memoryDatabase(),
+  database: Database = createMemoryDatabase(),
   walBytes?: Uint8Array,
   recordBytes?: Uint8Array,
 ): Promise<Home> {
-  const files = memoryFiles()
+  const files = createMemoryFiles()
   if (walBytes !== undefined) await files.replace('journal', walBytes)
   if (recordBytes !== undefined) await files.replace('last-signed', recordBytes)
   const close = async (): Promise<void> => {}
@@ -58,7 +58,7 @@ async function aHome(
       lastSigned: await openLastSigned('last-signed', files),
     }),
     copy: async () => {
-      const copied = memoryDatabase()
+      const copied = createMemoryDatabase()
       for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
         await copied.write([{ type: 'put', key, value }])
       return aHome(copied, await files.read('journal', LIMIT), await files.read('last-signed', LIMIT))
@@ -179,7 +179,7 @@ describe('T31 a copied key', () => {
     await goOn(network, 2)
     const hasSpoken = (): boolean =>
       network.disks[0]!.wal.records().some((record) => {
-        const decoded = decodeRecord(record)
+        const decoded = decodeWalRecord(record)
         const input = decoded.ok ? decoded.value.input : undefined
         return input?.type === 'message' && input.message.signed.validator === VICTIM
       })

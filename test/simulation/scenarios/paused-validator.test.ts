@@ -48,7 +48,7 @@ describe('a validator that has missed a few blocks', () => {
     await network.runUntil(() => network.height(PAUSED) >= head, BLOCKS_TIMEOUT_MS / 2, 'the missed blocks')
     assert.ok(said.includes('catching up'), 'it has paused')
 
-    const hasVoted = (): boolean => (network.disks[PAUSED]!.lastSigned.last()?.height ?? 0) > head
+    const hasVoted = (): boolean => (network.disks[PAUSED]!.lastSigned.lastSlot()?.height ?? 0) > head
     await network.runUntil(hasVoted, BLOCKS_TIMEOUT_MS / 4, 'a vote')
     assert.ok(isAsked(), 'it still waits for the stranger')
     await network.stopAll()

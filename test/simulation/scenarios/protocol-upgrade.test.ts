@@ -116,7 +116,7 @@ describe('an upgrade of the protocol', () => {
     const old = network.running.get(3)!
     assert.equal(await stopped(stage, 3), 'upgrade-needed')
     assert.equal(old.node.chain.height(), from - 1)
-    assert.ok(network.disks[3]!.lastSigned.last()!.height < from)
+    assert.ok(network.disks[3]!.lastSigned.lastSlot()!.height < from)
     await network.runUntil(() => minHeight(network) >= from + 3, BLOCKS_MS, 'three blocks of version 2')
 
     const evidence = evidenceAgainst(network.networkId, nameOf(3))

@@ -5,7 +5,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { ballotId } from '../../../core/election/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
 import { sleep } from '../../../node/index.ts'
-import { createChainBoard } from '../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { aBallot, beleniosOf, cast, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aChainWithElection, aPeer, type MadeChain } from '../../support/ledger/made-chain.ts'
@@ -212,7 +212,7 @@ describe('the proofs of ballots that came with a certificate', () => {
     await network.runUntil(() => node.node.chain.height() === head, 10_000, 'the head')
     assert.equal(network.record(VALIDATOR, uuid)?.phase, 'decrypting')
     const { chain, mempool } = node.node
-    const board = createChainBoard({ chain, mempool, ballots: undefined as never })
+    const board = createLocalTrusteeBoard({ chain, mempool, ballots: undefined as never })
     assert.deepEqual(await board.elections(), [])
     release()
     await network.runUntil(() => verifiedTo(node) === head, 10_000, 'the proofs')

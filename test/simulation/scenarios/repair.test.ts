@@ -4,7 +4,7 @@ import { decodeMessage } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
 import { SILENCE } from '../../../node/consensus/wal-record.ts'
 import { createSigningBarrier } from '../../../node/repair/signed-slots.ts'
-import { memoryLastSigned, memoryWal } from '../../../storage/index.ts'
+import { createMemoryLastSigned, createMemoryWal } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
   aRunningNetwork,
@@ -47,7 +47,7 @@ describe('a validator after a repair', () => {
   it('T31 says nothing at the heights of the barrier, and votes again above it: the journal alone', async () => {
     const { network, head } = await stopped()
     const barrier = head + 3
-    const wal = memoryWal()
+    const wal = createMemoryWal()
     await wal.reset(barrier)
     await wal.append(SILENCE)
     const disk = { ...network.disks[REPAIRED]!, wal }
@@ -59,7 +59,7 @@ describe('a validator after a repair', () => {
   it('T31 says nothing at the heights of the barrier, and votes again above it: the record alone', async () => {
     const { network, head } = await stopped()
     const barrier = head + 3
-    const lastSigned = memoryLastSigned()
+    const lastSigned = createMemoryLastSigned()
     const { slot } = createSigningBarrier(barrier)
     assert.ok((await lastSigned.sign(slot, new Uint8Array(0), (bytes) => bytes)).ok)
     const disk = { ...network.disks[REPAIRED]!, lastSigned }
@@ -71,7 +71,7 @@ describe('a validator after a repair', () => {
   it('follows a silent height across restarts, and the others wait for it where they are too few', async () => {
     const { network, head } = await stopped()
     await network.stop(0)
-    const wal = memoryWal()
+    const wal = createMemoryWal()
     await wal.reset(head + 2)
     await wal.append(SILENCE)
     const disk = { ...network.disks[REPAIRED]!, wal: { ...openEnded(wal) } }

@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { sign } from '../../../core/crypto/index.ts'
 import { encodeTransaction, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { encodePulse } from '../../../network/index.ts'
-import { pulseBytes } from '../../../node/idle/pulses.ts'
+import { encodePulseForSigning } from '../../../node/idle/pulses.ts'
 import { type Diagnostics, SILENT } from '../../../node/index.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aBallot, cast, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -122,7 +122,7 @@ describe('a network at rest', () => {
     for (let turn = 1; turn <= 3; turn++) {
       await network.run(19_000)
       const forged = { validator: 3, height, awakeUntil: height + 9, sequence: network.clock.now() }
-      const signature = sign(pulseBytes(network.networkId, forged), privateKeyOf(nameOf(1)))
+      const signature = sign(encodePulseForSigning(network.networkId, forged), privateKeyOf(nameOf(1)))
       for (const payload of [...pulses, encodePulse({ ...forged, signature })])
         await transport.publish('pulses', payload)
     }
@@ -141,7 +141,7 @@ describe('a network at rest', () => {
     await start()
     const height = await untilRest()
     const call = { validator: 1, height, awakeUntil: 2 ** 40, sequence: 1 }
-    const signature = sign(pulseBytes(network.networkId, call), privateKeyOf(nameOf(1)))
+    const signature = sign(encodePulseForSigning(network.networkId, call), privateKeyOf(nameOf(1)))
     await network.running.get(1)!.transport.publish('pulses', encodePulse({ ...call, signature }))
     await network.run(100)
     assert.equal(await untilRest(), height + MINUTE_MS / HEARTBEAT_MS)
@@ -153,7 +153,7 @@ describe('a network at rest', () => {
     await network.stop(3)
     await network.disks[3]!.wal.reset(height + 9)
     await network.start(3)
-    const hasVoted = (): boolean => network.disks[3]!.lastSigned.last()!.height >= height + 9
+    const hasVoted = (): boolean => network.disks[3]!.lastSigned.lastSlot()!.height >= height + 9
     await network.runUntil(hasVoted, 2 * MINUTE_MS, 'its vote')
     await untilRest()
     assert.deepEqual(silent(), [])

@@ -6,15 +6,15 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
 import { NodeError } from '../../../node/index.ts'
-import { HomeGuards, markRestored } from '../../../node/repair/restored-home.ts'
+import { HomeGuards, markHomeRestored } from '../../../node/repair/restored-home.ts'
 import {
   type BatchOperation,
+  createMemoryFiles,
+  createMemoryLastSigned,
+  createMemoryWal,
   type Database,
-  memoryFiles,
-  memoryLastSigned,
-  memoryWal,
 } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -108,8 +108,8 @@ function overheard(
 /** As a daemon opens a restored home; the record may be on disk late. */
 function marked({ written = Promise.resolve() } = {}): Restore {
   return async (database) => {
-    const files = memoryFiles()
-    await markRestored(dataPaths('home'), 'Restored.', files)
+    const files = createMemoryFiles()
+    await markHomeRestored(dataPaths('home'), 'Restored.', files)
     const remove = (path: string): Promise<void> => written.then(() => files.remove(path))
     const guards = await HomeGuards.open('home', 0, { ...files, remove })
     return { database, wal: guards.wal, lastSigned: guards.lastSigned, guards }
@@ -119,8 +119,8 @@ function marked({ written = Promise.resolve() } = {}): Restore {
 /** As if nothing had been signed, and without looking out for its own key. */
 const forgetful: Restore = async (database) => ({
   database,
-  wal: memoryWal(),
-  lastSigned: heedless(memoryLastSigned()),
+  wal: createMemoryWal(),
+  lastSigned: heedless(createMemoryLastSigned()),
 })
 
 interface BothOutcome {
@@ -196,7 +196,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   assert.equal(minHeight(network), height, 'nothing becomes final while both wait')
   const waiting = network.running.get(VICTIM)?.node.diagnostics().waiting ?? ''
   assert.match(waiting, /it has 2, and none from validator 4/)
-  await consent.give((await consent.loadWait())!)
+  await consent.give((await consent.loadRequest())!)
   await network.runUntil(() => minHeight(network) > height + 6, 120_000, 'both vote again')
   await network.stop(0)
   const last = minHeight(network)
@@ -207,7 +207,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
 }
 
 async function copyOf(database: Database): Promise<Database> {
-  const copy = memoryDatabase()
+  const copy = createMemoryDatabase()
   const batch: BatchOperation[] = []
   for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
     batch.push({ type: 'put', key, value })
@@ -303,7 +303,7 @@ describe('T31 a validator that was restored from a backup', () => {
 
   it('keeps silent and says what to do where there is nobody to ask', async () => {
     const network = aNodeNetwork(1)
-    const { node } = await network.start(0, await marked()(memoryDatabase()))
+    const { node } = await network.start(0, await marked()(createMemoryDatabase()))
     await network.run(60_000)
     assert.equal(node.chain.height(), 0)
     assert.equal(node.diagnostics().awaitsConsent, true)

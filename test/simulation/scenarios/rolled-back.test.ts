@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { consentText } from '../../../node/repair/advice.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { formatConsentWarning } from '../../../node/repair/advice.ts'
 import { OperatorConsent } from '../../../node/repair/consent.ts'
-import { markRestored } from '../../../node/repair/restored-home.ts'
+import { markHomeRestored } from '../../../node/repair/restored-home.ts'
 import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
@@ -36,7 +36,7 @@ function inWorld(
 const waitingOf = ({ node }: RollbackMachine): string => node?.diagnostics().waiting ?? ''
 
 async function reasonsOf({ files }: RollbackMachine): Promise<readonly string[]> {
-  return (await openDecryptions(HOME, files).loadWaiting()).map(({ reason }) => reason)
+  return (await openDecryptionRecords(HOME, files).loadAwaitingPermission()).map(({ reason }) => reason)
 }
 
 async function shutDown(world: RollbackWorld, machine: RollbackMachine): Promise<void> {
@@ -133,8 +133,11 @@ describe('T31 validators that may not vote at the next height', () => {
         for (const machine of world.machines.slice(0, barred)) await bar(machine, height + 9)
         await world.until(() => blockToConfirm(first) !== undefined)
         const consent = new OperatorConsent(HOME, first.files)
-        const wait = (await consent.loadWait())!
-        assert.match(consentText(wait), new RegExp(`Blocks ${wait.height + 1} to ${height + 8} were final`))
+        const wait = (await consent.loadRequest())!
+        assert.match(
+          formatConsentWarning(wait),
+          new RegExp(`Blocks ${wait.height + 1} to ${height + 8} were final`),
+        )
         await consent.give(wait)
         await world.until(() => first.height > wait.height + 1)
       }),
@@ -145,13 +148,13 @@ describe('T31 validators that may not vote at the next height', () => {
     inWorld(3, async (world, first, second) => {
       const third = world.machines[2]!
       third.kill()
-      await markRestored(dataPaths(HOME), 'Restored.', (await third.atRest()).files)
+      await markHomeRestored(dataPaths(HOME), 'Restored.', (await third.atRest()).files)
       second.wrongMs = 7_200_000
       for (const machine of [second, third]) machine.start()
       await world.until(() => blockToConfirm(third) !== undefined)
       const { height } = first
       const consent = new OperatorConsent(HOME, third.files)
-      await consent.give((await consent.loadWait())!)
+      await consent.give((await consent.loadRequest())!)
       await world.until(() => first.height > height)
     }),
   )
@@ -163,7 +166,7 @@ describe('T31 validators that may not vote at the next height', () => {
       for (const machine of [first, second]) await bar(machine, barredTo)
       await world.until(() => blockToConfirm(first) !== undefined)
       const consent = new OperatorConsent(HOME, first.files)
-      const { run, copies, height, time } = (await consent.loadWait())!
+      const { run, copies, height, time } = (await consent.loadRequest())!
       await consent.give({ run, copies, height, time })
       await world.run(30_000)
       assert.equal(first.height, height)
@@ -187,7 +190,7 @@ describe('the only validator, whose clock is wrong at the start', () => {
       for (const machine of [copy, validator]) machine.start()
       await world.run(10_000)
       const markedAt = async (): Promise<number> =>
-        (await openDecryptions(HOME, validator.files).loadRestoredAt())!
+        (await openDecryptionRecords(HOME, validator.files).loadRestoredAt())!
       assert.ok((await markedAt()) < closesAt)
 
       correct(validator)
@@ -244,7 +247,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         await shutDown(world, validator)
         for (const machine of [validator, copy]) machine.start()
         await world.until(() => validator.election?.phase === 'tallied')
-        assert.equal(await openDecryptions(HOME, validator.files).loadRestoredAt(), undefined)
+        assert.equal(await openDecryptionRecords(HOME, validator.files).loadRestoredAt(), undefined)
       }),
     )
 
@@ -259,7 +262,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       const { height } = validator
       second.start()
       await world.until(() => validator.height > height)
-      assert.equal(await openDecryptions(HOME, validator.files).loadRestoredAt(), undefined)
+      assert.equal(await openDecryptionRecords(HOME, validator.files).loadRestoredAt(), undefined)
     }),
   )
 
@@ -277,7 +280,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       validator.writes = snapshot
       validator.start()
       await world.until(() => validator.height > height + 2)
-      assert.ok(await openDecryptions(HOME, validator.files).loadRestoredAt())
+      assert.ok(await openDecryptionRecords(HOME, validator.files).loadRestoredAt())
     }),
   )
 
@@ -312,7 +315,7 @@ describe('T22 the only validator, whose live copy is off', () => {
     inWorld(1, async (world, validator, copy) => {
       copy.kill()
       await world.run(4000)
-      await markRestored(dataPaths(HOME), 'Restored.', validator.files)
+      await markHomeRestored(dataPaths(HOME), 'Restored.', validator.files)
       const { height } = validator
       for (let starts = 0; starts < 2; starts++) {
         for (const machine of [validator, copy]) machine.start()
@@ -321,7 +324,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         assert.match(waitingOf(validator), /may have signed blocks that its live copy lacks/)
       }
       const consent = new OperatorConsent(HOME, validator.files)
-      await consent.give((await consent.loadWait())!)
+      await consent.give((await consent.loadRequest())!)
       await world.until(() => copy.height > height)
     }),
   )
@@ -334,10 +337,10 @@ describe('T22 the only validator, whose live copy is off', () => {
       validator.start()
       await world.until(() => blockToConfirm(validator) !== undefined)
       const consent = new OperatorConsent(HOME, validator.files)
-      await consent.give((await consent.loadWait())!)
+      await consent.give((await consent.loadRequest())!)
       const snapshot = [...validator.writes]
       await world.until(() => validator.height > height)
-      assert.ok(await openDecryptions(HOME, validator.files).loadRestoredAt())
+      assert.ok(await openDecryptionRecords(HOME, validator.files).loadRestoredAt())
       validator.kill()
       validator.writes = snapshot
       validator.start()

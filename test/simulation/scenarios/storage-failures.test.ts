@@ -4,7 +4,7 @@ import { decodeMessage } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
 import { NodeError } from '../../../node/index.ts'
 import { type Database, openChainStore, StorageError } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
 import { aDisk, aNodeNetwork, minHeight, nameOf } from '../../support/node/node-network.ts'
@@ -15,7 +15,7 @@ async function copyOf(
   networkId: Uint8Array,
   alter: (value: Uint8Array) => Uint8Array,
 ): Promise<Database> {
-  const copy = memoryDatabase()
+  const copy = createMemoryDatabase()
   const [from, to] = [await openChainStore(database, networkId), await openChainStore(copy, networkId)]
   const changes: { readonly key: Uint8Array; readonly value: Uint8Array }[] = []
   for await (const [key, value] of from.stateEntries()) changes.push({ key, value: alter(value) })
@@ -106,7 +106,7 @@ describe('a node whose storage fails', () => {
       },
     })
     // Its database is lost; journal and last-signed record are not.
-    const fresh = memoryDatabase()
+    const fresh = createMemoryDatabase()
     const { logger, lines } = aCollectedLog()
     await network.start(3, { database: fresh, wal, lastSigned, transport, logger })
     await network.runUntil(() => network.height(3) >= bound + 2, 30_000, 'catching up')

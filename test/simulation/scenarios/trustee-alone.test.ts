@@ -7,8 +7,8 @@ import { createClientBoard } from '../../../apps/office/plans/trustee/client-boa
 import { createRecount, trusteeViews } from '../../../client/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { type Ceremony, electionCeremony, type Party } from '../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { SILENT, sleep, type Timer, trusteePublicKey } from '../../../node/index.ts'
+import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { deriveTrusteePublicKey, SILENT, sleep, type Timer } from '../../../node/index.ts'
 import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -21,7 +21,7 @@ const POLL_MS = 1000
 const VALIDATORS = 4
 
 const seedOf = (name: string): Uint8Array => sha256(`trustee seed of ${name}`)
-const partyOf = (name: string): Party => ({ name, publicKey: trusteePublicKey(seedOf(name)) })
+const partyOf = (name: string): Party => ({ name, publicKey: deriveTrusteePublicKey(seedOf(name)) })
 
 /** A running trustee of a test. */
 interface Alone {
@@ -63,7 +63,7 @@ async function startAlone(network: NodeNetwork, name: string): Promise<Alone> {
       clock,
       random,
       board,
-      decryptions: memoryDecryptions(),
+      decryptions: createMemoryDecryptionRecords(),
       mixer,
       logger: SILENT,
       onFailure: (error) => failures.push(error),

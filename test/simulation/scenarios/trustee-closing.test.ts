@@ -3,7 +3,10 @@
 import { strict as assert } from 'node:assert'
 import { waitingText } from '../../../client/index.ts'
 import { choiceElectionOf, electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
-import { memoryDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
+import {
+  createMemoryDecryptionRecords,
+  type WaitingDecryption,
+} from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
@@ -75,17 +78,23 @@ async function decryptsAt(
 describe('a trustee whose home is marked during the voting', () => {
   it('T22 asks at once if the election can have closed, and an answer holds until the next mark', async () => {
     const on = await opened()
-    const [inside, alone, unaffected] = [memoryDecryptions(), memoryDecryptions(), memoryDecryptions()]
+    const [inside, alone, unaffected] = [
+      createMemoryDecryptionRecords(),
+      createMemoryDecryptionRecords(),
+      createMemoryDecryptionRecords(),
+    ]
     for (const home of [inside, alone]) await home.markRestored(EARLIEST, 'copy-behind')
     await unaffected.markRestored(EARLIEST - 1)
-    await unaffected.loadDatedMark(EARLIEST - 1)
+    await unaffected.dateAndLoadRestoreMark(EARLIEST - 1)
     const trustee = startTrusteeOn(on, 'City', { decryptions: inside })
     await on.clock.settle()
     await trustee.stop()
     for (const decryptions of [alone, unaffected]) await decryptsAt(on, EARLIEST, { decryptions })
-    assert.deepEqual(await unaffected.loadWaiting(), [])
+    assert.deepEqual(await unaffected.loadAwaitingPermission(), [])
     for (const home of [inside, alone]) {
-      const [{ election, cause, isEarly, hash, ...of }] = (await home.loadWaiting()) as [WaitingDecryption]
+      const [{ election, cause, isEarly, hash, ...of }] = (await home.loadAwaitingPermission()) as [
+        WaitingDecryption,
+      ]
       assert.deepEqual([election, cause, isEarly], [uuid, 'copy-behind', true])
       await home.allow({ ...of, election }, hash)
     }
@@ -96,7 +105,7 @@ describe('a trustee whose home is marked during the voting', () => {
     // The clock is as old as the disk.
     await inside.markRestored(EARLIEST, 'rolled-back')
     assert.equal(await decryptsAt(on, LATE, { decryptions: inside }), false)
-    const waiting = (await inside.loadWaiting()).map(({ cause, voters }) => [cause, voters])
+    const waiting = (await inside.loadAwaitingPermission()).map(({ cause, voters }) => [cause, voters])
     assert.deepEqual(waiting, [['rolled-back', 3]])
   })
 })
@@ -133,9 +142,9 @@ describe('a trustee of an election whose closing has moved', () => {
     const on = await closedAt(EARLY, [0])
     const read = { record: recordOn(on, uuid), ceremony: electionCeremony(chainViewOf(on).state, uuid)! }
     assert.match(waitingText(read) ?? '', new RegExp(`City .*; it has 2 of the 3 .*trustee allow ${uuid} `))
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     assert.equal(await decryptsAt(on, LATE, { decryptions }), false)
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.ok(waiting)
     assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
     await decryptions.allow(waiting, waiting.hash)

@@ -7,7 +7,7 @@ import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { addToTally, type Ballot, emptyTally, encodeTally } from '../../../core/election/index.ts'
 import { choiceElectionOf, type Transaction } from '../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../../support/node/collected-log.ts'
@@ -172,7 +172,7 @@ describe('trustees that run alone', () => {
     await other.extend(casts([ballots[0]]))
     await passTo(network, closesAt)
     await passTo(other, closesAt)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const clock = createManualClock(closesAt)
     const first = await showChain(network)
     assert.deepEqual(await look(first, stage, clock, { decryptions }), [])
@@ -197,7 +197,7 @@ describe('trustees that run alone', () => {
     const { network, uuid, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
     await passTo(network, closesAt)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const clock = createManualClock(closesAt)
     const shown = await showChain(network)
     const said = await look(shown, stage, clock, { decryptions, minVoters: 3 })
@@ -208,7 +208,7 @@ describe('trustees that run alone', () => {
         line,
         new RegExp(`"voters":2,"minVoters":3,"command":"psephos trustee allow ${uuid} --home memory"`),
       )
-    const [waiting, ...others] = await decryptions.loadWaiting()
+    const [waiting, ...others] = await decryptions.loadAwaitingPermission()
     assert.ok(waiting && others.length === 0)
     assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
     await decryptions.allow(waiting, waiting.hash)
@@ -222,7 +222,7 @@ describe('trustees that run alone', () => {
     await network.extend(casts(ballots.slice(0, 2)))
     await passTo(network, closesAt)
     const clock = createManualClock(closesAt + 1)
-    const [early, late] = [memoryDecryptions(), memoryDecryptions()]
+    const [early, late] = [createMemoryDecryptionRecords(), createMemoryDecryptionRecords()]
     await early.markRestored(closesAt - 1)
     await late.markRestored(closesAt)
     const shown = await showChain(network)
@@ -241,7 +241,7 @@ describe('trustees inside daemons', () => {
     await other.extend(casts([ballots[0]]))
     await passTo(network, closesAt)
     await passTo(other, closesAt)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     /** What one of them hands in. */
     const handedIn = async (on: NodeChain): Promise<number> => {
       const log = aCollectedLog()

@@ -52,7 +52,7 @@ async function aStranger(network: NodeNetwork, name: string, habits: Habits): Pr
 describe('a validator that starts among strangers', () => {
   let network: NodeNetwork
   const hasSignedAbove = (height: number) => (): boolean =>
-    (network.disks[3]!.lastSigned.last()?.height ?? 0) > height
+    (network.disks[3]!.lastSigned.lastSlot()?.height ?? 0) > height
 
   beforeEach(async () => {
     network = aNodeNetwork(4, SILENT, () => 20, { heartbeatMs: 1000 })

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'
 import { createSigner, publicKeyOf, type Random, type Signer, sha256 } from '../../../core/crypto/index.ts'
 import type { Transaction, Unsigned } from '../../../core/ledger/index.ts'
-import { authorOf } from '../../../core/ledger/transactions/sign.ts'
-import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { transactionAuthorKeyOf } from '../../../core/ledger/transactions/sign.ts'
+import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
 
 /** Returns bytes that are derived from a seed: the SHA-256 of seed and counter. */
 export function seededRandom(seed: string): Random {
@@ -44,6 +44,6 @@ export function signAs(name: string, message: Uint8Array): Uint8Array {
  * because importing takes longer than signing.
  */
 export function signed(networkId: Uint8Array, body: Unsigned<Transaction>, name: string): Transaction {
-  assert.deepEqual(authorOf(body), keyOf(name), "a transaction is signed with its author's key")
-  return { ...body, signature: signAs(name, signingBytes(networkId, body)) }
+  assert.deepEqual(transactionAuthorKeyOf(body), keyOf(name), "a transaction is signed with its author's key")
+  return { ...body, signature: signAs(name, encodeTransactionForSigning(networkId, body)) }
 }

@@ -11,8 +11,8 @@ import {
   type Transport,
   type VoterRequest,
 } from '../../../network/index.ts'
-import { buildVoterResponse } from '../../../node/rpc/election-queries.ts'
-import { createWatchHandler, type WatchDependencies } from '../../../node/rpc/watch.ts'
+import { buildVoterProofChunks } from '../../../node/rpc/election-queries.ts'
+import { createElectionWatchHandler, type WatchDependencies } from '../../../node/rpc/watch.ts'
 import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
@@ -34,7 +34,7 @@ export function aWatchedChain(
   const listeners: (() => void)[] = []
   const onCommit = (listener: () => void): void => void listeners.push(listener)
   return {
-    answer: createWatchHandler({ chain: { state: () => state, onCommit }, clock, loadVoterProofs }),
+    answer: createElectionWatchHandler({ chain: { state: () => state, onCommit }, clock, loadVoterProofs }),
     commit: (next = chain.state) => {
       state = next
       for (const listener of listeners) listener()
@@ -44,7 +44,7 @@ export function aWatchedChain(
 
 function voterChunks({ state, head }: PeerView, voter: VoterRequest): readonly Uint8Array[] {
   const certified = { header: unwrap(decodeHeader(head.header)), certificate: head.certificate }
-  return buildVoterResponse({ state: () => state, head: () => certified }, voter)
+  return buildVoterProofChunks({ state: () => state, head: () => certified }, voter)
 }
 
 export interface WatchBehaviour {

@@ -4,11 +4,11 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import {
+  buildProtocolUrlPath,
   decodeForm,
+  encodeStreamedHttpBody,
   RESPONSE_TYPE,
-  responseBody,
   WEB_PROTOCOLS,
-  webPath,
   withHttpResponder,
 } from '../../../network/index.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
@@ -54,7 +54,9 @@ export async function aWebPeer(
     }
   })
   const peer = await startPeer(transport, view, lies)
-  const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [`/${webPath(networkId, protocol)}`, protocol]))
+  const protocols = new Map(
+    WEB_PROTOCOLS.map((protocol) => [`/${buildProtocolUrlPath(networkId, protocol)}`, protocol]),
+  )
   const responseTo = (
     protocol: WebProtocol,
     sent: Uint8Array,
@@ -62,7 +64,7 @@ export async function aWebPeer(
   ): AsyncGenerator<Uint8Array> => {
     const body = decodeForm(sent) ?? sent
     const chunks = (limited: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, limited)
-    return responseBody(protocol, chunks, { signal, onFailure: () => undefined })
+    return encodeStreamedHttpBody(protocol, chunks, { signal, onFailure: () => undefined })
   }
   const respond: LocalServer = (path, sent, signal) => {
     const protocol = protocols.get(path)

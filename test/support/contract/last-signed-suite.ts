@@ -24,14 +24,14 @@ export function lastSignedSuite(name: string, harness: LastSignedHarness): void 
 function signing(harness: LastSignedHarness): void {
   it('has signed nothing when new', () =>
     harness.with(async (guard) => {
-      assert.equal(guard.last(), undefined)
+      assert.equal(guard.lastSlot(), undefined)
     }))
 
   it('signs in rising slots and remembers the last one', () =>
     harness.with(async (guard) => {
       for (const [i, slot] of [at(1, 0, 1), at(1, 0, 2), at(1, 1, 0), at(2, 0, 0)].entries()) {
         assert.deepEqual(await guard.sign(slot, bytes(i), toySignature), { ok: true, value: bytes(1, i) })
-        assert.deepEqual(guard.last(), slot)
+        assert.deepEqual(guard.lastSlot(), slot)
       }
     }))
 
@@ -101,7 +101,7 @@ function regressions(harness: LastSignedHarness): void {
         assert.equal(!refused.ok && refused.error.code, 'slot-regression')
       }
       assert.equal(signer.calls(), 0)
-      assert.deepEqual(guard.last(), at(5, 5, 2))
+      assert.deepEqual(guard.lastSlot(), at(5, 5, 2))
     }))
 
   it('T31 lets one of two statements through that are asked for at once', () =>
@@ -133,7 +133,7 @@ function regressions(harness: LastSignedHarness): void {
     harness.with(async (guard, reopen) => {
       const first = await guard.sign(at(3, 1, 2), bytes(7), toySignature)
       const again = await reopen()
-      assert.deepEqual(again.last(), at(3, 1, 2))
+      assert.deepEqual(again.lastSlot(), at(3, 1, 2))
       const other = await again.sign(at(3, 1, 2), bytes(8), toySignature)
       assert.equal(!other.ok && other.error.code, 'conflicting-statement')
       const lower = await again.sign(at(3, 1, 1), bytes(7), toySignature)

@@ -7,7 +7,7 @@ import type { ObserverNetwork } from '../../../apps/pages/results/network.ts'
 import type { Voter } from '../../../client/api.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { openApiReader } from '../../../node/web/api/chain-reader.ts'
-import { type Api, createApi } from '../../../node/web/api/routes.ts'
+import { type Api, createPublicApiHandler } from '../../../node/web/api/routes.ts'
 import { aPeer, viewOf } from '../client/certified-peers.ts'
 import { aVoterOf } from '../client/chain-voter.ts'
 import { aClientOn } from '../client/ending-scenes.ts'
@@ -76,7 +76,7 @@ export async function withReaders(desk: DeskScene, use: (readers: Readers) => Pr
     browser: await desk.restart(),
     run: (...args) => runAt(desk, args),
     voter,
-    api: createApi(reader),
+    api: createPublicApiHandler(reader),
     observers: { client: await aClientOn({ chain, uuid: '' }) } as ObserverNetwork,
     archive,
   }).finally(() => voter.close())

@@ -25,7 +25,7 @@ import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { createCredential, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { privateKeyOf } from '../ledger/ledger-builders.ts'
 import { anEnrolmentSigner } from './enrolment-server.ts'
@@ -119,7 +119,7 @@ class World {
   readonly #terms: EnrolmentTerms
   readonly #hasReserves: boolean
   readonly #list = new Map(Object.entries({ eve: 1, ada: 1, max: 5, ben: 5, other: 1 }))
-  readonly #databases = [memoryDatabase(), memoryDatabase()]
+  readonly #databases = [createMemoryDatabase(), createMemoryDatabase()]
   readonly #signers: readonly EnrolmentSigner[]
   readonly #tries: (Omit<EnrolmentAttempt, 'isKept'> & { readonly entry: Entry })[] = []
   readonly #ofVoters: Entry[] = []

@@ -17,7 +17,7 @@ import { serverKeyBytes } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { publicKeyOf, sign } from '../../../core/crypto/index.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
 export interface TestEnrolmentServerOptions
@@ -103,7 +103,7 @@ export async function anEnrolmentServer(options: TestEnrolmentServerOptions): Pr
       key: anEnrolmentSigner(network, settings.election, registrarKey, settings.closesAt + 86_400_000),
     },
     {
-      database: memoryDatabase(),
+      database: createMemoryDatabase(),
       logger: createLogger('debug', { write: (line) => void log.push(line) }),
       ...dependencies,
     },

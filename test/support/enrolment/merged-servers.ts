@@ -20,7 +20,7 @@ import {
 import { anyBallotJson, createExchangeBallot, groupOf } from '../../../core/election/internal.ts'
 import { electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aChainWithExchanges, anExchangeDraft, ENROLLED } from '../ledger/exchange-builders.ts'
 import { privateKeyOf, recordOf } from '../ledger/ledger-builders.ts'
 import { anEnrolmentSigner } from './enrolment-server.ts'
@@ -95,7 +95,7 @@ export function anEnrolment(): TestEnrolment {
       return { network, tickets, salt: toHex(salt), token }
     },
     evidence: async (directory, registrar, { entries, head, keys = [providerKey] }) => {
-      const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+      const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
       await book.keepKeys(keys)
       for (const [place, entry] of entries.entries())
         await book.enter({ entry, at: 1, nonce: toHex(systemRandom(32)), place, isTold: false })

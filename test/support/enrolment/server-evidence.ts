@@ -11,7 +11,7 @@ import { exchangesOf } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { privateKeyOf } from '../basics/parties.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { anEnrolmentSigner } from './enrolment-server.ts'
@@ -34,7 +34,7 @@ export async function someEvidence(
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const jwk: JWK = { ...(publicKey.export({ format: 'jwk' }) as JWK), alg: 'ES256' }
   const at = Math.floor(closesAt / 1000) - 600
-  const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+  const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
   await book.keepKeys([jwk])
   for (const [place, name] of people.entries()) {
     const open =

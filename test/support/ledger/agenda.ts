@@ -1,11 +1,11 @@
 /** Compares the ledger's short way, which skips quiet elections, with a walk through all live elections. */
 import { strict as assert } from 'node:assert'
-import { advanceTime, computeMoment } from '../../../core/ledger/blocks/clock.ts'
+import { advanceElectionsToBlockTime, computeNextBlockTiming } from '../../../core/ledger/blocks/clock.ts'
 import { computeHeartbeatMs, restsUntil, type State } from '../../../core/ledger/index.ts'
 import { type Agenda, EMPTY_AGENDA } from '../../../core/ledger/state/agenda.ts'
 import { createChangeLog } from '../../../core/ledger/state/image.ts'
-import { agendaOf } from '../../../core/ledger/state/state.ts'
-import { emptyVector, withElement } from '../../../core/ledger/trees/vector.ts'
+import { sumLiveElectionAgendas } from '../../../core/ledger/state/state.ts'
+import { emptyVector, withVectorElement } from '../../../core/ledger/trees/vector.ts'
 
 /** Checks the state after a block: its rest, its heartbeat, and the last moment before a quiet election's turn. */
 export function assertAgendaHidesNothing(state: State): void {
@@ -14,11 +14,11 @@ export function assertAgendaHidesNothing(state: State): void {
   assert.equal(restsUntil(state), restsUntil(allActive))
   assert.equal(computeHeartbeatMs(state), computeHeartbeatMs(allActive))
 
-  const { active, turnAt } = agendaOf(state)
+  const { active, turnAt } = sumLiveElectionAgendas(state)
   const quiet = live.filter((index) => !active.includes(index))
   if (quiet.length === 0) return
-  const { standstill: _, ...moment } = computeMoment(state, state.head.time + 1)
-  const changed = advanceTime(
+  const { standstill: _, ...moment } = computeNextBlockTiming(state, state.head.time + 1)
+  const changed = advanceElectionsToBlockTime(
     withActive(state, quiet),
     { ...moment, time: turnAt - 1, stalledMs: 0 },
     createChangeLog(),
@@ -27,6 +27,6 @@ export function assertAgendaHidesNothing(state: State): void {
 }
 
 function withActive(state: State, active: readonly number[]): State {
-  const agendas = withElement(emptyVector<Agenda>(), 0, { ...EMPTY_AGENDA, active })
+  const agendas = withVectorElement(emptyVector<Agenda>(), 0, { ...EMPTY_AGENDA, active })
   return { ...state, inside: { ...state.inside, agendas } }
 }

@@ -7,7 +7,7 @@ import {
   type ChangeRequest,
   electionRecord,
   type PlanChange,
-  seatOf,
+  registrarSeatOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { draftBy } from './companions.ts'
@@ -79,7 +79,7 @@ export function frozenWith(
   weights?: readonly bigint[],
 ): string {
   const signature = published(chain, draft, weights)
-  const seated = [1, 2, 3, 4, 5].filter((n) => seatOf({ draft }, keyOf(`registrar ${n}`)) >= 0)
+  const seated = [1, 2, 3, 4, 5].filter((n) => registrarSeatOf({ draft }, keyOf(`registrar ${n}`)) >= 0)
   extend(
     chain,
     seated.slice(0, draft.registrarThreshold).map((n) => signature(n, rollIndexesOf(spares))),

@@ -3,10 +3,10 @@ import type { ElectionSeries, Provisions } from '../../../core/election/rules/in
 import {
   type AccompaniedDraft,
   type Act,
-  chooseUnstrikeAct,
   type ElectionDraft,
   type ElectionOffice,
   type ElectionRecord,
+  findOrCreateUnstrikeAct,
   type Lot,
   memberUuid,
   pollDrafts,
@@ -53,7 +53,7 @@ export const ACCEPT: RequestedAct = (record) => ({
 
 /** Returns the act that takes back the strikes of these test voters. */
 export function unstriking(...voters: readonly number[]): RequestedAct {
-  return (record) => chooseUnstrikeAct(record, voters.map(credentialOf))
+  return (record) => findOrCreateUnstrikeAct(record, voters.map(credentialOf))
 }
 
 /** Returns the totals of paper ballots that all say no to the question of `aDraft`. */

@@ -60,16 +60,16 @@ import {
   type Release,
   type Request,
   type RequestPart,
+  registrarSeatOf,
   restsUntil,
   type State,
-  seatOf,
   splitRoll,
   splitStrikes,
   stateRoot,
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
-import { agendaOf } from '../../../core/ledger/state/state.ts'
+import { sumLiveElectionAgendas } from '../../../core/ledger/state/state.ts'
 import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 import { assertAgendaHidesNothing } from './agenda.ts'
@@ -300,7 +300,7 @@ export function commit(
 export function restart(chain: TestChain): void {
   const loaded = unwrap(loadState(chain.genesis, chain.networkId, chain.image.values()))
   assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(chain.state)))
-  assert.deepEqual(agendaOf(loaded), agendaOf(chain.state))
+  assert.deepEqual(sumLiveElectionAgendas(loaded), sumLiveElectionAgendas(chain.state))
   chain.state = loaded
 }
 
@@ -537,7 +537,7 @@ export function anAct(
 /** Returns the step that a registrar's next strike must name. */
 export function strikeStepOf({ state }: Pick<TestChain, 'state'>, uuid: string, name: string): number {
   const record = electionRecord(state, uuid)
-  return record?.requests?.strikeSteps[seatOf(record, keyOf(name))] ?? 0
+  return record?.requests?.strikeSteps[registrarSeatOf(record, keyOf(name))] ?? 0
 }
 
 /** Creates a registrar's list of voters who voted on paper, in the form that the election takes. */

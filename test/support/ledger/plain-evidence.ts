@@ -13,7 +13,7 @@ import {
   proveElection,
   releaseFigures,
 } from '../../../core/ledger/index.ts'
-import { recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
 import {
   decodeHeights,
   encodeActsRequest,
@@ -197,7 +197,7 @@ export function withRecord(
   const path = index + 3 * 2 ** 21
   const stateRoot = branch.reduce(
     (node, sibling, level) => sha256((path >> level) & 1 ? concat(sibling, node) : concat(node, sibling)),
-    recordRoot(record),
+    computeElectionRecordRoot(record),
   )
   const head = certify(chain, { ...chain.blocks.at(-1)!.header, stateRoot })
   const answer = { ...honest, head, record: { branch, index, record: encodeRecord(record) } }

@@ -4,9 +4,9 @@ import { deriveScalar } from '../../../core/crypto/index.ts'
 import { publicCredential, signReplacement } from '../../../core/election/index.ts'
 import {
   applies,
+  areElectionListsEvicted,
   ballotThatCounts,
   electionRecord,
-  isEvicted,
   type State,
   type Transaction,
 } from '../../../core/ledger/index.ts'
@@ -36,7 +36,7 @@ function secretBehind(credential: Uint8Array): bigint | undefined {
 export function named(state: State, transaction: Transaction, secret?: bigint): Transaction {
   if (transaction.kind !== 'ballot' || transaction.replacement !== undefined) return transaction
   const { ballot } = transaction
-  if (isEvicted(state, ballot.uuid)) return transaction
+  if (areElectionListsEvicted(state, ballot.uuid)) return transaction
   const replaced = ballotThatCounts(state, ballot.uuid, ballot.credential)
   if (replaced === undefined || !applies('replacements', electionRecord(state, ballot.uuid)!))
     return transaction

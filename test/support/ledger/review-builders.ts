@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { equalBytes, present, toBigEndian, unwrap } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { memoryScratch } from '../../../node/system/files/scratch.ts'
+import { withMemoryScratch } from '../../../node/system/files/scratch.ts'
 import { shareOf } from './ceremony-builders.ts'
 import {
   aChain,
@@ -58,10 +58,13 @@ export function aClosedCount(protocolVersion: number = ledger.NEWEST_VERSION): T
 }
 
 async function run({ chain, uuid }: TestCount, work: ledger.ReviewedWork, rows: ledger.FlatRows) {
-  return memoryScratch(ledger.reviewInput(recordOf(chain, uuid), work, pieceLoader(chain)), async (input) => {
-    const job = ledger.reviewJob(chain.state, uuid, work, rows, input)
-    return ledger.reviewedBy(ledger.mix(job, seededRandom('review')))
-  })
+  return withMemoryScratch(
+    ledger.reviewInput(recordOf(chain, uuid), work, pieceLoader(chain)),
+    async (input) => {
+      const job = ledger.reviewJob(chain.state, uuid, work, rows, input)
+      return ledger.reviewedBy(ledger.mix(job, seededRandom('review')))
+    },
+  )
 }
 
 export async function rowsOf(count: TestCount): Promise<ledger.FlatRows> {

@@ -14,9 +14,13 @@ import { createValidationQueue, type ValidationQueue } from '../../../network/go
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
-import { createAdmission, type RequestAdmission, refuseBusy } from '../../../network/rpc/admission.ts'
+import {
+  createAdmission,
+  type RequestAdmission,
+  rejectRequestAsBusy,
+} from '../../../network/rpc/admission.ts'
 import { encodeResponse, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
-import { monotonic, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
+import { monotonicNowMs, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
 import {
   type FairScheduler,
   type GossipHandler,
@@ -89,7 +93,7 @@ export class MemoryTransport implements Transport {
     this.self = name
     this.#wires = wires
     this.#tuning = tuning
-    this.#now = tuning.now ?? monotonic
+    this.#now = tuning.now ?? monotonicNowMs
     this.#deadlines = createDeadlineFactory(tuning.setTimer)
     this.#scores = createPeerScores(this.#now, tuning.scores)
   }
@@ -214,7 +218,7 @@ export class MemoryTransport implements Transport {
       )
     }
     const isAdmitted = served.admission.enter(from)
-    const handler = isAdmitted ? served.handler : refuseBusy
+    const handler = isAdmitted ? served.handler : rejectRequestAsBusy
     try {
       yield* this.#within(this.#deadlines(limits.idleMs, 'request', gone), (deadline) =>
         encodeResponse(handler(from, request, deadline.signal), limits, deadline, () => undefined),

@@ -24,9 +24,9 @@ export async function proposeOn(
   maxCount: number,
   maxBytes: number = MAX_BLOCK_BYTES,
 ): Promise<{ readonly candidates: readonly Decoded[]; readonly taken: readonly Decoded[] }> {
-  const candidates = on.mempool.selectCandidates(maxCount, maxBytes)
+  const candidates = on.mempool.selectBlockTransactions(maxCount, maxBytes)
   const time = Math.max(on.clock.now(), on.chain.state().head.time + 1)
-  const { block, rejected } = await on.chain.build(candidates, time)
+  const { block, rejected } = await on.chain.buildBlock(candidates, time)
   on.mempool.dropRejected(rejected)
   await on.extend(block.transactions.map(({ transaction }) => transaction))
   return { candidates, taken: block.transactions }

@@ -19,7 +19,7 @@ import { type Meter, NO_METER } from '../../../node/metrics/meter.ts'
 import { SILENT } from '../../../node/system/log/logger.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { aCertificate } from '../ledger/certificates.ts'
 import {
@@ -66,7 +66,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
   const { genesis = aGenesis(), signers = [0, 1] } = options
   const networkId = options.networkId ?? networkIdOf(genesisFile(genesis))
   const clock = createManualClock(GENESIS_TIME + 1000)
-  const store = await openChainStore(memoryDatabase(), networkId)
+  const store = await openChainStore(createMemoryDatabase(), networkId)
   const ballots = createBallotArchive(store)
   const { maxJobs } = options
   const verifier = createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
@@ -91,7 +91,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
     extend: async (transactions, time) => {
       const at = time ?? Math.max(clock.now(), chain.state().head.time + 1)
       if (at > clock.now()) await clock.advance(at - clock.now())
-      const { block } = await chain.build(
+      const { block } = await chain.buildBlock(
         transactions.map((one) => encodeWithId(named(chain.state(), one))),
         at,
       )

@@ -23,22 +23,22 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import {
+  deriveTrusteePublicKey,
   type Logger,
   type NodeOptions,
   type NodePorts,
   type RunningNode,
   SILENT,
   startNode,
-  trusteePublicKey,
 } from '../../../node/index.ts'
 import {
+  createMemoryLastSigned,
+  createMemoryWal,
   type Database,
   type LastSigned,
-  memoryLastSigned,
-  memoryWal,
   type WriteAheadLog,
 } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import {
@@ -70,9 +70,9 @@ export interface NodeDisk {
 
 /** Creates an empty disk. `close` does nothing, so the next run of the node finds all data. */
 export function aDisk(): NodeDisk {
-  const database = memoryDatabase()
-  const wal = memoryWal()
-  const lastSigned = memoryLastSigned()
+  const database = createMemoryDatabase()
+  const wal = createMemoryWal()
+  const lastSigned = createMemoryLastSigned()
   const close = async (): Promise<void> => {}
   return {
     database: {
@@ -91,7 +91,7 @@ export function aDisk(): NodeDisk {
     },
     lastSigned: {
       sign: (slot, bytes, sign) => lastSigned.sign(slot, bytes, sign),
-      last: () => lastSigned.last(),
+      lastSlot: () => lastSigned.lastSlot(),
       mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
       close,
     },
@@ -106,7 +106,7 @@ export function aDisk(): NodeDisk {
 export function heedless(record: LastSigned): LastSigned {
   return {
     sign: (slot, bytes, sign) => record.sign(slot, bytes, sign),
-    last: () => ({ height: MAX_HEIGHT, round: MAX_ROUND, step: 3 }),
+    lastSlot: () => ({ height: MAX_HEIGHT, round: MAX_ROUND, step: 3 }),
     mayHaveSigned: () => true,
     close: () => record.close(),
   }
@@ -124,7 +124,7 @@ export function trusteeSeedAt(index: number): Uint8Array {
 
 /** Returns the trustee in a validator's daemon, for a draft. */
 export function trusteeAt(index: number): Party {
-  return { name: nameOf(index), publicKey: trusteePublicKey(trusteeSeedAt(index)) }
+  return { name: nameOf(index), publicKey: deriveTrusteePublicKey(trusteeSeedAt(index)) }
 }
 
 export interface TestNode {

@@ -13,9 +13,9 @@ export async function throughOlderNode(
 ): Promise<void> {
   const { mempool, chain } = network.running.get(index)!.node
   const decoded = encodeWithId(transaction)
-  const { selectCandidates } = mempool
+  const { selectBlockTransactions } = mempool
   let height = Number.POSITIVE_INFINITY
-  mempool.selectCandidates = () => [decoded]
+  mempool.selectBlockTransactions = () => [decoded]
   chain.onCommit((committed) => {
     if (committed.block.transactions.some(({ id }) => id === decoded.id))
       height = Math.min(height, committed.height)
@@ -23,5 +23,5 @@ export async function throughOlderNode(
   const isEverywhere = (): boolean =>
     [...network.running.keys()].every((one) => network.height(one) >= height)
   await network.runUntil(isEverywhere, 30_000, `the ${transaction.kind} of an older node`)
-  mempool.selectCandidates = selectCandidates
+  mempool.selectBlockTransactions = selectBlockTransactions
 }

@@ -1,6 +1,11 @@
 /** A disk that can be copied while its node runs, as when an operator copies a home or restores a backup. */
-import { type BatchOperation, type LastSigned, memoryLastSigned, memoryWal } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import {
+  type BatchOperation,
+  createMemoryLastSigned,
+  createMemoryWal,
+  type LastSigned,
+} from '../../../storage/index.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aDisk, type NodeDisk } from '../node/node-network.ts'
 
 export interface CopiedDisk extends NodeDisk {
@@ -23,12 +28,16 @@ export function aCopiedDisk(): CopiedDisk {
           return sign(own)
         })
       },
-      last: () => lastSigned.last(),
+      lastSlot: () => lastSigned.lastSlot(),
       mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
       close: () => lastSigned.close(),
     },
     copy: async () => {
-      const copy = { database: memoryDatabase(), wal: memoryWal(), lastSigned: memoryLastSigned() }
+      const copy = {
+        database: createMemoryDatabase(),
+        wal: createMemoryWal(),
+        lastSigned: createMemoryLastSigned(),
+      }
       const batch: BatchOperation[] = []
       for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
         batch.push({ type: 'put', key, value })

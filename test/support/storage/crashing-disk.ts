@@ -107,7 +107,7 @@ export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): Cr
           if (wal.pending() > 0) spokeTooEarly.push(`${JSON.stringify(slot)} over ${wal.pending()} records`)
           return guarded(() => below.lastSigned.sign(slot, bytes, sign))
         },
-        last: () => below.lastSigned.last(),
+        lastSlot: () => below.lastSigned.lastSlot(),
         mayHaveSigned: (slot, bytes) => below.lastSigned.mayHaveSigned(slot, bytes),
         close: async () => {},
       },

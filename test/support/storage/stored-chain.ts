@@ -59,7 +59,7 @@ export async function storeBlocks(
   const chain = await Chain.open({ genesis, networkId }, { store, verifier, ballots, clock })
   const all = genesis.validators.map((_, index) => index)
   for (const block of blocks) {
-    const executed = unwrap(await chain.execute(unwrap(decodeWholeBlock(encodeBlock(block)))))
+    const executed = unwrap(await chain.executeBlock(unwrap(decodeWholeBlock(encodeBlock(block)))))
     if (executed.id !== toHex(blockId(block.header))) throw new Error('another block came out')
     await chain.commit(executed, aCertificate(networkId, block, all))
   }

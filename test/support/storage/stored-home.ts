@@ -6,13 +6,13 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { encodeCard, signCard } from '../../../node/home/card.ts'
 import { cardPath, dataPaths, homeKeyFiles } from '../../../node/home/home.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { createHome, type NodeSettings } from '../../../node/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import {
   openChainStore,
-  openGuards,
+  openDoubleSignGuards,
   openLevelDatabase,
   saveLastSigned,
   saveWal,
@@ -48,7 +48,7 @@ export async function aStoredHome(
   const paths = dataPaths(directory)
   await systemFiles.prepare(paths.database)
   // The same as at a first start, before there is a chain.
-  const { wal, lastSigned } = await openGuards(paths, 0)
+  const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
   await wal.close()
   await lastSigned.close()
   const stored = chain.blocks.slice(0, chain.blocks.length - omitted)
@@ -78,7 +78,7 @@ export async function aWorkingHome(directory: string, validators: number): Retur
   )
   await writeFile(cardPath(directory), encodeCard(card))
   const of = { network: toHex(made.networkId), election: made.uuid, trustee, kind: 'tally' } as const
-  await openDecryptions(directory).record({ ...of, hash: 'cc', voters: 3, at })
+  await openDecryptionRecords(directory).recordDecryption({ ...of, hash: 'cc', voters: 3, at })
   const paths = dataPaths(directory)
   await saveLastSigned(paths.lastSigned, {
     slot: { height: made.height, round: 0, step: 3 },

@@ -22,8 +22,11 @@ import {
   decodeTransactionBatch,
   encodeOutcomes,
 } from '../../../network/index.ts'
-import { type DecryptionRecords, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { type Logger, sleep, trusteePublicKey } from '../../../node/index.ts'
+import {
+  createMemoryDecryptionRecords,
+  type DecryptionRecords,
+} from '../../../node/home/trustee-decryptions.ts'
+import { deriveTrusteePublicKey, type Logger, sleep } from '../../../node/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
 import { requireWellFormed, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
 import { streamLightBlocks } from '../../../node/rpc/light-blocks.ts'
@@ -137,7 +140,7 @@ export async function startAloneOn(shown: ShownChain, name: string, options: Alo
     startVerifier,
     checkShuffle,
   })
-  const board = createClientBoard(trusteePublicKey(seedOf(name)), {
+  const board = createClientBoard(deriveTrusteePublicKey(seedOf(name)), {
     client,
     clock,
     onPeers: () => {},
@@ -149,7 +152,7 @@ export async function startAloneOn(shown: ShownChain, name: string, options: Alo
       clock,
       random,
       board: { ...board, elections: async () => (await board.elections()).map(change) },
-      decryptions: options.decryptions ?? memoryDecryptions(),
+      decryptions: options.decryptions ?? createMemoryDecryptionRecords(),
       mixer,
       logger,
       onFailure: (error) => assert.fail(String(error)),

@@ -30,7 +30,7 @@ import {
   derivePolynomial,
   deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { dutyOf } from '../../../node/trustee/duty.ts'
+import { findDueTrusteeDuty } from '../../../node/trustee/duty.ts'
 import { seededRandom } from '../basics/parties.ts'
 import type { NodeChain } from '../node/node-chain.ts'
 import { seedOf, trusteeNamed } from './material.ts'
@@ -43,7 +43,7 @@ export function earlierPart(on: NodeChain, uuid: string, name: string): readonly
   const { attempt } = ceremony
   const [seed, random, at] = [seedOf(name), seededRandom(name), { networkId, uuid }]
   const step = { uuid, trustee: trusteeNamed(name).publicKey, attempt }
-  const duty = dutyOf({ record, ceremony }, step.trustee)
+  const duty = findDueTrusteeDuty({ record, ceremony }, step.trustee)
   if (duty === undefined) return []
   const sign = (body: Unsigned<Transaction>) => [
     signTransaction(networkId, body, deriveTrusteeSigningKey(seed)),

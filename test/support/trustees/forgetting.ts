@@ -16,7 +16,7 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
-import { createHome, openHome } from '../../../node/home/home.ts'
+import { createHome, loadHomeWithKeys } from '../../../node/home/home.ts'
 import type { KeyProtection } from '../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
@@ -107,7 +107,7 @@ async function copyOf(on: NodeChain, known: readonly Block[]): Promise<TestChain
 }
 
 export async function keysIn(home: string): Promise<TrusteeKeys> {
-  const { keys } = await openHome(home, async () => PROTECTION.passphrase)
+  const { keys } = await loadHomeWithKeys(home, async () => PROTECTION.passphrase)
   return { seed: keys.trusteeSeed!, months: keys.trusteeMonths }
 }
 

@@ -1,8 +1,8 @@
 /** A trustee's envelopes without a thread, with randomness from a seed. */
-import { createSealFunction, type Sealer } from '../../../node/trustee/sealer.ts'
+import { createEnvelopeSealer, type Sealer } from '../../../node/trustee/sealer.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 export function createInlineSealer(seed: string): Sealer {
-  const seal = createSealFunction(seededRandom(`sealer of ${seed}`))
+  const seal = createEnvelopeSealer(seededRandom(`sealer of ${seed}`))
   return { seal: async (job) => seal(job), stop: async () => undefined }
 }

@@ -17,9 +17,9 @@ import {
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
-  trusteePublicKey,
+  deriveTrusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../../node/trustee/view-hashes.ts'
+import { hashDraft } from '../../../node/trustee/view-hashes.ts'
 import { keyOf } from '../basics/parties.ts'
 
 /** Returns the seed of a trustee. The trustee in a validator's daemon has the validator's name. */
@@ -29,7 +29,7 @@ export function seedOf(name: string): Uint8Array {
 
 /** Returns a trustee for a draft. */
 export function trusteeNamed(name: string): Party {
-  return { name, publicKey: trusteePublicKey(seedOf(name)) }
+  return { name, publicKey: deriveTrusteePublicKey(seedOf(name)) }
 }
 
 /** Returns the part of a draft that names these trustees. */
@@ -70,7 +70,7 @@ export function contextsOf(
 ): { readonly place: CeremonyKeyContext; readonly dealing: DealingKeyContext } {
   const names = [...draft.mandatoryTrustees, ...draft.trustees].map(({ name }) => name)
   const place = {
-    draftHash: draftHash(networkId, { draft, administrator }),
+    draftHash: hashDraft(networkId, { draft, administrator }),
     members: members.map((name) => names.indexOf(name)),
   }
   const memberKeys = members.map((name) => {

@@ -6,8 +6,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, modOrder, multiplySecret } from '../../../core/crypto/index.ts'
 import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import { monthOf, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
-import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
+import { decodeSeedAndMonthKey, timeToMonthNumber } from '../../../node/keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { seededRandom } from '../basics/parties.ts'
 
@@ -28,10 +28,14 @@ export async function recoverKey(
   const common = { ...chain, random: seededRandom('old keys'), pause: async () => {} }
   for (const home of homes)
     for (const name of await readdir(join(home, 'keys'))) {
-      const { seed, months } = splitTrusteeKeys(await loadKey(join(home, 'keys', name), 'trustee'))
-      const place = trusteePlace(draft, trusteePublicKey(seed))
+      const { seed, months } = decodeSeedAndMonthKey(await loadKey(join(home, 'keys', name), 'trustee'))
+      const place = trusteePlace(draft, deriveTrusteePublicKey(seed))
       if (place === undefined) continue
-      for (const tried of [months, undefined, months && { ...months, month: monthOf(draft.closesAt) }]) {
+      for (const tried of [
+        months,
+        undefined,
+        months && { ...months, month: timeToMonthNumber(draft.closesAt) },
+      ]) {
         const actor = { ...common, seed, months: tried }
         const share = await deriveDecryptionKey(actor, { kind: 'decryption', index: place }, election)
         if (share.ok) shares.set(place, share.value)

@@ -5,7 +5,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
-import { maxCountedGapMs } from '../../../core/ledger/dkg/deadlines.ts'
+import { maxBlockGapBeforeStallMs } from '../../../core/ledger/dkg/deadlines.ts'
 import {
   applies,
   type Ceremony,
@@ -19,10 +19,13 @@ import {
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
-import { type DecryptionRecords, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import {
+  createMemoryDecryptionRecords,
+  type DecryptionRecords,
+} from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
-import { createChainBoard } from '../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
@@ -52,14 +55,14 @@ export interface TrusteeChanges {
  */
 export function startTrusteeOn(on: NodeChain, name: string, changes: TrusteeChanges = {}): Trustee {
   const { clock, networkId, chain } = on
-  const board = createChainBoard(on)
+  const board = createLocalTrusteeBoard(on)
   const trustee = new Trustee(
     { networkId, seed: seedOf(name), ...changes.keys, minVoters: changes.minVoters ?? 0 },
     {
       clock,
       random: seededRandom(`${name}, ${changes.start ?? 'first'} start`),
       board: changes.adversary?.({ networkId, name, board }) ?? board,
-      decryptions: changes.decryptions ?? memoryDecryptions(),
+      decryptions: changes.decryptions ?? createMemoryDecryptionRecords(),
       mixer: changes.mixer ?? createInlineMixer(`${name}, ${changes.start ?? 'first'} start`),
       logger: changes.logger ?? SILENT,
       onFailure: changes.onFailure ?? ((error) => assert.fail(String(error))),
@@ -131,7 +134,7 @@ export async function finaliseWaiting(on: NodeChain, others: readonly Transactio
  * it.
  */
 export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
-  const most = maxCountedGapMs(on.genesis.parameters)
+  const most = maxBlockGapBeforeStallMs(on.genesis.parameters)
   const { deadline } = ceremonyOn(on, uuid)
   for (let time = on.chain.state().head.time; time < deadline; ) {
     time = Math.min(deadline, time + most)

@@ -12,9 +12,9 @@ import {
   type Phase,
 } from '../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
-import { createChainBoard } from '../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { openChainStore } from '../../../storage/index.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
@@ -142,14 +142,14 @@ export function attachTrustee(
   const loadTransaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
     createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).loadTransaction(id)
   const ballots = { loadTransaction, loadBallot: () => assert.fail('a trustee reads no ballots') }
-  const board = createChainBoard({ chain, mempool, ballots })
+  const board = createLocalTrusteeBoard({ chain, mempool, ballots })
   const trustee = new Trustee(
     { networkId, seed: seedOf(name) },
     {
       clock,
       random: seededRandom(`${name} at ${index}`),
       board: adversary?.({ networkId, name, board }) ?? board,
-      decryptions: memoryDecryptions(),
+      decryptions: createMemoryDecryptionRecords(),
       logger,
       onFailure: (error) => assert.fail(String(error)),
     },

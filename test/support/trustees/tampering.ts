@@ -16,7 +16,7 @@ import {
 import type { SubmitOutcome } from '../../../network/index.ts'
 import { deriveCeremonySeed, deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
-import { ceremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
+import { buildCeremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
 import { seedOf } from './material.ts'
 
 /** The name of the corrupted trustee, and the real board. */
@@ -79,7 +79,7 @@ export function stolenKeys(
   election: ElectionWithCeremony,
 ): CeremonyKeys {
   return ceremonyKeys(
-    deriveCeremonySeed(seedOf(name), ceremonyKeyContext(networkId, election), election.ceremony.attempt),
+    deriveCeremonySeed(seedOf(name), buildCeremonyKeyContext(networkId, election), election.ceremony.attempt),
   )
 }
 

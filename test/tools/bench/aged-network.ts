@@ -118,7 +118,7 @@ function extender(chain: Chain, certify: Certify): Extend {
   return async (transactions, time) => {
     let left = transactions.map(ledger.encodeWithId)
     do {
-      const { block, rejected } = await chain.build(left, time ?? chain.state().head.time + 1)
+      const { block, rejected } = await chain.buildBlock(left, time ?? chain.state().head.time + 1)
       const taken = new Set(block.transactions)
       assert(
         taken.size > 0 || left.length === 0,

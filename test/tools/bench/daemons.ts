@@ -18,7 +18,7 @@ import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/index.ts'
-import { openGuards } from '../../../storage/index.ts'
+import { openDoubleSignGuards } from '../../../storage/index.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
 import { type MadeNetwork, YES_OR_NO } from './made-network.ts'
@@ -80,7 +80,7 @@ export async function prepareHome(
   if (existsSync(paths.lastSigned)) return
   const { database } = dataPaths(nodes[0]!.home)
   if (paths.database !== database) await cp(database, paths.database, { recursive: true })
-  const { wal, lastSigned } = await openGuards(paths, 0)
+  const { wal, lastSigned } = await openDoubleSignGuards(paths, 0)
   const [height, round] = [head.height, 0]
   await wal.reset(height)
   const bytes = statementBytes(trust.networkId, { kind: 'commit', height, round, blockId: head.id })

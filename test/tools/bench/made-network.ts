@@ -36,7 +36,7 @@ import { Chain } from '../../../node/chain/chain.ts'
 import { mergeStoredTurnouts } from '../../../node/chain/migration.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
-import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../../node/index.ts'
+import { createHome, deriveTrusteePublicKey, systemClock, systemRandom } from '../../../node/index.ts'
 import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -172,7 +172,10 @@ async function makeHomes(
     const address = `${place.address}/p2p/${derivePeerName(keys.network)}`
     return { name, place, keys, address, home: join(directory, `node-${i + 1}`) }
   })
-  const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))
+  const trustees = nodes.map(({ name, keys }) => ({
+    name,
+    publicKey: deriveTrusteePublicKey(keys.trusteeSeed),
+  }))
   const genesis = {
     ...aGenesis({ network: 'bench', registrars: 1, trustees, protocolVersion }),
     time: Date.now() - DAY_MS - (history?.ms ?? 0),
@@ -212,8 +215,8 @@ async function makeChain(
     const certify = certifier(networkId, nodes)
     const extend = async (transactions: readonly Transaction[], time?: number): Promise<void> => {
       const all = transactions.map(encodeWithId)
-      for (const { id } of all) chain.rememberVerified(id)
-      const { block, rejected } = await chain.build(all, time ?? chain.state().head.time + BLOCK_MS)
+      for (const { id } of all) chain.markTransactionVerified(id)
+      const { block, rejected } = await chain.buildBlock(all, time ?? chain.state().head.time + BLOCK_MS)
       assert(rejected.size === 0, `the ledger takes what was made: ${[...rejected.values()][0]?.code}`)
       assert(block.transactions.length === all.length, 'all of them fit into a block')
       await chain.commit(block, certify(block))

@@ -2,7 +2,7 @@
  * `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function
  * `run` and add it to the table.
  */
-import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { type BenchOptions, type BenchReporter, createReport } from './report.ts'
 
 interface Measurement {
@@ -173,7 +173,7 @@ if (typeof wanted === 'string') {
 }
 const report = createReport(wanted.isJson)
 // As the daemons do.
-await hashNatively()
+await tryEnableNativeHasher()
 const none: BenchOptions = {
   ballots: 0,
   validators: 0,

@@ -27,13 +27,13 @@ import {
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../../../core/ledger/limits.ts'
-import { EMPTY_TRIE, trieRoot, withId } from '../../../core/ledger/trees/id-trie.ts'
+import { EMPTY_TRIE, trieRoot, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
 import {
+  computeMerkleListRoot,
+  createZeroMerkleList,
   type ListTree,
-  listRoot,
-  withAppended,
-  withValue,
-  zeroList,
+  withListValue,
+  withListValueAppended,
 } from '../../../core/ledger/trees/list-tree.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
@@ -123,17 +123,17 @@ function reportMemory(report: BenchReporter): void {
 }
 
 function boardOf(count: number): { readonly ballots: ListTree; readonly others: readonly unknown[] } {
-  let ballots = zeroList(BOARD_DEPTH)
-  let counting = zeroList(ROLL_DEPTH, count)
+  let ballots = createZeroMerkleList(BOARD_DEPTH)
+  let counting = createZeroMerkleList(ROLL_DEPTH, count)
   let seen = EMPTY_TRIE
   for (let i = 0; i < count; i++) {
     const id = sha256(`ballot ${i}`)
-    seen = withId(seen, id, i)
-    ballots = withAppended(ballots, id)
-    counting = withValue(counting, (i * STRIDE) % count, id)
+    seen = withIdInTrie(seen, id, i)
+    ballots = withListValueAppended(ballots, id)
+    counting = withListValue(counting, (i * STRIDE) % count, id)
     // Each block asks for the roots, which then stay in memory.
     if (i % PER_BLOCK !== 0) continue
-    for (const list of [ballots, counting]) listRoot(list)
+    for (const list of [ballots, counting]) computeMerkleListRoot(list)
     trieRoot(seen)
   }
   return { ballots, others: [counting, seen] }

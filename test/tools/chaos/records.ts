@@ -5,7 +5,7 @@ import { decodeCertificate } from '../../../consensus/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, tracker } from '../../../core/election/index.ts'
 import { blockId, decodeBlock, decodeTransaction } from '../../../core/ledger/index.ts'
-import { decodeRecord } from '../../../node/consensus/wal-record.ts'
+import { decodeWalRecord } from '../../../node/consensus/wal-record.ts'
 import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
 import { decodeWal } from '../../../storage/wal-format.ts'
 import type { BallotFact, BlockFact } from './facts.ts'
@@ -65,7 +65,7 @@ export async function readWalStatements(home: string, statements: Statements): P
   const content = decodeWal(await readFile(walPath(home)).catch(() => new Uint8Array(0)))
   if (!content.ok) return
   for (const bytes of content.records) {
-    const record = decodeRecord(bytes)
+    const record = decodeWalRecord(bytes)
     if (record.ok && record.value.input.type === 'message')
       statements.addMessage(record.value.input.message, `journal of ${home}`)
   }

@@ -46,8 +46,8 @@ export const PLANTED: readonly PlantedMutant[] = [
   {
     id: 'release-outlasts-strike',
     file: 'core/ledger/state/update.ts',
-    find: ', release: undefined }',
-    replace: ' }',
+    find: '    release: undefined,\n',
+    replace: '',
     test: 'test/unit/ledger/ending/waits.test.ts',
   },
   {

@@ -12,7 +12,7 @@ import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { keyOf, seededRandom, signed } from '../../support/basics/parties.ts'
 import { withNewNode } from '../bench/catch-up.ts'
 import {
@@ -77,7 +77,7 @@ type Facts = readonly (readonly [string, string | number])[]
 
 export async function million({ scale, minutes }: MillionOptions): Promise<void> {
   // As the daemons do.
-  await hashNatively()
+  await tryEnableNativeHasher()
   const credentials = fillingCredentials(Math.max(VOTES, Math.round(VOTERS * scale)))
   const voting = Array.from({ length: Math.floor(credentials.length / VOTES) }, (_, i) => VOTES * i)
   const uuid = createUuid(seededRandom(TITLE))

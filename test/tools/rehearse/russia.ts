@@ -4,7 +4,7 @@
  */
 import { createUuid, type RollEntry } from '../../../core/election/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'
 import { skipToClosing } from '../../support/processes/town.ts'
@@ -40,7 +40,7 @@ interface Election {
 
 export async function russia({ scale }: RussiaOptions): Promise<void> {
   // As the daemons do.
-  await hashNatively()
+  await tryEnableNativeHasher()
   const count = Math.max(2, Math.round(ELECTIONS * scale))
   const seconds = Math.max(2, Math.round(SECONDS * scale))
   const voters = Math.ceil((RATE * seconds) / count)

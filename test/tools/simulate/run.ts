@@ -10,7 +10,7 @@
  */
 
 import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../../../node/block-sync/limits.ts'
-import { maxDelayMs } from '../../../node/consensus/block-times.ts'
+import { maxProposalAgeMs } from '../../../node/consensus/block-times.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/consensus/limits.ts'
 import { REPUBLISH_AFTER_MS } from '../../../node/rpc/limits.ts'
 import { TRUSTEE_RETRY_MS } from '../../../node/trustee/limits.ts'
@@ -197,7 +197,7 @@ function factsOf(plan: SimulationPlan, ground: PreparedWorld): SimulationFacts {
     },
     maxLeadMs: MAX_CLOCK_LEAD_MS,
     maxSkewMs: MAX_SKEW_MS,
-    maxDelayMs,
+    maxDelayMs: maxProposalAgeMs,
     livenessMs: livenessBound(plan.adversaries.size, plan.isOnPaper),
   }
 }

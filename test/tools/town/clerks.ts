@@ -21,7 +21,12 @@ import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../a
 import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
 import { readOriginals } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
-import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type PaperTotals,
+  pilesOf,
+  registrarSeatOf,
+} from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -273,7 +278,7 @@ export class TownClerks {
         planSuccession(this.#records(wards), seat, await readDecisions(session), session.key),
       setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],
     )
-    return this.#records(wards).every((record) => seatOf(record, seat.joining) >= 0)
+    return this.#records(wards).every((record) => registrarSeatOf(record, seat.joining) >= 0)
   }
 }
 

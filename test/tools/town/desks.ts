@@ -12,7 +12,7 @@ import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { keyPath } from '../../../apps/desk/store/keys.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
-import { exists } from '../../../node/home/home.ts'
+import { pathExists } from '../../../node/home/home.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import type { TownWard } from './ward.ts'
 
@@ -59,7 +59,7 @@ async function folderOf(directory: string, clerk: string): Promise<DeskFolder> {
   for (const name of clerk === 'registrar 1' ? [clerk, 'administrator 1'] : [clerk]) {
     const office = name === clerk ? 'registrar' : 'administrator'
     const path = keyPath(folder, office)
-    if (await exists(path)) continue
+    if (await pathExists(path)) continue
     await mkdir(dirname(path), { recursive: true })
     await saveOfficeKey(path, privateKeyOf(name), { office, name }, undefined)
   }

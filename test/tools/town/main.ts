@@ -1,7 +1,7 @@
 /** `npm run town`: runs seeds of the town's model, and counts how they end. */
 import { parseArgs } from 'node:util'
 import { groupBy } from '../../../core/base/index.ts'
-import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runTown, type TownRun } from './town.ts'
@@ -41,7 +41,7 @@ function printCounts(heading: string, lines: readonly string[]): void {
     print(`${String(length).padStart(6)}  ${line}`)
 }
 
-await hashNatively()
+await tryEnableNativeHasher()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
     const run = await withMemoized(() => runTown(seed, rules, folder))

@@ -7,7 +7,7 @@ import {
   checkTransaction,
   type ElectionRecord,
   type ExecutionInputs,
-  evictEnded,
+  evictEndedElectionLists,
   executeBlock,
   genesisState,
   type Transaction,
@@ -54,7 +54,7 @@ export class TownNetwork {
   /** Fails unless the block has the same state root on a node, which lacks the lists of ended elections. */
   #executeEvicted(block: Block, inputs: ExecutionInputs): void {
     const { genesis, networkId, state } = this.chain
-    const node = evictEnded(genesisState(genesis, networkId), state)
+    const node = evictEndedElectionLists(genesisState(genesis, networkId), state)
     if (node.evicted.length > 0) unwrap(executeBlock(node.state, block, inputs))
   }
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { openHome } from '../../../node/index.ts'
+import { loadHomeWithKeys } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
@@ -34,7 +34,7 @@ const json = async <T>(args: readonly string[], stdin = ''): Promise<T> => {
   return JSON.parse(run.stdout) as T
 }
 const opensWith = async (home: string, passphrase: string): Promise<boolean> =>
-  openHome(home, async () => passphrase).then(
+  loadHomeWithKeys(home, async () => passphrase).then(
     () => true,
     () => false,
   )
@@ -174,7 +174,7 @@ describe('psephos keys unprotect', () => {
       const run = await runCommand([...args, '--passphrase-file', town.first])
       assert.equal(run.exitCode, 0)
       assert.match(run.stderr, /^warning: anybody who can read /)
-      await openHome(town.home)
+      await loadHomeWithKeys(town.home)
       assert.match((await runCommand(args)).stdout, /^Nothing to do/)
     }))
 })

@@ -16,7 +16,7 @@ import type { WeightReport } from '../../../apps/office/register/codes/weight-re
 import { unwrap } from '../../../core/base/index.ts'
 import { credentialSecret, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { openHome, readHome } from '../../../node/index.ts'
+import { loadHomeWithKeys, readHome } from '../../../node/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { pack, rechained, unpack } from '../../support/election/archive-files.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -38,7 +38,7 @@ describe('psephos testnet', () => {
       assert.equal(genesis.validators.length, 3)
       assert.equal(genesis.registrars.length, 2)
       for (const [i, { home, address }] of result.nodes.entries()) {
-        const opened = await openHome(home)
+        const opened = await loadHomeWithKeys(home)
         assert.deepEqual(opened.networkId, networkIdOf(file))
         assert.deepEqual(genesis.validators[i]?.addresses, [address])
         assert.equal(modeOf(join(home, 'keys', 'validator.key')), '600')

@@ -4,11 +4,11 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ListedElection } from '../../../client/api.ts'
 import {
+  computeElectionListingOffset,
   genesisFile,
   LIVE_FROM,
   memberUuid,
   NEWEST_MAX,
-  selectionOffsetOf,
 } from '../../../core/ledger/index.ts'
 import { RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
 import { NetworkError } from '../../../network/index.ts'
@@ -31,7 +31,7 @@ const refusingFrom = (limit: number): PeerLies => ({
     return answer
   },
 })
-const RELEASED = refusingFrom(selectionOffsetOf(0))
+const RELEASED = refusingFrom(computeElectionListingOffset(0))
 
 async function listed(
   chain: TestChain,

@@ -12,7 +12,7 @@ import { handInAt } from '../../../client/enrolment/requests.ts'
 import { type Entry, type HandedIn, personBytes } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { anEnrolmentSigner } from '../../support/enrolment/enrolment-server.ts'
 import { sharedEnrolment } from '../../support/enrolment/evidence-files.ts'
 import { SERVERS } from '../../support/enrolment/merged-servers.ts'
@@ -44,7 +44,7 @@ describe('the name in the receipts: a device whose log-in a server can have swap
       Promise.all(
         signers.map(async (key) => {
           const people = new VoterIndex(unwrap(readVoterList(utf8(list))), terms.person)
-          const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+          const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
           const parts = { check: new EntryCheck(terms, people, keys), book, key, keys: { keys } }
           return new EnrolmentServer({ ...parts, now: () => 2_002_000, clientId: 'a' } as never).enter(entry)
         }),

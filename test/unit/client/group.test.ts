@@ -10,7 +10,7 @@ import {
 } from '../../../client/queries/group.ts'
 import { electionRecord, pollDrafts } from '../../../core/ledger/index.ts'
 import { listElectionsCountedWith } from '../../../core/ledger/record/group.ts'
-import { findEntry } from '../../../core/ledger/state/state.ts'
+import { findElectionEntry } from '../../../core/ledger/state/state.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { electorateDrafts, meetingDraft, paperDrafts } from '../../support/ledger/endings.ts'
@@ -36,7 +36,7 @@ function sourceOf(chain: Chain): GroupSource {
       if (record === undefined) throw new PsephosError('unknown-election', uuid)
       return { record } as Awaited<ReturnType<GroupSource['election']>>
     },
-    position: async (uuid) => findEntry(chain.state, uuid)?.index,
+    position: async (uuid) => findElectionEntry(chain.state, uuid)?.index,
   }
 }
 

@@ -9,7 +9,7 @@ import {
   verifyReceipt,
 } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { CREDENTIALS, YES } from '../../support/ledger/voters-election.ts'
@@ -44,7 +44,7 @@ async function read(trust: TrustRoot, chains: readonly TestChain[], visit?: Clie
 }
 
 async function aStore(trust: TrustRoot): Promise<LightStore> {
-  return orThrow(await openLightStore(trust, memoryDatabase()))
+  return orThrow(await openLightStore(trust, createMemoryDatabase()))
 }
 
 async function receiptOf(trust: TrustRoot, chain: TestChain): Promise<string> {
@@ -80,7 +80,7 @@ describe('a client with a checkpoint', () => {
 
     it(`heals a store that the founder's ${kind} chain has deceived or locked`, async () => {
       for (const chains of [[forged[kind]], [real, forged[kind]], [forged[kind], real]]) {
-        const disk = memoryDatabase()
+        const disk = createMemoryDatabase()
         const before = orThrow(await openLightStore(bare, disk))
         await (await aClientOf(bare, chains, { store: before })).light.sync()
         assert.match(await read(bare, [real, real], { store: before }), /^(?:untrusted-answer|fork)$/)

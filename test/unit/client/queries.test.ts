@@ -10,7 +10,7 @@ import {
   type State,
   stateRoot,
 } from '../../../core/ledger/index.ts'
-import { newElection, updateRoots } from '../../../core/ledger/state/election-state.ts'
+import { createDraftElectionState, updateRoots } from '../../../core/ledger/state/election-state.ts'
 import { withElection } from '../../../core/ledger/state/state.ts'
 import { certify, type PeerLies, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
@@ -237,7 +237,10 @@ describe('the list of all elections', () => {
     for (let index = 1; index < count; index++) {
       const draft = aDraft({ uuid: `Made${String(index).replaceAll('0', 'z').padStart(10, 'A')}` })
       const ceremony = newCeremony(draft, { time: 0 })
-      state = withElection(state, updateRoots(newElection(index, draft, keyOf('administrator 1'), ceremony)))
+      state = withElection(
+        state,
+        updateRoots(createDraftElectionState(index, draft, keyOf('administrator 1'), ceremony)),
+      )
     }
     const header = { ...chain.blocks.at(-1)!.header, stateRoot: stateRoot(state) }
     return { chain, view: { ...viewOf(chain), state, head: certify(chain, header) } }

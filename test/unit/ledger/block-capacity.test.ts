@@ -141,7 +141,7 @@ describe('a block that is too large', () => {
 
   it('is refused before its ballots are verified or loaded', async () => {
     const on = await aNodeChain()
-    const { block } = await on.chain.build([], GENESIS_TIME + 1)
+    const { block } = await on.chain.buildBlock([], GENESIS_TIME + 1)
     const elsewhere = aChain()
     const ballot = cast(aBallot(beleniosOf(elsewhere, anOpenElection(elsewhere)), 0))
     const transactions = [strikeOf(0), strikeOf(1), encodeWithId(ballot)]
@@ -149,7 +149,7 @@ describe('a block that is too large', () => {
       ...block.header,
       transactionsRoot: transactionsRoot(transactions.map(({ bytes }) => bytes)),
     }
-    const executed = await on.chain.execute(unwrap(wholeBlock(header, transactions)))
+    const executed = await on.chain.executeBlock(unwrap(wholeBlock(header, transactions)))
     assert.equal(!executed.ok && executed.error.code, 'too-large')
   })
 })

@@ -6,7 +6,7 @@ import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
 import { type ElectionRecord, encodeRecord, loadState } from '../../../core/ledger/index.ts'
 import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import { BoardParts } from '../../../core/ledger/loading/image-parts.ts'
-import { extendPartsDigest } from '../../../core/ledger/mixing/mixing.ts'
+import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.ts'
 import * as image from '../../../core/ledger/state/image.ts'
 import { ENTRY_BYTES } from '../../../core/ledger/state/roll.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
@@ -50,39 +50,42 @@ describe('the image of an election that is being mixed', () => {
   const junk = Uint8Array.of(255)
   const hash = sha256(junk)
   const chunk = (index: number, registrar = 1): Uint8Array =>
-    image.chunkKey(0, keyOf(`registrar ${registrar}`), index)
+    image.encodeRollChunkDbKey(0, keyOf(`registrar ${registrar}`), index)
   const roll = chain.image.get(toHex(chunk(0)))![1]
   const ticket = encodeNamedTicket({ ticket: hash, exchange: 0, standing: 'named', by: [] })
   const aRecord = (fields: Partial<ElectionRecord>): Edit => [
-    image.recordKey(0),
+    image.encodeElectionRecordDbKey(0),
     encodeRecord({ ...record, ...fields }),
   ]
   const shuffled = aRecord({
     mixing: { ...record.mixing!, shuffles: [{ owner: 1, hash, signature: zeros(64) }] },
   })
-  const digest = extendPartsDigest(extendPartsDigest(undefined, junk), junk)
+  const digest = extendMixingPartsHashChain(extendMixingPartsHashChain(undefined, junk), junk)
   const twoParts = aRecord({
     mixing: { ...record.mixing!, publications: [{ owner: 1, hash, parts: 2, digest }] },
   })
-  const part = (index: number, bytes: Uint8Array = junk): Edit => [image.partKey(0, 1, index), bytes]
+  const part = (index: number, bytes: Uint8Array = junk): Edit => [
+    image.encodeMixingPartDbKey(0, 1, index),
+    bytes,
+  ]
 
   const DAMAGES: Readonly<Record<string, readonly [RegExp, ...Edit[]]>> = {
-    'unreadable amendments': [/^amendments: /, [image.amendmentsKey(), junk]],
-    'unreadable motions': [/^governance: /, [image.governanceKey(), junk]],
-    'an unreadable conviction': [/^conviction 0: /, [image.convictionKey(0), junk]],
-    'a gap in the convictions': [/^conviction 0 is missing/, [image.convictionKey(1), junk]],
-    'no record': [/no record/, [image.recordKey(0)]],
-    'an unreadable record': [/: record: /, [image.recordKey(0), junk]],
+    'unreadable amendments': [/^amendments: /, [image.encodeAmendmentsDbKey(), junk]],
+    'unreadable motions': [/^governance: /, [image.encodeGovernanceDbKey(), junk]],
+    'an unreadable conviction': [/^conviction 0: /, [image.encodeConvictionDbKey(0), junk]],
+    'a gap in the convictions': [/^conviction 0 is missing/, [image.encodeConvictionDbKey(1), junk]],
+    'no record': [/no record/, [image.encodeElectionRecordDbKey(0)]],
+    'an unreadable record': [/: record: /, [image.encodeElectionRecordDbKey(0), junk]],
     'a draft without questions': [/the draft: /, aRecord({ draft: { ...record.draft, questions: [] } })],
     'an unreadable tally': [/the tally: /, aRecord({ tally: zeros(64) })],
     'another number of ballots': [/does not follow from the lists/, aRecord({ ballots: 3 })],
-    'no ceremony': [/no ceremony/, [image.ceremonyKey(0)]],
-    'an unreadable ceremony': [/the ceremony: /, [image.ceremonyKey(0), junk]],
+    'no ceremony': [/no ceremony/, [image.encodeCeremonyDbKey(0)]],
+    'an unreadable ceremony': [/the ceremony: /, [image.encodeCeremonyDbKey(0), junk]],
     'a companion that is no text': [
       /not UTF-8/,
-      [image.companionKey(0), zeros(MAX_COMPANION_BYTES).fill(255)],
+      [image.encodeCompanionDbKey(0), zeros(MAX_COMPANION_BYTES).fill(255)],
     ],
-    'too long a companion': [/unknown key/, [image.companionKey(0), zeros(MAX_COMPANION_BYTES + 1)]],
+    'too long a companion': [/unknown key/, [image.encodeCompanionDbKey(0), zeros(MAX_COMPANION_BYTES + 1)]],
     'no roll': [/0 rolls, not 1/, [chunk(0)]],
     'a second roll': [/2 rolls, not 1/, [chunk(0, 2), roll]],
     'the roll of another registrar': [/: the roll is missing/, [chunk(0)], [chunk(0, 2), roll]],
@@ -95,32 +98,39 @@ describe('the image of an election that is being mixed', () => {
     'a heavy first voter': [/a weight of 2 /, [chunk(0), roll.with(32, 2)]],
     'a heavy last voter': [/a weight of 2 /, [chunk(0), roll.with(2 * ENTRY_BYTES + 32, 2)]],
     'a lost voter': [/the roll has another root/, [chunk(0), roll.slice(ENTRY_BYTES)]],
-    'an empty entry of the board': [/board of 0 bytes/, [image.boardKey(0, 2), zeros(0)]],
-    'a part of a ballot': [/board of 37 bytes/, [image.boardKey(0, 2), zeros(37)]],
-    'overlapping ballots': [/two ballots at position 1/, [image.boardKey(0, 1), zeros(36)]],
-    'a strike beyond the roll': [/nobody on the roll is struck/, [image.strikeKey(0, 3), zeros(4)]],
-    'too long a strike': [/unknown key/, [image.strikeKey(0, 0), zeros(5)]],
-    'a ranking beyond the roll': [/nobody on the roll has ranked/, [image.numbersKey(0, 3), junk]],
-    'a short ranking': [/differ in size/, [image.numbersKey(0, 0), junk]],
-    'an unreadable ticket': [/named ticket 0: /, [image.ticketKey(0, 0), junk]],
-    'a gap in the tickets': [/named ticket 0 is missing/, [image.ticketKey(0, 1), ticket]],
-    'an uncounted ticket': [/named by nobody/, [image.ticketKey(0, 0), ticket]],
+    'an empty entry of the board': [/board of 0 bytes/, [image.encodeBoardDbKey(0, 2), zeros(0)]],
+    'a part of a ballot': [/board of 37 bytes/, [image.encodeBoardDbKey(0, 2), zeros(37)]],
+    'overlapping ballots': [/two ballots at position 1/, [image.encodeBoardDbKey(0, 1), zeros(36)]],
+    'a strike beyond the roll': [/nobody on the roll is struck/, [image.encodeStrikeDbKey(0, 3), zeros(4)]],
+    'too long a strike': [/unknown key/, [image.encodeStrikeDbKey(0, 0), zeros(5)]],
+    'a ranking beyond the roll': [
+      /nobody on the roll has ranked/,
+      [image.encodeVoterCiphertextsDbKey(0, 3), junk],
+    ],
+    'a short ranking': [/differ in size/, [image.encodeVoterCiphertextsDbKey(0, 0), junk]],
+    'an unreadable ticket': [/named ticket 0: /, [image.encodeTicketDbKey(0, 0), junk]],
+    'a gap in the tickets': [/named ticket 0 is missing/, [image.encodeTicketDbKey(0, 1), ticket]],
+    'an uncounted ticket': [/named by nobody/, [image.encodeTicketDbKey(0, 0), ticket]],
     'a ticket twice': [
       /ticket 1 is there twice/,
-      [image.ticketKey(0, 0), ticket],
-      [image.ticketKey(0, 1), ticket],
+      [image.encodeTicketDbKey(0, 0), ticket],
+      [image.encodeTicketDbKey(0, 1), ticket],
     ],
     'a lost shuffle': [/0 is missing or changed/, shuffled],
-    'a changed shuffle': [/0 is missing or changed/, shuffled, [image.mixedKey(0, 0), hash]],
-    'an unreadable shuffle': [/a shuffle: /, shuffled, [image.mixedKey(0, 0), junk]],
+    'a changed shuffle': [/0 is missing or changed/, shuffled, [image.encodeMixnetOutputDbKey(0, 0), hash]],
+    'an unreadable shuffle': [/a shuffle: /, shuffled, [image.encodeMixnetOutputDbKey(0, 0), junk]],
     'an unreadable decryption': [
       /a decryption: /,
       aRecord({ decryptions: [{ owner: 1, decryption: hash }] }),
-      [image.mixedKey(0, 0), junk],
+      [image.encodeMixnetOutputDbKey(0, 0), junk],
     ],
     'an unannounced part': [/parts of no shuffle/, part(0)],
     'a lost part': [/a part is missing/, twoParts, part(0)],
-    'the part of another trustee': [/a part is missing/, twoParts, [image.partKey(0, 2, 0), junk]],
+    'the part of another trustee': [
+      /a part is missing/,
+      twoParts,
+      [image.encodeMixingPartDbKey(0, 2, 0), junk],
+    ],
     'a changed part': [/another digest/, twoParts, part(0, hash), part(1)],
     'a surplus part': [/another digest/, twoParts, part(0), part(1), part(2)],
     'sound parts that the head does not cover': [/^the state root is/, twoParts, part(0), part(1)],
@@ -132,16 +142,16 @@ describe('the image of an election that is being mixed', () => {
     it(`is refused with ${what}`, () => assert.match(outcomeOf(edits), detail))
 
   it('has no shuffle and no part before the closing', () => {
-    for (const key of [image.mixedKey(0, 0), image.partKey(0, 1, 0)])
+    for (const key of [image.encodeMixnetOutputDbKey(0, 0), image.encodeMixingPartDbKey(0, 1, 0)])
       assert.match(outcomeOf([[key, junk]], whileOpen), /shuffles of no mixnet/)
   })
 
   it('has no entry of any kind without a head', () => {
     for (const key of [
-      image.recordKey(0),
-      image.convictionKey(0),
-      image.governanceKey(),
-      image.amendmentsKey(),
+      image.encodeElectionRecordDbKey(0),
+      image.encodeConvictionDbKey(0),
+      image.encodeGovernanceDbKey(),
+      image.encodeAmendmentsDbKey(),
     ])
       assert.match(outcomeOf([[key, junk]], new Map()), /no head/)
   })
@@ -151,14 +161,14 @@ describe('a board that is being loaded', () => {
   it('keeps ballots on both sides of the end of a page, and knows its gaps', () => {
     const board = new BoardParts()
     const ids = [zeros(32).fill(1), zeros(32).fill(2)]
-    board.put(1023, image.boardEntries(ids, [70_000, 0]))
+    board.putBallots(1023, image.boardEntries(ids, [70_000, 0]))
     assert.deepEqual(
-      [board.at(1023), board.at(1024)],
+      [board.findBallotAt(1023), board.findBallotAt(1024)],
       [
         { id: ids[0], rollIndex: 70_000 },
         { id: ids[1], rollIndex: 0 },
       ],
     )
-    for (const position of [0, 1022, 1025, 2048]) assert.equal(board.at(position), undefined)
+    for (const position of [0, 1022, 1025, 2048]) assert.equal(board.findBallotAt(position), undefined)
   })
 })

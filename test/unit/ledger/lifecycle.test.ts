@@ -5,7 +5,7 @@ import type { TransactionKind } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import {
   abbreviateNames,
-  causeOf,
+  createFailureCause,
   formatCauseInEnglish,
   SENTENCES,
   truncateReason,
@@ -47,14 +47,17 @@ describe('the sentences in the state', () => {
 
   it('keep names that look like blanks or patterns', () => {
     assert.equal(
-      formatCauseInEnglish(causeOf('sameKey', { first: '{second}', second: '$&' })),
+      formatCauseInEnglish(createFailureCause('sameKey', { first: '{second}', second: '$&' })),
       '{second} and $& have the same key',
     )
   })
 
   it('name four trustees, and count the others', () => {
     assert.equal(abbreviateNames([...'ABCD']), 'A, B, C, D')
-    const waits = causeOf('ceremonyWaits', { step: 'a step', names: abbreviateNames([...'ABCDE']) })
+    const waits = createFailureCause('ceremonyWaits', {
+      step: 'a step',
+      names: abbreviateNames([...'ABCDE']),
+    })
     assert.match(formatCauseInEnglish(waits), / for A, B, C, D and 1 more$/)
   })
 

@@ -24,10 +24,10 @@ import {
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
 import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
-import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
-import { zeroList } from '../../../core/ledger/trees/list-tree.ts'
+import { createZeroMerkleList } from '../../../core/ledger/trees/list-tree.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
   aBallot,
@@ -76,10 +76,10 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElection(chain.state, uuid)!
+    const election = findElectionWithLists(chain.state, uuid)!
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
     const check = (ballots: number): string => {
-      const sized = { ...election, ballots: zeroList(BOARD_DEPTH, ballots) }
+      const sized = { ...election, ballots: createZeroMerkleList(BOARD_DEPTH, ballots) }
       return codeOf(checkTransaction(withElection(chain.state, sized), ballot, chain.state.head.time))
     }
     assert.equal(check(MAX_BALLOTS - 1), 'ok')
@@ -90,9 +90,9 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
     const sized = {
-      ...findElection(chain.state, uuid)!,
-      ballots: zeroList(BOARD_DEPTH, MAX_BALLOTS - 2),
-      voters: zeroList(NO_VOTERS.depth, MAX_BALLOTS / 8),
+      ...findElectionWithLists(chain.state, uuid)!,
+      ballots: createZeroMerkleList(BOARD_DEPTH, MAX_BALLOTS - 2),
+      voters: createZeroMerkleList(NO_VOTERS.depth, MAX_BALLOTS / 8),
     }
     const ballots = [0, 1, 2].map((voter) => cast(aBallot(beleniosOf(chain, uuid), voter)))
     const state = withElection(chain.state, sized)
@@ -107,15 +107,15 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board, and goes on if the archive has too many files', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElection(chain.state, uuid)!
+    const election = findElectionWithLists(chain.state, uuid)!
     const { draft, board } = election.record
-    const long = withRecord(election, { board: { ...board!, height: MAX_BALLOTS - 1 } })
+    const long = withElectionRecordFields(election, { board: { ...board!, height: MAX_BALLOTS - 1 } })
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
     const inputs = inputsOf(chain, [])
     const voted = buildBlock(withElection(chain.state, long), [ballot], chain.state.head.time + 1, inputs)
     assert.equal(voted.block.transactions.length, 1)
     const closed = buildBlock(voted.execution.state, [], draft.closesAt, inputs)
-    assert.equal(findElection(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
+    assert.equal(findElectionWithLists(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
   })
 
   it('of places that an administrator ever drafts', () => {
@@ -136,12 +136,15 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     extend(chain, [draftBy(chain, aDraft())])
     extend(chain, [], aDraft().opensAt)
-    const ended = findElection(chain.state, aDraft().uuid)!
+    const ended = findElectionWithLists(chain.state, aDraft().uuid)!
     const midnight = GENESIS_TIME + 86_400_000
     const draft = aDraft({ uuid: 'Second1Bridge2', opensAt: midnight + 60_000, closesAt: midnight + 120_000 })
     const check = (total: number, time: number, name = 'administrator 1'): string => {
       const pieces = { ids: [], own: total - measureQuotaCost(ended.record) - measureQuotaCost({ draft }) }
-      const sized = withElection(chain.state, withRecord(ended, { pieces, administrator: keyOf(name) }))
+      const sized = withElection(
+        chain.state,
+        withElectionRecordFields(ended, { pieces, administrator: keyOf(name) }),
+      )
       return codeOf(checkTransaction(sized, draftBy(chain, draft), time))
     }
     assert.equal(check(MAX_QUOTA_PER_DAY, midnight - 1), 'ok')

@@ -6,9 +6,9 @@ import {
   type ElectionRecord,
   electionCeremony,
   encodeRecord,
-  loadLists,
-  loadLiveState,
+  loadElectionLists,
   loadState,
+  loadStateWithoutEndedLists,
   splitRoll,
   stateRoot,
   type Transaction,
@@ -19,15 +19,18 @@ import { SLICE_VALUES } from '../../../core/ledger/loading/slices.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
 import {
   boardEntries,
-  boardKey,
-  ceremonyKey,
+  encodeBoardDbKey,
+  encodeCeremonyDbKey,
+  encodeElectionRecordDbKey,
+  encodeHeadDbKey,
+  encodeStrikeDbKey,
   headCodec,
-  headKey,
   type KeyRange,
-  recordKey,
-  strikeKey,
 } from '../../../core/ledger/state/image.ts'
-import { countRecentBallots, rebuildRecentBallots } from '../../../core/ledger/state/recent-ballots.ts'
+import {
+  countVoterBallotsThisMinute,
+  rebuildRecentBallots,
+} from '../../../core/ledger/state/recent-ballots.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
 import { TWO_REGISTRARS } from '../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
@@ -269,10 +272,13 @@ describe('the refusal of a damaged image', () => {
   const { chain, uuid } = openWith({ spares: 2 })
   extend(chain, agreed(chain, uuid, replacing(0, 5)))
   const record = recordOf(chain, uuid)
-  const head = unwrap(headCodec.decode(chain.image.get(toHex(headKey()))![1]))
-  const aHead = (fields: Partial<typeof head>): Entry => [headKey(), headCodec.encode({ ...head, ...fields })]
+  const head = unwrap(headCodec.decode(chain.image.get(toHex(encodeHeadDbKey()))![1]))
+  const aHead = (fields: Partial<typeof head>): Entry => [
+    encodeHeadDbKey(),
+    headCodec.encode({ ...head, ...fields }),
+  ]
   const aRecord = (fields: Partial<ElectionRecord>): Entry => [
-    recordKey(0),
+    encodeElectionRecordDbKey(0),
     encodeRecord({ ...record, ...fields }),
   ]
   const unfinished = { ...electionCeremony(chain.state, uuid)!, step: 'keys' } as const
@@ -288,28 +294,32 @@ describe('the refusal of a damaged image', () => {
   }
 
   const DAMAGES: readonly (readonly [string, RegExp, ...Entry[]])[] = [
-    ['an unreadable head', /head is malformed/, [headKey(), new Uint8Array(1)]],
+    ['an unreadable head', /head is malformed/, [encodeHeadDbKey(), new Uint8Array(1)]],
     ['a head at height 0', /not after the genesis/, aHead({ height: 0 })],
     ['a head at the time of the genesis', /not after the genesis/, aHead({ time: chain.genesis.time })],
     ['a missing election', /election 1 is missing/, aHead({ elections: 2 })],
     ['a surplus election', /1 elections, not 0/, aHead({ elections: 0 })],
     ['another state root', /the state root is/, aHead({ stateRoot: sha256('other') })],
-    ['a gap in the board', /ballot 0 is missing/, [boardKey(0, 1), boardEntries([sha256('id')], [0])]],
+    [
+      'a gap in the board',
+      /ballot 0 is missing/,
+      [encodeBoardDbKey(0, 1), boardEntries([sha256('id')], [0])],
+    ],
     [
       'a ballot from beyond the roll',
       /^election 0: a ballot is from nobody/,
-      [boardKey(0, 0), boardEntries([sha256('id')], [record.roll!.voters])],
+      [encodeBoardDbKey(0, 0), boardEntries([sha256('id')], [record.roll!.voters])],
     ],
     [
       'a revoked credential that is not on the roll',
       /does not fit the roll/,
       aRecord({ changes: { ...record.changes!, made } }),
     ],
-    ['another ceremony', /ceremony has another root/, [ceremonyKey(0), encodeCeremony(unfinished)]],
+    ['another ceremony', /ceremony has another root/, [encodeCeremonyDbKey(0), encodeCeremony(unfinished)]],
     [
       'a key without a finished ceremony',
       /frozen without all keys/,
-      [ceremonyKey(0), encodeCeremony(unfinished)],
+      [encodeCeremonyDbKey(0), encodeCeremony(unfinished)],
       aRecord({ ceremonyRoot: ceremonyRoot(unfinished) }),
     ],
     ['another election hash', /another election hash/, aRecord({ electionHash: sha256('other') })],
@@ -319,9 +329,9 @@ describe('the refusal of a damaged image', () => {
 
   it('comes without a second reading if there is no start cache', async () => {
     let reads = 0
-    const loaded = await loadLiveState(chain.genesis, chain.networkId, async function* () {
+    const loaded = await loadStateWithoutEndedLists(chain.genesis, chain.networkId, async function* () {
       assert.equal(++reads, 1, 'the image is read again')
-      yield [headKey(), new Uint8Array(1)] as const
+      yield [encodeHeadDbKey(), new Uint8Array(1)] as const
     })
     assert.match(loaded.ok ? 'ok' : loaded.error.detail, /head is malformed/)
   })
@@ -329,7 +339,10 @@ describe('the refusal of a damaged image', () => {
   it('names a strike that the record does not count', () => {
     const { paper: _, ...bare } = record
     assert.match(
-      refusalWith([recordKey(0), encodeRecord(bare)], [strikeKey(0, 0), Uint8Array.of(1, 0, 0, 0)]),
+      refusalWith(
+        [encodeElectionRecordDbKey(0), encodeRecord(bare)],
+        [encodeStrikeDbKey(0, 0), Uint8Array.of(1, 0, 0, 0)],
+      ),
       /struck off by nobody/,
     )
   })
@@ -351,7 +364,7 @@ describe("the loading of an election's lists", () => {
         if (key >= toHex(from) && (to === undefined || key < toHex(to))) yield entry
     }
     let pauses = 0
-    unwrap(await loadLists(state, uuid, read, async () => void pauses++))
+    unwrap(await loadElectionLists(state, uuid, read, async () => void pauses++))
     return pauses
   }
 
@@ -372,7 +385,7 @@ describe("the count of each voter's recent ballots", () => {
     const voters = [2, 0, 1, 0]
     const recent = rebuildRecentBallots(7, 1, voters.length, (position) => voters[position]!)
     assert.deepEqual(
-      [0, 1, 2].map((voter) => countRecentBallots(recent, voter, 7 * 60_000)),
+      [0, 1, 2].map((voter) => countVoterBallotsThisMinute(recent, voter, 7 * 60_000)),
       [2, 1, 0],
     )
   })

@@ -5,7 +5,7 @@ import { exchangeUuid } from '../../../core/election/internal.ts'
 import type { ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
 import {
   type ElectionDraft,
-  isMakersRegister,
+  hasMakerSignedRegister,
   MAX_ROLL_REPLACEMENTS,
   memberUuid,
   seriesId,
@@ -58,7 +58,8 @@ describe('the roll of a named maker', () => {
     const record = b.recordOf(chain, UUID)
     assert.deepEqual([record.roll?.voters, record.roll?.signers], [4, keys(1, 3, 2)])
     assert.ok(
-      isMakersRegister(record, [], sha256('register')) && !isMakersRegister(record, [], sha256('other')),
+      hasMakerSignedRegister(record, [], sha256('register')) &&
+        !hasMakerSignedRegister(record, [], sha256('other')),
     )
   })
 

@@ -3,11 +3,11 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { checkTransaction, type Transaction } from '../../../core/ledger/index.ts'
-import { extendPartsDigest } from '../../../core/ledger/mixing/mixing.ts'
+import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.ts'
 import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
-import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { partKey } from '../../../core/ledger/state/image.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   anOpenElection,
@@ -42,8 +42,8 @@ describe('the parts of a trustee’s work', () => {
 
   /** Turn 0 is the time for decryptions. */
   function atTurn(turn: number, voted: number): TestChain {
-    const election = findElection(closed.state, uuid)!
-    const sized = withRecord(election, { voted, mixing: { ...election.record.mixing!, turn } })
+    const election = findElectionWithLists(closed.state, uuid)!
+    const sized = withElectionRecordFields(election, { voted, mixing: { ...election.record.mixing!, turn } })
     return { ...closed, state: withElection(closed.state, sized), image: new Map(), blocks: [] }
   }
 
@@ -59,13 +59,13 @@ describe('the parts of a trustee’s work', () => {
         ['wrong-step', 'wrong-step', 'wrong-step'].with(index, 'ok'),
       )
       extend(chain, [parts[index]!])
-      digest = extendPartsDigest(digest, content)
+      digest = extendMixingPartsHashChain(digest, content)
       assert.deepEqual(
         recordOf(chain, uuid).mixing!.publications,
         index < 2 ? [{ owner: 1, hash, parts: index + 1, digest }] : [],
       )
       assert.deepEqual(
-        [0, 1, 2].filter((part) => chain.image.has(toHex(partKey(0, 1, part)))),
+        [0, 1, 2].filter((part) => chain.image.has(toHex(encodeMixingPartDbKey(0, 1, part)))),
         [[0], [0, 1], []][index],
       )
     }
@@ -92,7 +92,7 @@ describe('the parts of a trustee’s work', () => {
         owner: name === ONE ? 1 : 2,
         hash: first.hash,
         parts: 1,
-        digest: extendPartsDigest(undefined, first.content),
+        digest: extendMixingPartsHashChain(undefined, first.content),
       }
     })
     assert.deepEqual(recordOf(chain, uuid).mixing!.publications, publications.toReversed())

@@ -16,8 +16,8 @@ import {
   stateRoot,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -204,7 +204,10 @@ describe('an election with lists and rankings', () => {
     const { chain, uuid, record } = aClosedElection()
     // The size of a shuffle follows from this number alone, and now needs two parts.
     const voted = 2000
-    chain.state = withElection(chain.state, withRecord(findElection(chain.state, uuid)!, { voted }))
+    chain.state = withElection(
+      chain.state,
+      withElectionRecordFields(findElectionWithLists(chain.state, uuid)!, { voted }),
+    )
     for (const byte of [1, 2]) {
       const [first] = splitMixing(uuid, keyOf('trustee 1'), new Uint8Array(shuffleBytes(1, voted)).fill(byte))
       extend(chain, [signer(chain, uuid, 'trustee 1')(first!)])

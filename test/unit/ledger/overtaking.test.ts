@@ -4,7 +4,7 @@ import {
   checkTransaction,
   genesisAt,
   holdersOf,
-  maxOfficesAheadBlocks,
+  maxOfficeChangeLeadBlocks,
   type Office,
   type OfficeChange,
   restsUntil,
@@ -133,7 +133,7 @@ describe('a distant motion', () => {
   it('changes no office', () => {
     const chain = ofFour()
     const at = (more: number) =>
-      motionFor(chain, 1 + maxOfficesAheadBlocks(chain.genesis) + more, leaving('registrar', 3))
+      motionFor(chain, 1 + maxOfficeChangeLeadBlocks(chain.genesis) + more, leaving('registrar', 3))
     assertRefused(chain, at(1), 'measure-invalid', 'check', /too far away/)
     approve(chain, at(0))
   })

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import { type ElectionRecord, faultOfTotals, type PaperTotals } from '../../../core/ledger/index.ts'
-import { paperOf } from '../../../core/ledger/paper/paper.ts'
-import { areSameTotals, findOlderAgreement } from '../../../core/ledger/paper/paper-totals.ts'
+import { paperVotingCountersOf } from '../../../core/ledger/paper/paper.ts'
+import { areSameTotals, findLegacyPaperAgreement } from '../../../core/ledger/paper/paper-totals.ts'
 import { findPilesError } from '../../../core/ledger/record/piles.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aFrozenElection, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -132,10 +132,10 @@ describe('paper totals for three voters', () => {
         number: registrar + 5,
         totals: totalsOf(count, [0, 0]),
       }))
-      return findOlderAgreement({
+      return findLegacyPaperAgreement({
         ...frozen,
         draft: { ...frozen.draft, registrarThreshold },
-        paper: { ...paperOf(frozen), totals },
+        paper: { ...paperVotingCountersOf(frozen), totals },
       })
     }
     assert.deepEqual(agreed(2, 3, 3), { totals: totalsOf(3, [0, 0]), numbers: [5, 6, 0] })

@@ -7,8 +7,8 @@ import { findQuotaError } from '../../../core/ledger/drafts/draft-quota.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
 import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
-import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -97,14 +97,14 @@ describe('the places of an election', () => {
     const chain = aChain()
     const draft = aDraft()
     extend(chain, [draftBy(chain, draft)])
-    const live = findElection(chain.state, draft.uuid)!
+    const live = findElectionWithLists(chain.state, draft.uuid)!
     const sized = (places: number) => ({ draft, pieces: { ids: [], own: places - 1 } })
     for (const [taken, name, most] of [
       [3000, 'administrator 1', 288],
       [3000, 'administrator 2', 3288],
       [4090, 'administrator 2', 256],
     ] as const) {
-      const state = withElection(chain.state, withRecord(live, sized(taken)))
+      const state = withElection(chain.state, withElectionRecordFields(live, sized(taken)))
       const faultOf = (places: number) =>
         findQuotaError(state, keyOf(name), sized(places), GENESIS_TIME + 86_400_000)
       assert.equal(faultOf(most), undefined)

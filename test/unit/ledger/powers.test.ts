@@ -14,7 +14,7 @@ import {
   type TransactionKind,
   type Unsigned,
 } from '../../../core/ledger/index.ts'
-import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import {
   aBallot,
   aChain,
@@ -58,7 +58,7 @@ function inNameOf(chain: TestChain, transaction: Transaction, name: string): Tra
 /** The act in its author's name under another party's signature. */
 function signedBy(chain: TestChain, transaction: Transaction, name: string): Transaction {
   assert.ok('signature' in transaction)
-  const bytes = signingBytes(chain.networkId, transaction)
+  const bytes = encodeTransactionForSigning(chain.networkId, transaction)
   return { ...transaction, signature: sign(bytes, privateKeyOf(name)) }
 }
 

@@ -25,7 +25,7 @@ import {
   verifyRecord,
 } from '../../../core/ledger/index.ts'
 import { proveNotOnRoll, verifyNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
-import { recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
 import { runsByDepth } from '../../support/basics/depth.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
@@ -102,7 +102,7 @@ function sszRoot(state: State): string {
       validators: validators.map(({ publicKey }) => publicKey),
       administrators: administrators.map(({ publicKey }) => publicKey),
       registrars: registrars.map(({ publicKey }) => publicKey),
-      elections: elections(state).map(recordRoot),
+      elections: elections(state).map(computeElectionRecordRoot),
       convictions: convictions(state).map(({ slot, ...rest }) => ({
         ...rest,
         slot: { ...slot, kind: KINDS.indexOf(slot.kind) },

@@ -16,13 +16,13 @@ import {
 } from '../../../core/ledger/index.ts'
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import {
-  ciphertextsAt,
+  findVoterCiphertexts,
   iterateCiphertexts,
   NO_NUMBERS,
-  withCiphertextsAt,
+  withVoterCiphertexts,
 } from '../../../core/ledger/state/cast-numbers.ts'
-import { withRecord } from '../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
@@ -206,7 +206,10 @@ describe('a count that validators review', () => {
     assert.ok(announcement.kind === 'mixingPart')
     // The size of a shuffle follows from this number alone.
     const voted = 3000
-    chain.state = withElection(chain.state, withRecord(findElection(chain.state, uuid)!, { voted }))
+    chain.state = withElection(
+      chain.state,
+      withElectionRecordFields(findElectionWithLists(chain.state, uuid)!, { voted }),
+    )
     const pieces = mixingPieces(uuid, { owner: 1, step: 0 }, new Uint8Array(shuffleBytes(1, voted)))
     extend(chain, [
       signed(
@@ -280,11 +283,11 @@ describe('a count that validators review', () => {
 describe('the table of encrypted rankings', () => {
   it('replaces a ballot without changing the earlier version', () => {
     const entry = (place: number, value: number) => [place, Uint8Array.of(value, value)] as const
-    const first = withCiphertextsAt(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
-    const second = withCiphertextsAt(first, [entry(128, 4)])
+    const first = withVoterCiphertexts(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
+    const second = withVoterCiphertexts(first, [entry(128, 4)])
     assert.deepEqual([...iterateCiphertexts(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
     assert.deepEqual(
-      [128, 130, 0].map((place) => ciphertextsAt(first, place)?.[0]),
+      [128, 130, 0].map((place) => findVoterCiphertexts(first, place)?.[0]),
       [3, undefined, undefined],
     )
   })

@@ -5,17 +5,17 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { ballotId, nextEvent } from '../../../core/election/index.ts'
-import { continueRebuildingBoard, countSortedBallots } from '../../../core/ledger/count/sorting.ts'
+import { continueRebuildingBoard, countBoardRebuildProgress } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
-  computeSetupHead,
+  computeBoardHeadAfterSetup,
   type ElectionState,
   updateRoots,
 } from '../../../core/ledger/state/election-state.ts'
-import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
-import { beginSorting } from '../../../core/ledger/state/lifecycle.ts'
-import { findElection, withElection } from '../../../core/ledger/state/state.ts'
+import { encodeElectionRecordDbKey, encodeHeadDbKey, headCodec } from '../../../core/ledger/state/image.ts'
+import { beginRebuildingBoard } from '../../../core/ledger/state/lifecycle.ts'
+import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,
@@ -52,17 +52,17 @@ const AT = { time: 0 }
 describe('a board without the ballots of voters struck off', () => {
   it('is the chain of events of the other ballots, however many are sorted at a time', () => {
     const { chain, uuid, left } = aMixedBoard()
-    const open = findElection(chain.state, uuid)!
-    let head = computeSetupHead(open)
+    const open = findElectionWithLists(chain.state, uuid)!
+    let head = computeBoardHeadAfterSetup(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
-      let election = beginSorting(open, AT.time)
+      let election = beginRebuildingBoard(open, AT.time)
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
-        const before = countSortedBallots(election.record)
+        const before = countBoardRebuildProgress(election.record)
         election = continueRebuildingBoard(election, room, AT)
-        assert.equal(countSortedBallots(election.record), Math.min(before + room, 5))
+        assert.equal(countBoardRebuildProgress(election.record), Math.min(before + room, 5))
         boards.push(election.record.board && toHex(election.record.board.hash))
       }
       assert.equal(boards.length, Math.ceil(5 / room))
@@ -74,7 +74,7 @@ describe('a board without the ballots of voters struck off', () => {
     assert.equal(phase, 'decrypting')
     assert.equal(
       toHex(board!.hash),
-      toHex(continueRebuildingBoard(beginSorting(open, AT.time), 100, AT).record.board!.hash),
+      toHex(continueRebuildingBoard(beginRebuildingBoard(open, AT.time), 100, AT).record.board!.hash),
     )
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
@@ -82,7 +82,11 @@ describe('a board without the ballots of voters struck off', () => {
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
     const half: ElectionState = updateRoots(
-      continueRebuildingBoard(beginSorting(findElection(chain.state, uuid)!, AT.time), 3, AT),
+      continueRebuildingBoard(
+        beginRebuildingBoard(findElectionWithLists(chain.state, uuid)!, AT.time),
+        3,
+        AT,
+      ),
     )
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
@@ -92,11 +96,11 @@ describe('a board without the ballots of voters struck off', () => {
     assert.deepEqual(kinds, ['Setup', 'Ballot', 'Ballot'])
     const image = new Map(chain.image)
     const put = (key: Uint8Array, value: Uint8Array): unknown => image.set(toHex(key), [key, value])
-    put(recordKey(half.index), encodeRecord(half.record))
-    put(headKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
+    put(encodeElectionRecordDbKey(half.index), encodeRecord(half.record))
+    put(encodeHeadDbKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
     const loaded = unwrap(loadState(chain.genesis, chain.networkId, image.values()))
     const [resumed, straight] = [loaded, state].map(
-      (from) => continueRebuildingBoard(findElection(from, uuid)!, 100, AT).record.board!.hash,
+      (from) => continueRebuildingBoard(findElectionWithLists(from, uuid)!, 100, AT).record.board!.hash,
     )
     assert.equal(toHex(resumed!), toHex(straight!))
   })

@@ -34,14 +34,14 @@ describe('the status of an election', () => {
     [ledger.isUpcoming, 'draft, frozen'],
     [ledger.isBeforeClosing, 'draft, frozen, open'],
     [ledger.isBeforeCount, 'draft, frozen, open, on-hold, closed'],
-    [ledger.isUnderWay, 'open, on-hold, closed'],
+    [ledger.isOpenOrAwaitingCount, 'open, on-hold, closed'],
     [ledger.awaitsCount, 'on-hold, closed'],
     [ledger.takesBallots, 'open'],
-    [ledger.takesStrikes, 'frozen, open, on-hold, closed'],
+    [ledger.canStrikeVotersOff, 'frozen, open, on-hold, closed'],
     [ledger.hasCountBegun, 'sorting, decrypting, tallied, declared'],
-    [ledger.isSorted, 'decrypting, tallied, declared'],
+    [ledger.isDecryptingOrTallied, 'decrypting, tallied, declared'],
     [ledger.hasResult, 'tallied, declared'],
-    [ledger.isVoid, 'cancelled, abandoned, failed'],
+    [ledger.hasEndedWithoutResult, 'cancelled, abandoned, failed'],
     [ledger.hasEnded, 'tallied, declared, cancelled, abandoned, failed'],
   ] as const)
     it(`satisfies ${question.name} only if it is ${statuses}`, () => {

@@ -10,9 +10,9 @@ import {
   provenCiphertexts,
 } from '../../../core/ledger/index.ts'
 import { MAX_BATCH_TICKETS } from '../../../core/ledger/limits.ts'
-import { findElection } from '../../../core/ledger/state/state.ts'
+import { findElectionWithLists } from '../../../core/ledger/state/state.ts'
 import { strikesWeight } from '../../../core/ledger/tickets/ticket-evidence.ts'
-import { checkTickets, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
+import { checkTicketStrikes, splitTicketStrikes } from '../../../core/ledger/tickets/tickets.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aChain,
@@ -110,13 +110,14 @@ describe('a full book of tickets', () => {
     it(`${version === 4 ? 'looks' : 'does not look'} at tickets named before in version ${version}`, () => {
       const chain = anExchangedElection({ voters: 3 }, version)
       nameTickets(chain, [0])
-      const find = (uuid: string): ReturnType<typeof findElection> => findElection(chain.state, uuid)
+      const find = (uuid: string): ReturnType<typeof findElectionWithLists> =>
+        findElectionWithLists(chain.state, uuid)
       const election = find(ELECTION)!
       const entries = { ...election.tickets.entries, length: MAX_VOTERS }
       const full = { ...election, tickets: { ...election.tickets, entries } }
       const isTooMany = (voter: number): boolean => {
         const by = { seat: 2, isRetraction: false, vacant: [], time: chain.state.head.time }
-        return JSON.stringify(checkTickets(full, [tickets.ticketOf(voter)], by, find)).includes(
+        return JSON.stringify(checkTicketStrikes(full, [tickets.ticketOf(voter)], by, find)).includes(
           'tickets are named',
         )
       }

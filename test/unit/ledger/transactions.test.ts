@@ -14,7 +14,7 @@ import {
 import { CHUNK_ENTRIES, MAX_TEXT_BYTES, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import { QUESTIONS } from '../../../core/ledger/record/questions-ssz.ts'
 import { signTransaction } from '../../../core/ledger/transactions/sign.ts'
-import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy } from '../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
@@ -144,7 +144,7 @@ describe('a transaction', () => {
   it('is signed under domain tag, network id, kind and body', () => {
     for (const transaction of all) {
       if (!('signature' in transaction)) continue
-      const bytes = signingBytes(networkId, transaction)
+      const bytes = encodeTransactionForSigning(networkId, transaction)
       const body = encodeTransaction(transaction).slice(65)
       const kind = encodeTransaction(transaction).slice(0, 1)
       assert.equal(toHex(bytes), toHex(concat(utf8('psephos/transaction/1'), networkId, kind, body)))
@@ -156,7 +156,13 @@ describe('a transaction', () => {
     assert.ok(draft.kind === 'draft')
     const again = signTransaction(networkId, draft, privateKeyOf('administrator 1'))
     assert.ok(again.kind === 'draft')
-    assert.ok(verifySignature(signingBytes(networkId, draft), again.signature, keyOf('administrator 1')))
+    assert.ok(
+      verifySignature(
+        encodeTransactionForSigning(networkId, draft),
+        again.signature,
+        keyOf('administrator 1'),
+      ),
+    )
     assert.throws(() => signTransaction(networkId, draft, privateKeyOf('registrar 1')), /author/)
   })
 })

@@ -14,33 +14,33 @@ import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '..
 import {
   buildRoll,
   buildRollBranch,
+  buildRollChunkMerkleTree,
   findIndexOnRoll,
   findRollLowerBound,
-  hashChunk,
-  isOnRoll,
-  packEntries,
+  isProvedOnRoll,
+  packRollEntries,
 } from '../../../core/ledger/state/roll.ts'
-import { EMPTY_TRIE, findIdPosition, withId } from '../../../core/ledger/trees/id-trie.ts'
+import { EMPTY_TRIE, findIdPosition, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
 import {
-  buildList,
   buildListBranch,
-  buildListFromValues,
-  hashLists,
+  buildMerkleList,
+  buildMerkleListFromValues,
+  computeMerkleListRoot,
+  computeMerkleListRoots,
+  copyListValueAt,
+  createZeroMerkleList,
   iterateValues,
-  listRoot,
-  valueAt,
-  withAppended,
-  withValue,
-  withValues,
-  zeroList,
+  withListValue,
+  withListValueAppended,
+  withListValues,
 } from '../../../core/ledger/trees/list-tree.ts'
-import { isInList } from '../../../core/ledger/trees/merkle.ts'
+import { isProvedInMerkleList } from '../../../core/ledger/trees/merkle.ts'
 import {
   elementAt,
   emptyVector,
   findChangedIndexes,
   iterateElements,
-  withElement,
+  withVectorElement,
 } from '../../../core/ledger/trees/vector.ts'
 import { aRoll } from '../../support/ledger/ledger-builders.ts'
 
@@ -53,67 +53,85 @@ describe('a list tree', () => {
   const LIST = new ListCompositeType(BYTES32, 2 ** DEPTH)
 
   it('has the SSZ root of its list at every length', () => {
-    let list = zeroList(DEPTH)
+    let list = createZeroMerkleList(DEPTH)
     for (let length = 0; length <= 2 ** DEPTH; length++) {
-      assert.equal(toHex(listRoot(list)), toHex(LIST.hashTreeRoot([...values(length)])))
-      assert.equal(toHex(listRoot(buildListFromValues(DEPTH, values(length)))), toHex(listRoot(list)))
-      if (length < 2 ** DEPTH) list = withAppended(list, value(length))
+      assert.equal(toHex(computeMerkleListRoot(list)), toHex(LIST.hashTreeRoot([...values(length)])))
+      assert.equal(
+        toHex(computeMerkleListRoot(buildMerkleListFromValues(DEPTH, values(length)))),
+        toHex(computeMerkleListRoot(list)),
+      )
+      if (length < 2 ** DEPTH) list = withListValueAppended(list, value(length))
     }
-    assert.throws(() => withAppended(list, value(0)), /not longer than its limit/)
+    assert.throws(() => withListValueAppended(list, value(0)), /not longer than its limit/)
   })
 
   it('has its SSZ root when it is hashed beside many others, of any length and depth', () => {
     const lengths = [0, 1, 32, 33, 64, ...Array.from({ length: 520 }, (_, i) => 2 + (i % 3))]
     for (const depth of [DEPTH, 20]) {
       const type = new ListCompositeType(BYTES32, 2 ** depth)
-      const lists = lengths.map((length) => buildListFromValues(depth, values(length)))
-      hashLists([zeroList(DEPTH + 1, 3), ...lists])
+      const lists = lengths.map((length) => buildMerkleListFromValues(depth, values(length)))
+      computeMerkleListRoots([createZeroMerkleList(DEPTH + 1, 3), ...lists])
       assert.deepEqual(
-        lists.map((list) => toHex(listRoot(list))),
+        lists.map((list) => toHex(computeMerkleListRoot(list))),
         lengths.map((length) => toHex(type.hashTreeRoot([...values(length)]))),
       )
     }
   })
 
   it('keeps the values of an earlier version when a later one replaces them', () => {
-    const earlier = buildListFromValues(DEPTH, values(2 ** DEPTH))
-    const later = withValue(earlier, 3, value(100))
-    assert.deepEqual([valueAt(earlier, 3), valueAt(later, 3)], [value(3), value(100)])
+    const earlier = buildMerkleListFromValues(DEPTH, values(2 ** DEPTH))
+    const later = withListValue(earlier, 3, value(100))
+    assert.deepEqual([copyListValueAt(earlier, 3), copyListValueAt(later, 3)], [value(3), value(100)])
   })
 
   it('has the SSZ root after more changes than are hashed at once', () => {
     const [depth, length] = [16, 40_000]
     const all = Array.from({ length }, () => new Uint8Array(32) as Uint8Array)
-    let list = zeroList(depth, length)
+    let list = createZeroMerkleList(depth, length)
     for (const step of [29, 997]) {
       const changes = values(Math.floor(length / step)).map((one, i) => [i * step, one] as const)
       for (const [index, one] of changes) all[index] = one
-      list = withValues(list, changes)
-      assert.equal(toHex(listRoot(list)), toHex(new ListCompositeType(BYTES32, 2 ** depth).hashTreeRoot(all)))
+      list = withListValues(list, changes)
+      assert.equal(
+        toHex(computeMerkleListRoot(list)),
+        toHex(new ListCompositeType(BYTES32, 2 ** depth).hashTreeRoot(all)),
+      )
     }
   })
 
   it('proves each of its values', () => {
-    const list = buildListFromValues(DEPTH, values(37))
+    const list = buildMerkleListFromValues(DEPTH, values(37))
     for (let i = 0; i < 37; i++) {
-      assert.equal(toHex(valueAt(list, i)), toHex(value(i)))
-      assert.ok(isInList(listRoot(list), DEPTH, i, value(i), buildListBranch(list, i)))
-      assert.ok(!isInList(listRoot(list), DEPTH, i, value(i + 1), buildListBranch(list, i)))
+      assert.equal(toHex(copyListValueAt(list, i)), toHex(value(i)))
+      assert.ok(
+        isProvedInMerkleList(computeMerkleListRoot(list), DEPTH, i, value(i), buildListBranch(list, i)),
+      )
+      assert.ok(
+        !isProvedInMerkleList(computeMerkleListRoot(list), DEPTH, i, value(i + 1), buildListBranch(list, i)),
+      )
     }
   })
 
   it('has no second index for a value: not one beyond its limit, with the same lower bits', () => {
-    const list = buildListFromValues(DEPTH, values(37))
-    assert.ok(!isInList(listRoot(list), DEPTH, 5 + 2 ** DEPTH, value(5), buildListBranch(list, 5)))
+    const list = buildMerkleListFromValues(DEPTH, values(37))
+    assert.ok(
+      !isProvedInMerkleList(
+        computeMerkleListRoot(list),
+        DEPTH,
+        5 + 2 ** DEPTH,
+        value(5),
+        buildListBranch(list, 5),
+      ),
+    )
   })
 
   it('leaves older versions as they were', () => {
-    const old = buildListFromValues(DEPTH, values(10))
-    const before = toHex(listRoot(old))
-    const changed = withValue(old, 3, value(99))
-    withAppended(old, value(98))
-    assert.equal(toHex(listRoot(old)), before)
-    assert.notEqual(toHex(listRoot(changed)), before)
+    const old = buildMerkleListFromValues(DEPTH, values(10))
+    const before = toHex(computeMerkleListRoot(old))
+    const changed = withListValue(old, 3, value(99))
+    withListValueAppended(old, value(98))
+    assert.equal(toHex(computeMerkleListRoot(old)), before)
+    assert.notEqual(toHex(computeMerkleListRoot(changed)), before)
     assert.deepEqual([...iterateValues(old)].map(toHex), values(10).map(toHex))
   })
 
@@ -123,32 +141,46 @@ describe('a list tree', () => {
       [64, [40]],
       [64, []],
     ] as const) {
-      const start = zeroList(DEPTH, length)
-      const one = indexes.reduce((list, index) => withValue(list, index, value(index)), start)
-      const built = buildList(DEPTH, length, (i) => (indexes.some((at) => at === i) ? value(i) : undefined))
-      assert.equal(toHex(listRoot(built)), toHex(listRoot(one)))
+      const start = createZeroMerkleList(DEPTH, length)
+      const one = indexes.reduce((list, index) => withListValue(list, index, value(index)), start)
+      const built = buildMerkleList(DEPTH, length, (i) =>
+        indexes.some((at) => at === i) ? value(i) : undefined,
+      )
+      assert.equal(toHex(computeMerkleListRoot(built)), toHex(computeMerkleListRoot(one)))
       for (const i of [0, 31, 32, length - 1]) {
         const expected = indexes.some((at) => at === i) ? value(i) : new Uint8Array(32)
-        assert.deepEqual(valueAt(built, i), expected)
-        assert.ok(isInList(listRoot(one), DEPTH, i, expected, buildListBranch(built, i)))
+        assert.deepEqual(copyListValueAt(built, i), expected)
+        assert.ok(
+          isProvedInMerkleList(computeMerkleListRoot(one), DEPTH, i, expected, buildListBranch(built, i)),
+        )
       }
     }
-    assert.throws(() => withValue(zeroList(DEPTH, 50), 50, value(0)), /inside/)
-    assert.throws(() => buildList(DEPTH, 65, value), /not longer than its limit/)
+    assert.throws(() => withListValue(createZeroMerkleList(DEPTH, 50), 50, value(0)), /inside/)
+    assert.throws(() => buildMerkleList(DEPTH, 65, value), /not longer than its limit/)
   })
 
   it('of any depth has the SSZ root and proves its values, also beyond its pages', () => {
     for (const depth of [1, 5, 20, 30]) {
       const length = Math.min(2 ** depth, 100)
-      const list = buildListFromValues(depth, values(length))
+      const list = buildMerkleListFromValues(depth, values(length))
       const ssz = new ListCompositeType(BYTES32, 2 ** depth)
-      assert.equal(toHex(listRoot(list)), toHex(ssz.hashTreeRoot([...values(length)])))
+      assert.equal(toHex(computeMerkleListRoot(list)), toHex(ssz.hashTreeRoot([...values(length)])))
       for (const i of [0, length - 1])
-        assert.ok(isInList(listRoot(list), depth, i, value(i), buildListBranch(list, i)))
+        assert.ok(
+          isProvedInMerkleList(computeMerkleListRoot(list), depth, i, value(i), buildListBranch(list, i)),
+        )
     }
-    const far = withValue(zeroList(30, 2 ** 30), 2 ** 30 - 1, value(1))
-    assert.deepEqual(valueAt(far, 2 ** 30 - 1), value(1))
-    assert.ok(isInList(listRoot(far), 30, 2 ** 30 - 1, value(1), buildListBranch(far, 2 ** 30 - 1)))
+    const far = withListValue(createZeroMerkleList(30, 2 ** 30), 2 ** 30 - 1, value(1))
+    assert.deepEqual(copyListValueAt(far, 2 ** 30 - 1), value(1))
+    assert.ok(
+      isProvedInMerkleList(
+        computeMerkleListRoot(far),
+        30,
+        2 ** 30 - 1,
+        value(1),
+        buildListBranch(far, 2 ** 30 - 1),
+      ),
+    )
   })
 })
 
@@ -180,7 +212,7 @@ describe('an id trie', () => {
   it('finds every id that was put in and no other, in every version', () => {
     const ids = values(300)
     const versions = [EMPTY_TRIE]
-    for (const [i, id] of ids.entries()) versions.push(withId(versions[i]!, id, i))
+    for (const [i, id] of ids.entries()) versions.push(withIdInTrie(versions[i]!, id, i))
     for (const length of [0, 1, 17, 300])
       for (const [i, id] of ids.entries())
         assert.equal(findIdPosition(versions[length]!, id), i < length ? i : undefined)
@@ -193,7 +225,7 @@ describe('an id trie', () => {
     let trie = EMPTY_TRIE
     for (const [count, id] of ids.entries()) {
       assert.equal(findIdPosition(trie, id), undefined)
-      trie = withId(trie, id, count)
+      trie = withIdInTrie(trie, id, count)
       if ([1, 14, 15, 16, 17, 255].includes(count))
         for (const [i, known] of ids.slice(0, count + 1).entries())
           assert.equal(findIdPosition(trie, known), i)
@@ -206,18 +238,18 @@ describe('an id trie', () => {
     let trie = EMPTY_TRIE
     for (const [i, id] of ids.entries()) {
       assert.equal(findIdPosition(trie, id), undefined)
-      trie = withId(trie, id, positions[i]!)
+      trie = withIdInTrie(trie, id, positions[i]!)
     }
     for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), positions[i])
-    assert.throws(() => withId(trie, value(1), 2 ** 32), /has four bytes/)
+    assert.throws(() => withIdInTrie(trie, value(1), 2 ** 32), /has four bytes/)
   })
 })
 
 describe('a vector', () => {
   it('finds its new and replaced elements, also after it has gained levels', () => {
     const old = [emptyVector<number>()]
-    for (let i = 0; i < 1100; i++) old.push(withElement(old[i]!, i, i))
-    const changed = withElement(withElement(old[1100]!, 5, -1), 1030, -1)
+    for (let i = 0; i < 1100; i++) old.push(withVectorElement(old[i]!, i, i))
+    const changed = withVectorElement(withVectorElement(old[1100]!, 5, -1), 1030, -1)
     for (const length of [0, 1, 32, 33, 1024, 1025, 1099, 1100]) {
       const expected = [...Array(1100).keys()].filter((i) => i >= length || i === 5 || i === 1030)
       assert.deepEqual(findChangedIndexes(old[length]!, changed), expected)
@@ -229,10 +261,10 @@ describe('a vector', () => {
     let vector = emptyVector<number>()
     const old = [vector]
     for (let i = 0; i < 1100; i++) {
-      vector = withElement(vector, i, i)
+      vector = withVectorElement(vector, i, i)
       old.push(vector)
     }
-    const changed = withElement(vector, 1000, -1)
+    const changed = withVectorElement(vector, 1000, -1)
     assert.equal(elementAt(vector, 1000), 1000)
     assert.equal(elementAt(changed, 1000), -1)
     for (const length of [0, 1, 32, 33, 1024, 1025, 1100])
@@ -241,7 +273,7 @@ describe('a vector', () => {
         Array.from({ length }, (_, i) => i),
       )
     assert.throws(() => elementAt(old[32]!, 32), /inside/)
-    assert.throws(() => withElement(old[32]!, 33, 0), /inside/)
+    assert.throws(() => withVectorElement(old[32]!, 33, 0), /inside/)
   })
 })
 
@@ -253,7 +285,7 @@ describe('a roll', () => {
 
   it('has the SSZ root of its list of entries, and its sum of weights', () => {
     for (const count of [1, 2, 3, 5, 8]) {
-      const roll = buildRoll([hashChunk(packEntries(entries(count)))])
+      const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(entries(count)))])
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot([...entries(count)])))
       assert.equal(roll.voters, count)
       assert.equal(
@@ -268,15 +300,17 @@ describe('a roll', () => {
       credential: value(i),
       weight: BigInt(i + 1),
     })).sort((a, b) => compareCredentials(a.credential, b.credential))
-    const chunksOf = (count: number): readonly ReturnType<typeof hashChunk>[] =>
+    const chunksOf = (count: number): readonly ReturnType<typeof buildRollChunkMerkleTree>[] =>
       Array.from({ length: Math.ceil(count / CHUNK_ENTRIES) }, (_, i) =>
-        hashChunk(packEntries(many.slice(i * CHUNK_ENTRIES, Math.min(count, (i + 1) * CHUNK_ENTRIES)))),
+        buildRollChunkMerkleTree(
+          packRollEntries(many.slice(i * CHUNK_ENTRIES, Math.min(count, (i + 1) * CHUNK_ENTRIES))),
+        ),
       )
     for (const count of [CHUNK_ENTRIES, CHUNK_ENTRIES + 1, 2 * CHUNK_ENTRIES, 2 * CHUNK_ENTRIES + 3]) {
       const roll = buildRoll(chunksOf(count))
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot(many.slice(0, count))))
       for (const place of [0, 1, 15, 16, 100, CHUNK_ENTRIES - 17, CHUNK_ENTRIES - 1, count - 1])
-        assert.ok(isOnRoll(roll.root, many[place]!, place, buildRollBranch(roll, place)))
+        assert.ok(isProvedOnRoll(roll.root, many[place]!, place, buildRollBranch(roll, place)))
     }
     assert.throws(() => buildRoll(chunksOf(CHUNK_ENTRIES + 1).toReversed()), /full/)
   })
@@ -287,7 +321,7 @@ describe('a roll', () => {
         .map((bytes, i) => (top === undefined || i % 10 === 0 ? bytes : bytes.fill(top, 29)))
         .sort(compareCredentials)
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
-      const roll = buildRoll([hashChunk(packEntries(listed))])
+      const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
         assert.equal(findRollLowerBound(roll, credential), i >> 1)
         assert.equal(findIndexOnRoll(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
@@ -297,12 +331,12 @@ describe('a roll', () => {
 
   it('finds and proves each of its entries, and nobody else', () => {
     const all = entries(6)
-    const roll = buildRoll([hashChunk(packEntries(all))])
+    const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(all))])
     for (const [place, entry] of all.entries()) {
       assert.equal(findIndexOnRoll(roll, entry.credential), place)
-      assert.ok(isOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))
+      assert.ok(isProvedOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))
       const heavier = { ...entry, weight: entry.weight + 1n }
-      assert.ok(!isOnRoll(roll.root, heavier, place, buildRollBranch(roll, place)))
+      assert.ok(!isProvedOnRoll(roll.root, heavier, place, buildRollBranch(roll, place)))
     }
     assert.equal(findIndexOnRoll(roll, aRoll(7)[6]!.credential), undefined)
     assert.equal(findIndexOnRoll(roll, new Uint8Array()), undefined)

@@ -3,23 +3,27 @@
  * docs/specification/counting.md.
  */
 import { strict as assert } from 'node:assert'
-import { countAttempt, endExpiredPauses, isPaused } from '../../../core/ledger/mixing/attempts.ts'
+import {
+  addAnnouncementAttempt,
+  endExpiredTrusteePauses,
+  isPaused,
+} from '../../../core/ledger/mixing/attempts.ts'
 import {
   awaitsFindings,
   awaitsValidators,
-  checkAnnouncement,
+  checkMixingAnnouncement,
   mixingPieces,
 } from '../../../core/ledger/mixing/review.ts'
 import {
-  beginNextTurn,
-  dropIncompleteWork,
-  enforceTurnDeadline,
+  beginNextShuffleTurn,
+  dropIncompleteMixingUpload,
+  enforceShuffleDeadline,
   mixingTurnMs,
-  withFault,
+  recordMixingFault,
 } from '../../../core/ledger/mixing/turns.ts'
-import { type ElectionState, withRecord } from '../../../core/ledger/state/election-state.ts'
-import { createChangeLog, partKey } from '../../../core/ledger/state/image.ts'
-import { findElection } from '../../../core/ledger/state/state.ts'
+import { type ElectionState, withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
+import { createChangeLog, encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
+import { findElectionWithLists } from '../../../core/ledger/state/state.ts'
 import type { Mixing, Review, ReviewedWork } from '../../../core/ledger/types.ts'
 import { aClosedCount } from '../../support/ledger/review-builders.ts'
 
@@ -42,7 +46,7 @@ const attempt = (owner: number, times: number, pausedUntil = 0): Review['attempt
 
 describe('the mixing by two of three trustees', () => {
   const { chain, uuid } = aClosedCount()
-  const closed = findElection(chain.state, uuid)!
+  const closed = findElectionWithLists(chain.state, uuid)!
   const at = (time: number, stalledMs = 0) => ({ time, stalledMs, bounds: chain.genesis.parameters })
   const turnOf = ({ record }: ElectionState): readonly number[] => [
     record.mixing!.turn,
@@ -51,7 +55,7 @@ describe('the mixing by two of three trustees', () => {
 
   /** By default, trustee 1 has the turn until time 100, and no work waits. */
   function anElection(mixing: Partial<Mixing> = {}, review: Partial<Review> = {}): ElectionState {
-    return withRecord(closed, {
+    return withElectionRecordFields(closed, {
       mixing: { ...closed.record.mixing!, turn: 1, deadline: 100, ...mixing },
       review: { ...closed.record.review!, waiting: [], ...review },
     })
@@ -80,8 +84,11 @@ describe('the mixing by two of three trustees', () => {
       [3, { shuffles: [shuffle(1)], faults: [silent(2)] }],
     ]
     for (const [turn, mixing] of cases)
-      assert.deepEqual(turnOf(beginNextTurn(anElection(mixing), at(7))), [turn, 7 + TURN_MS])
-    assert.deepEqual(turnOf(beginNextTurn(anElection({ shuffles: [1, 3].map(shuffle) }), at(7))), [0, 0])
+      assert.deepEqual(turnOf(beginNextShuffleTurn(anElection(mixing), at(7))), [turn, 7 + TURN_MS])
+    assert.deepEqual(
+      turnOf(beginNextShuffleTurn(anElection({ shuffles: [1, 3].map(shuffle) }), at(7))),
+      [0, 0],
+    )
   })
 
   it('ends a turn at its deadline, which a standstill postpones', () => {
@@ -92,7 +99,7 @@ describe('the mixing by two of three trustees', () => {
       [101, 1, 2, 101 + TURN_MS],
     ] as const)
       assert.deepEqual(
-        turnOf(enforceTurnDeadline(anElection(), at(time, stalledMs), createChangeLog())),
+        turnOf(enforceShuffleDeadline(anElection(), at(time, stalledMs), createChangeLog())),
         turn,
       )
   })
@@ -103,22 +110,22 @@ describe('the mixing by two of three trustees', () => {
       anElection({ turn: 0 }),
       anElection({}, { waiting: [work('tally')] }),
     ]) {
-      assert.equal(enforceTurnDeadline(one, at(100), createChangeLog()), one)
-      assert.equal(endExpiredPauses(one, at(100)), one)
+      assert.equal(enforceShuffleDeadline(one, at(100), createChangeLog()), one)
+      assert.equal(endExpiredTrusteePauses(one, at(100)), one)
     }
   })
 
   it('counts faults by trustee and kind', () => {
     const others: Mixing['faults'] = [silent(2, 5), { owner: 1, kind: 'false-shuffle', times: 7 }]
-    const once = withFault(anElection({ faults: others }), 1, 'silent')
+    const once = recordMixingFault(anElection({ faults: others }), 1, 'silent')
     assert.deepEqual(once.record.mixing!.faults, [...others, silent(1)])
-    assert.deepEqual(withFault(once, 1, 'silent').record.mixing!.faults, [...others, silent(1, 2)])
+    assert.deepEqual(recordMixingFault(once, 1, 'silent').record.mixing!.faults, [...others, silent(1, 2)])
   })
 
   it('drops the arriving work of one trustee alone', () => {
     const arriving = [work('decryption', 1), work('decryption', 2)]
     assert.deepEqual(
-      dropIncompleteWork(anElection({}, { arriving }), 1, createChangeLog()).record.review!.arriving,
+      dropIncompleteMixingUpload(anElection({}, { arriving }), 1, createChangeLog()).record.review!.arriving,
       [arriving[1]],
     )
   })
@@ -128,7 +135,7 @@ describe('the mixing by two of three trustees', () => {
     const { review: _, ...record } = anElection({ publications }).record
     const parts = new Map([1, 2].map((owner) => [owner, [hash, hash]]))
     const log = createChangeLog()
-    const after = dropIncompleteWork(
+    const after = dropIncompleteMixingUpload(
       { ...closed, record, mixnet: { rows: [], shuffles: [], decryptions: [], parts } },
       1,
       log,
@@ -137,14 +144,14 @@ describe('the mixing by two of three trustees', () => {
     assert.deepEqual([[...after.mixnet!.parts.keys()], parts.size], [[2], 2])
     assert.deepEqual(
       log.all(),
-      [0, 1].map((part) => ({ key: partKey(0, 1, part), value: undefined })),
+      [0, 1].map((part) => ({ key: encodeMixingPartDbKey(0, 1, part), value: undefined })),
     )
   })
 
   it('pauses a trustee from its third announcement on, twice as long each time', () => {
     for (const [times, until] of [0, 0, 7 + TURN_MS, 7 + 2 * TURN_MS, 7 + 4 * TURN_MS].entries()) {
       const attempts = [attempt(2, 9), ...(times === 0 ? [] : [attempt(1, times)]), attempt(3, 1)]
-      assert.deepEqual(countAttempt(anElection({}, { attempts }), 1, at(7)), [
+      assert.deepEqual(addAnnouncementAttempt(anElection({}, { attempts }), 1, at(7)), [
         attempt(2, 9),
         attempt(3, 1),
         attempt(1, times + 1, until),
@@ -159,7 +166,7 @@ describe('the mixing by two of three trustees', () => {
       [50, [1], 100],
       [51, [], 51 + TURN_MS],
     ] as const) {
-      const { record } = endExpiredPauses(paused, at(time))
+      const { record } = endExpiredTrusteePauses(paused, at(time))
       assert.deepEqual(
         [1, 2, 3].filter((owner) => isPaused(record, owner)),
         owners,
@@ -195,7 +202,7 @@ describe('the mixing by two of three trustees', () => {
       [1, 3, 1, true, 'decryption-invalid'],
       [0, 3, 1, false, 'decryption-invalid'],
     ] as const) {
-      const checked = checkAnnouncement({ ...anElection({ turn }).record, voted }, 1, {
+      const checked = checkMixingAnnouncement({ ...anElection({ turn }).record, voted }, 1, {
         kind: 'mixingPart',
         uuid,
         trustee: hash,

@@ -54,7 +54,7 @@ describe('a host that has all places for requests', () => {
       if (draw % 2 === 0 && held.length > 0) holders.delete(held.splice(draw % held.length, 1)[0]!)
       else holders.add(held[held.push({ host: `host ${draw % 5}`, end: () => undefined }) - 1]!)
       const most = Math.max(0, ...held.map(({ host }) => countOf(host)))
-      const lost = holders.displace('host 0')
+      const lost = holders.evictRequestOfBusiestHost('host 0')
       assert.equal(holders.size, held.length)
       assert.equal(lost && countOf(lost.host), most > countOf('host 0') + 1 ? most : undefined)
       assert.equal(lost, lost && held.findLast(({ host }) => host === lost.host))

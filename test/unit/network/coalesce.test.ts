@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { GATHERED_BYTES } from '../../../network/limits.ts'
-import { coalesce } from '../../../network/rpc/coalesce.ts'
+import { coalesceSmallChunks } from '../../../network/rpc/coalesce.ts'
 
 async function lengthsOf(source: AsyncIterable<Uint8Array>): Promise<readonly number[]> {
   const lengths: number[] = []
-  for await (const pieces of coalesce(source)) lengths.push(pieces.byteLength)
+  for await (const pieces of coalesceSmallChunks(source)) lengths.push(pieces.byteLength)
   return lengths
 }
 
@@ -23,7 +23,8 @@ describe('gathered chunks', () => {
     async function* three(): AsyncGenerator<Uint8Array> {
       for (const byte of [1, 2, 3]) yield Uint8Array.of(byte)
     }
-    for await (const pieces of coalesce(three())) assert.deepEqual([...pieces.subarray()], [1, 2, 3])
+    for await (const pieces of coalesceSmallChunks(three()))
+      assert.deepEqual([...pieces.subarray()], [1, 2, 3])
   })
 
   it('do not wait for what is not there yet', async () => {
@@ -35,7 +36,7 @@ describe('gathered chunks', () => {
       yield Uint8Array.of(2)
     }
     const seen: boolean[] = []
-    for await (const _ of coalesce(slow())) seen.push(isLate)
+    for await (const _ of coalesceSmallChunks(slow())) seen.push(isLate)
     assert.deepEqual(seen, [false, true])
   })
 
@@ -48,7 +49,7 @@ describe('gathered chunks', () => {
         isOver = true
       }
     }
-    for await (const _ of coalesce(endless())) break
+    for await (const _ of coalesceSmallChunks(endless())) break
     await sleep(0)
     assert.ok(isOver)
     async function* failing(): AsyncGenerator<Uint8Array> {
@@ -58,7 +59,7 @@ describe('gathered chunks', () => {
     }
     const lengths: number[] = []
     await assert.rejects(async () => {
-      for await (const { byteLength } of coalesce(failing())) lengths.push(byteLength)
+      for await (const { byteLength } of coalesceSmallChunks(failing())) lengths.push(byteLength)
     }, /broken/)
     assert.deepEqual(lengths, [1])
   })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import {
-  createPendingLimit,
+  createPendingConnectionLimit,
   hostOf,
   pickConnectionToPrune,
 } from '../../../network/peers/connection-pruning.ts'
@@ -37,7 +37,7 @@ describe('room for newcomers', () => {
       Object.assign(new EventTarget(), {
         remoteAddr: multiaddr(`/ip4/${host}/tcp/1`),
       }) as unknown as MultiaddrConnection
-    const door = createPendingLimit(2)
+    const door = createPendingConnectionLimit(2)
     const [first, second] = [connection('192.0.2.1'), connection('192.0.2.1')]
     const enters = (host: string): boolean => door.enter(connection(host))
     assert.deepEqual([door.enter(first), door.enter(second)], [true, true])

@@ -138,10 +138,10 @@ describe("T32 the turns of web visitors' requests", () => {
     const { done, takeTurn } = aThread()
     const clock = createManualClock(0)
     const mempool = {
-      ballots: MIN_WAITING_TRANSACTIONS,
-      verifying: 0,
-      findQuotaClaim: () => ({ group: 'group', share: 'election' }),
-      countFreePlaces: () => 0,
+      waitingBallotCount: MIN_WAITING_TRANSACTIONS,
+      verifyingCount: 0,
+      findQuotaGroupAndShare: () => ({ group: 'group', share: 'election' }),
+      countFreePlacesInShare: () => 0,
       hasGuaranteedRoom: () => false,
       addMany: async (_: readonly OfferedTransaction[], from: string | undefined) => {
         done.push(from!)
@@ -156,7 +156,7 @@ describe("T32 the turns of web visitors' requests", () => {
     })
     const senders = [...Array<string>(64).fill('visitor'), 'voter']
     const taking = senders.map((from) => line.submit([{ bytes: Uint8Array.of(1) }], from))
-    mempool.ballots = 0
+    mempool.waitingBallotCount = 0
     await clock.advance(SUBMISSION_LOOK_MS)
     await Promise.all(taking)
     assert.equal(done.indexOf('voter'), 1)

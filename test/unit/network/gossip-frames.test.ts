@@ -1,9 +1,9 @@
 /** Gossip frames that cost their sender a few bytes, and their receiver much work. */
 import assert from 'node:assert/strict'
 import { createFairScheduler } from '../../../network/fair-scheduler.ts'
-import { countFields } from '../../../network/gossip/gossip-fields.ts'
+import { countGossipFrameFields } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
-import { type FrameReading, meterFrames } from '../../../network/patches/gossip-frames.ts'
+import { type FrameReading, throttleInboundGossipFrames } from '../../../network/patches/gossip-frames.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
@@ -27,7 +27,7 @@ function aReader(isPersistent: boolean, msPerFrame = 0) {
       for await (const _frame of frames) seen.frames++
     },
   }
-  meterFrames(
+  throttleInboundGossipFrames(
     pubsub,
     createFairScheduler(
       () => isPersistent,
@@ -88,7 +88,7 @@ describe('the reader of gossip frames', () => {
     const prune = field(4, field(1, TOPIC), Buffer.from([24, 5]))
     const subscription = field(1, Buffer.from([8, 1]), field(2, TOPIC))
     const frame = Buffer.concat([subscription, messages, field(3, offers, field(2, IDS), prune)])
-    assert.equal(countFields(frame), 40_014)
+    assert.equal(countGossipFrameFields(frame), 40_014)
   })
 
   const BROKEN: Readonly<Record<string, Uint8Array>> = {

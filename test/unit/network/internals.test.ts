@@ -6,7 +6,7 @@ import { tcp } from '@libp2p/tcp'
 import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
-import { internalsOf } from '../../../network/patches/internals.ts'
+import { requireLibp2pInternals } from '../../../network/patches/internals.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 import { PATCHES, UNPATCHED } from '../../support/network/patches.ts'
@@ -16,7 +16,7 @@ const OPTIONS = { networkId: new Uint8Array(32).fill(5), listen: [], bootstrap: 
 describe("libp2p's private members", () => {
   const sample = { send: () => 1, peers: new Map(), pieces: [], inner: { state: 3 }, ping: undefined }
   const check = (object: unknown): unknown =>
-    internalsOf<typeof sample>(object, 'sample', {
+    requireLibp2pInternals<typeof sample>(object, 'sample', {
       send: 'function',
       peers: 'map',
       pieces: 'array',
@@ -82,7 +82,7 @@ describe("libp2p's private members", () => {
       const text = readFileSync(join(ROOT, 'network', name), 'utf8')
       // libp2p's types do not know which services a node has.
       assert.doesNotMatch(text, /(?<!libp2p\.services) as (?:unknown|any)\b|@ts-/, name)
-      if (!name.startsWith('patches')) assert.doesNotMatch(text, /internalsOf/, name)
+      if (!name.startsWith('patches')) assert.doesNotMatch(text, /requireLibp2pInternals/, name)
     }
   })
 })

@@ -44,7 +44,7 @@ async function aLine(bytesPerMs: number, isAnswering = true): Promise<Line> {
 async function publish(line: Line, each: number, seconds: number): Promise<number> {
   let longest = 0
   for (let step = 0; step < 10 * seconds; step++) {
-    for (let i = 0; i < each; i++) line.outbox.publish(line.batch('own'))
+    for (let i = 0; i < each; i++) line.outbox.enqueuePublishedBatch(line.batch('own'))
     longest = Math.max(longest, line.waitMs())
     await line.clock.advance(100)
   }
@@ -57,7 +57,7 @@ const FIRST_BATCHES = limits.FIRST_WINDOW_BYTES / BATCH_BYTES
 describe('the outbox for a peer', () => {
   it('sends a first window at once, and the rest in order when the peer has confirmed it', async () => {
     const { outbox, batch, sent, clock } = await aLine(1000)
-    for (const name of namesUpTo(FIRST_BATCHES + 2)) outbox.publish(batch(name))
+    for (const name of namesUpTo(FIRST_BATCHES + 2)) outbox.enqueuePublishedBatch(batch(name))
     assert.deepEqual(sent, namesUpTo(FIRST_BATCHES))
     await clock.advance(3 * ROUND_TRIP_MS)
     assert.deepEqual(sent, namesUpTo(FIRST_BATCHES + 2))
@@ -65,7 +65,7 @@ describe('the outbox for a peer', () => {
 
   it('sends a batch that is larger than the window', async () => {
     const { outbox, batch, sent } = await aLine(1000)
-    outbox.publish(batch('large', 10 * limits.FIRST_WINDOW_BYTES))
+    outbox.enqueuePublishedBatch(batch('large', 10 * limits.FIRST_WINDOW_BYTES))
     assert.deepEqual(sent, ['large'])
   })
 
@@ -89,8 +89,8 @@ describe('the outbox for a peer', () => {
 
   it("forwards a batch only after some round trips, and sends the node's own ones before it", async () => {
     const { outbox, batch, sent, clock } = await aLine(1000)
-    outbox.forward(batch('forwarded'))
-    outbox.publish(batch('own'))
+    outbox.enqueueForwardedBatch(batch('forwarded'))
+    outbox.enqueuePublishedBatch(batch('own'))
     await clock.advance(ROUND_TRIP_MS - 1)
     assert.deepEqual(sent, ['own'])
     await clock.advance(limits.FORWARD_ROUND_TRIPS * ROUND_TRIP_MS)
@@ -99,9 +99,9 @@ describe('the outbox for a peer', () => {
 
   it('still forwards batches after a long stall', async () => {
     const { outbox, batch, sent, clock } = await aLine(1)
-    outbox.publish(batch('stalled', limits.FIRST_WINDOW_BYTES))
+    outbox.enqueuePublishedBatch(batch('stalled', limits.FIRST_WINDOW_BYTES))
     await clock.advance(2 * limits.FIRST_WINDOW_BYTES)
-    outbox.forward(batch('forwarded'))
+    outbox.enqueueForwardedBatch(batch('forwarded'))
     await clock.advance(limits.FORWARDED_BATCH_LIFETIME_MS)
     assert.deepEqual(sent, ['stalled', 'forwarded'])
   })
@@ -117,31 +117,31 @@ describe('the outbox for a peer', () => {
 
   it('does not count a batch that the peer already has', async () => {
     const { outbox, batch, sent } = await aLine(1000)
-    outbox.publish({ bytes: limits.FIRST_WINDOW_BYTES, send: () => false })
-    outbox.publish(batch('next'))
+    outbox.enqueuePublishedBatch({ bytes: limits.FIRST_WINDOW_BYTES, send: () => false })
+    outbox.enqueuePublishedBatch(batch('next'))
     assert.deepEqual(sent, ['next'])
   })
 
-  for (const [kind, lifetimeMs] of [
-    ['publish', limits.OWN_BATCH_LIFETIME_MS],
-    ['forward', limits.FORWARDED_BATCH_LIFETIME_MS],
+  for (const [kind, enqueue, lifetimeMs] of [
+    ['publish', 'enqueuePublishedBatch', limits.OWN_BATCH_LIFETIME_MS],
+    ['forward', 'enqueueForwardedBatch', limits.FORWARDED_BATCH_LIFETIME_MS],
   ] as const)
     it(`drops a batch to ${kind} that has waited longer than ${lifetimeMs} ms`, async () => {
       const { outbox, batch, sent, clock } = await aLine(1024)
       const blockedMs = lifetimeMs + 1
-      outbox.publish(batch('long', 1024 * (blockedMs - ROUND_TRIP_MS)))
-      outbox[kind](batch('too old'))
+      outbox.enqueuePublishedBatch(batch('long', 1024 * (blockedMs - ROUND_TRIP_MS)))
+      outbox[enqueue](batch('too old'))
       await clock.advance(1)
-      outbox.publish(batch('in time'))
+      outbox.enqueuePublishedBatch(batch('in time'))
       await clock.advance(10 * lifetimeMs)
       assert.deepEqual(sent, ['long', 'in time'])
     })
 
   it('keeps no more bytes than its limit', async () => {
     const { outbox, batch, sent, clock } = await aLine(Number.POSITIVE_INFINITY)
-    outbox.publish(batch('window', limits.FIRST_WINDOW_BYTES))
-    outbox.publish(batch('at the limit', limits.MAX_GOSSIP_OUTBOUND_BYTES))
-    outbox.publish(batch('past the limit', 1))
+    outbox.enqueuePublishedBatch(batch('window', limits.FIRST_WINDOW_BYTES))
+    outbox.enqueuePublishedBatch(batch('at the limit', limits.MAX_GOSSIP_OUTBOUND_BYTES))
+    outbox.enqueuePublishedBatch(batch('past the limit', 1))
     await clock.advance(5 * ROUND_TRIP_MS)
     assert.deepEqual(sent, ['window', 'at the limit'])
   })

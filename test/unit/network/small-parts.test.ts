@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
-import { createDeadline, orAborted, sleep, untilAborted } from '../../../network/deadline.ts'
-import { messageId } from '../../../network/gossip/gossip.ts'
+import { awaitUnlessAborted, createDeadline, iterateUntilAborted, sleep } from '../../../network/deadline.ts'
+import { computeGossipMessageId } from '../../../network/gossip/gossip.ts'
 import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
-import { isWebSocket, withoutWebSockets } from '../../../network/multiaddrs.ts'
+import { isWebSocket, preferNonWebSocketAddresses } from '../../../network/multiaddrs.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'
-import { networkTag, protocolId, topicName } from '../../../network/protocol-ids.ts'
+import { networkIdHexPrefix, protocolId, topicName } from '../../../network/protocol-ids.ts'
 
 const ID = Uint8Array.from({ length: 32 }, (_, index) => index)
 const never = new Promise<never>(() => undefined)
 
 describe('names on the wire', () => {
   it('hold the first 8 bytes of the network id', () => {
-    assert.equal(networkTag(ID), '0001020304050607')
+    assert.equal(networkIdHexPrefix(ID), '0001020304050607')
     assert.equal(protocolId(ID, 'status'), '/psephos/0001020304050607/status/2')
     assert.equal(topicName(ID, 'blocks'), 'psephos/0001020304050607/blocks/2')
     assert.equal(topicName(ID, 'transactions'), 'psephos/0001020304050607/transactions/2')
@@ -38,24 +38,24 @@ describe('addresses for pages', () => {
     for (const address of pages) assert.ok(isWebSocket(address), address)
     for (const address of [tcp, '/dns4/ws/tcp/1', 'ws://example.org/ws/', '/ws/?'])
       assert.ok(!isWebSocket(address), address)
-    assert.deepEqual(withoutWebSockets([...pages, tcp]), [tcp])
-    assert.deepEqual(withoutWebSockets(pages), pages)
+    assert.deepEqual(preferNonWebSocketAddresses([...pages, tcp]), [tcp])
+    assert.deepEqual(preferNonWebSocketAddresses(pages), pages)
   })
 })
 
 describe('the id of a gossiped message', () => {
   it('is 32 bytes that depend on the topic, the content, and where one ends', () => {
     const ids = [
-      messageId('a', Uint8Array.of(1)),
-      messageId('b', Uint8Array.of(1)),
-      messageId('a', Uint8Array.of(2)),
-      messageId('a', Uint8Array.of(1, 0)),
-      messageId('ab', Uint8Array.of()),
-      messageId('a', Uint8Array.of('b'.charCodeAt(0))),
+      computeGossipMessageId('a', Uint8Array.of(1)),
+      computeGossipMessageId('b', Uint8Array.of(1)),
+      computeGossipMessageId('a', Uint8Array.of(2)),
+      computeGossipMessageId('a', Uint8Array.of(1, 0)),
+      computeGossipMessageId('ab', Uint8Array.of()),
+      computeGossipMessageId('a', Uint8Array.of('b'.charCodeAt(0))),
     ]
     assert.equal(new Set(ids.map(String)).size, ids.length)
     assert.ok(ids.every(({ length }) => length === 32))
-    assert.deepEqual(messageId('a', Uint8Array.of(1)), ids[0])
+    assert.deepEqual(computeGossipMessageId('a', Uint8Array.of(1)), ids[0])
   })
 })
 
@@ -90,7 +90,7 @@ describe('a deadline', () => {
 
   it('runs out when nobody restarts it', async () => {
     const deadline = createDeadline(5, 'a question')
-    await assert.rejects(orAborted(never, deadline.signal), isCode('timeout'))
+    await assert.rejects(awaitUnlessAborted(never, deadline.signal), isCode('timeout'))
   })
 
   it('does not run while it is paused or after it was stopped', async () => {
@@ -101,19 +101,19 @@ describe('a deadline', () => {
     await sleep(5, new AbortController().signal)
     assert.deepEqual([paused.signal.aborted, stopped.signal.aborted], [false, false])
     paused.restart()
-    await assert.rejects(orAborted(never, paused.signal), isCode('timeout'))
+    await assert.rejects(awaitUnlessAborted(never, paused.signal), isCode('timeout'))
   })
 
   it('ends with its parent, as aborted or with the reason that a NetworkError gives', async () => {
     const parent = new AbortController()
     const deadline = createDeadline(1000, 'a question', parent.signal)
     parent.abort()
-    await assert.rejects(orAborted(never, deadline.signal), isCode('aborted'))
+    await assert.rejects(awaitUnlessAborted(never, deadline.signal), isCode('aborted'))
     const ended = createDeadline(1000, 'a question', undefined, AbortSignal.abort())
-    await assert.rejects(orAborted(never, ended.signal), isCode('aborted'))
+    await assert.rejects(awaitUnlessAborted(never, ended.signal), isCode('aborted'))
     const reason = AbortSignal.abort(new NetworkError('stopped', 'the host stops'))
     await assert.rejects(
-      orAborted(never, createDeadline(1000, 'a question', reason).signal),
+      awaitUnlessAborted(never, createDeadline(1000, 'a question', reason).signal),
       isCode('stopped'),
     )
   })
@@ -131,7 +131,7 @@ describe('a deadline', () => {
     }
     const deadline = createDeadline(5, 'a question')
     await assert.rejects(async () => {
-      for await (const _ of untilAborted(hanging, deadline.signal)) assert.fail()
+      for await (const _ of iterateUntilAborted(hanging, deadline.signal)) assert.fail()
     }, isCode('timeout'))
     assert.equal(isReturned, true)
   })

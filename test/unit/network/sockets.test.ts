@@ -8,7 +8,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { createNodeHost } from '../../../network/hosts/node-host.ts'
 import { createLibp2pTransport, derivePeerName, NetworkError } from '../../../network/index.ts'
 import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
-import { shareSockets } from '../../../network/peers/socket-limits.ts'
+import { limitSocketsFairlyByHost } from '../../../network/peers/socket-limits.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 /** More than the buffers of the operating system take. */
@@ -52,7 +52,7 @@ describe('an accepted socket', () => {
 
   it('makes room for another host in a full server if it is the oldest of its host', () => {
     const server = new EventEmitter()
-    shareSockets(server, 3)
+    limitSocketsFairlyByHost(server, 3)
     const closed: number[] = []
     const sockets = ['a', 'a', 'a', 'a', 'b', 'a'].map((remoteAddress, i) => {
       const socket = Object.assign(new EventEmitter(), { remoteAddress, destroy: () => closed.push(i) })

@@ -14,7 +14,7 @@ import {
   type Libp2pTransport,
 } from '../../../network/index.ts'
 import { startDaemon } from '../../../node/daemon.ts'
-import { createHome, openHome } from '../../../node/home/home.ts'
+import { createHome, loadHomeWithKeys } from '../../../node/home/home.ts'
 import type { RootLogger } from '../../../node/system/log/logger.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
@@ -78,7 +78,7 @@ describe('hostile addresses of a validator', () => {
         warn,
         child: () => logger,
       } as unknown as RootLogger
-      const daemon = await startDaemon({ home: await openHome(path), logger })
+      const daemon = await startDaemon({ home: await loadHomeWithKeys(path), logger })
       await daemon.stop()
       assert.deepEqual(skipped.filter(Boolean), bad)
     }))
@@ -88,7 +88,7 @@ describe('hostile addresses of a validator', () => {
     const [host, honest] = [await aHost(ours), await aHost(theirs)]
     const address = honest.addresses()[0]!
     await host.dial(address)
-    host.keep([address, under(CHEAT, address), await aPort('closing', CHEAT)])
+    host.setPersistentPeers([address, under(CHEAT, address), await aPort('closing', CHEAT)])
     await until(() => ours.includes('peer unreachable, dialling on') && theirs.includes('peer connected'))
     assert.equal(await host.dial(address), honest.self)
     for (const lines of [ours, theirs])
@@ -102,7 +102,7 @@ describe('hostile addresses of a validator', () => {
     const lines: string[] = []
     const [host, honest] = [await aHost(lines), await aHost()]
     const dead = await Promise.all(Array.from({ length: 16 }, () => aPort('closing', honest.self)))
-    host.keep([...dead.slice(0, 8), honest.addresses()[0]!, ...dead.slice(8)])
+    host.setPersistentPeers([...dead.slice(0, 8), honest.addresses()[0]!, ...dead.slice(8)])
     await until(() => lines.length > 0)
     assert.equal(lines[0], 'peer connected')
   })
@@ -137,7 +137,7 @@ describe('hostile addresses of a validator', () => {
   it('do not give its peer id any number of connections that are never closed', async () => {
     const lines: string[] = []
     const host = await aHost(lines, { tuning: { maxConnections: 4 } })
-    host.keep([await aPort('closing', CHEAT)])
+    host.setPersistentPeers([await aPort('closing', CHEAT)])
     for (let i = 0; i < 5; i++) {
       const copy = await aHost([], { privateKey: privateKeyOf('cheat'), gossip: false })
       await copy.dial(host.addresses()[0]!).catch(() => undefined)

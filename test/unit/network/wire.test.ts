@@ -8,7 +8,7 @@ import { decode, encode } from 'it-length-prefixed'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../../../network/limits.ts'
 import { paceConnection, pacerOf } from '../../../network/patches/connection-pacing.ts'
-import { networkTag } from '../../../network/protocol-ids.ts'
+import { networkIdHexPrefix } from '../../../network/protocol-ids.ts'
 import { receiveBytes } from '../../../network/rpc/stream-bytes.ts'
 import { CONNECTIONS_PER_SLICE, SLICE_WORK } from '../../../network/wire-limits.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
@@ -106,7 +106,7 @@ describe('a peer that sends small or empty frames', () => {
       theirs.muxer.send(repeated(header(PING, SYN, 0, 1), 40_000))
     },
     'if it sends more than pings on a ping stream': async ({ theirs }) => {
-      const stream = await theirs.newStream(`/psephos/${networkTag(NETWORK_ID)}/ping/1.0.0`)
+      const stream = await theirs.newStream(`/psephos/${networkIdHexPrefix(NETWORK_ID)}/ping/1.0.0`)
       stream.send(new Uint8Array(32))
       await once(stream, 'message')
       stream.send(new Uint8Array(2000))

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { foundersOf } from '../../../apps/office/network/party-names.ts'
 import { groupScreen } from '../../../apps/pages/results/group.ts'
 import { countGroup, readGroup } from '../../../client/index.ts'
-import { findEntry } from '../../../core/ledger/state/state.ts'
+import { findElectionEntry } from '../../../core/ledger/state/state.ts'
 import { aFailedCount, declareAll } from '../../support/client/declared.ts'
 import { drawnText, readOf } from '../../support/client/drawn-text.ts'
 import { aLibraryVote } from '../../support/client/library-vote.ts'
@@ -15,7 +15,7 @@ async function readTop(chain: TestChain, id: string): Promise<string> {
   const source = {
     networkId: chain.networkId,
     election: async (uuid: string) => readOf(chain, uuid),
-    position: async (uuid: string) => findEntry(chain.state, uuid)?.index,
+    position: async (uuid: string) => findElectionEntry(chain.state, uuid)?.index,
   }
   const group = await countGroup(await readGroup(source, id))
   const text = await drawnText(

@@ -5,15 +5,15 @@
 import assert from 'node:assert/strict'
 import { prefetchElection } from '../../../apps/pages/parts/prefetch.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { selectionOffsetOf } from '../../../core/ledger/index.ts'
+import { computeElectionListingOffset } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
   encodeElectionsRequest,
+  encodeStreamedHttpBody,
   encodeUuid,
   type Fetch,
   type Protocol,
   RESPONSE_TYPE,
-  responseBody,
 } from '../../../network/index.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(7)
@@ -34,7 +34,7 @@ function aNetwork(): { readonly send: Fetch; readonly asked: string[]; isDown: b
         yield Uint8Array.of(number)
       }
       const frames: Uint8Array[] = []
-      for await (const frame of responseBody('election', chunks, options)) frames.push(frame)
+      for await (const frame of encodeStreamedHttpBody('election', chunks, options)) frames.push(frame)
       return new Response(Buffer.concat(frames), { headers: { 'content-type': RESPONSE_TYPE } })
     },
   }
@@ -75,7 +75,7 @@ describe('an early question', () => {
   it('without an election asks for the list', async () => {
     const network = aNetwork()
     const send = prefetchElection(SITE, undefined, network.send, PAGE)
-    const request = encodeElectionsRequest({ from: selectionOffsetOf(0) })
+    const request = encodeElectionsRequest({ from: computeElectionListingOffset(0) })
     assert.equal(await answerTo(send, 'https://b.example/', 'elections', request), 2)
   })
 

@@ -1,7 +1,13 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { AssertionFailure } from '../../../core/base/index.ts'
-import { BUCKET, keyIn, SCHEMA_VERSION, uint32, uint64 } from '../../../storage/buckets.ts'
+import {
+  BUCKET,
+  buildBucketKey,
+  encodeUint32,
+  encodeUint64,
+  SCHEMA_VERSION,
+} from '../../../storage/buckets.ts'
 import {
   type BatchOperation,
   type ChainStore,
@@ -10,14 +16,14 @@ import {
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const NETWORK: Uint8Array = new Uint8Array(32).fill(7)
 
 describe('the chain store', () => {
   it('begins at height 0 with nothing in it', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     assert.equal(store.height(), 0)
     assert.equal(await store.loadBlock(0), undefined)
     assert.equal(await store.loadBlock(1), undefined)
@@ -25,7 +31,7 @@ describe('the chain store', () => {
   })
 
   it('gives back blocks, certificates, transactions and state', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     await store.append(
       aHeight(1, { transactionIds: [id(1), id(2)], changes: [change('b', 1), change('a', 2)] }),
     )
@@ -36,15 +42,15 @@ describe('the chain store', () => {
     assert.deepEqual(await store.loadBlock(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
     assert.deepEqual(await store.loadBlock(2), { block: bytes(1, 2), certificate: bytes(2, 2) })
     assert.equal(await store.loadBlock(3), undefined)
-    assert.deepEqual(await store.findLocations(id(2)), [{ height: 1, index: 1 }])
-    assert.deepEqual(await store.findLocations(id(3)), [{ height: 2, index: 0 }])
-    assert.deepEqual(await store.findLocations(id(4)), [])
-    assert.deepEqual(await store.findLocations(bytes(1)), [])
+    assert.deepEqual(await store.findTransactionLocations(id(2)), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.findTransactionLocations(id(3)), [{ height: 2, index: 0 }])
+    assert.deepEqual(await store.findTransactionLocations(id(4)), [])
+    assert.deepEqual(await store.findTransactionLocations(bytes(1)), [])
     assert.deepEqual(await stateOf(store), ['b=1', 'c=3'])
   })
 
   it('names all places of ids that begin alike', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     const [one, twin, other] = [id(1), id(1).with(8, 9), id(1).with(7, 9)]
     await store.append(aHeight(1, { transactionIds: [one, other] }))
     await store.append(aHeight(2, { transactionIds: [twin] }))
@@ -52,13 +58,13 @@ describe('the chain store', () => {
       { height: 1, index: 0 },
       { height: 2, index: 0 },
     ]
-    assert.deepEqual(await store.findLocations(one), both)
-    assert.deepEqual(await store.findLocations(twin), both)
-    assert.deepEqual(await store.findLocations(other), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.findTransactionLocations(one), both)
+    assert.deepEqual(await store.findTransactionLocations(twin), both)
+    assert.deepEqual(await store.findTransactionLocations(other), [{ height: 1, index: 1 }])
   })
 
   it('names the heights of transactions by the first bytes of their ids', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     const ids = [id(1).with(4, 255).with(5, 255), id(1).with(3, 9), id(1).with(4, 0)]
     for (const [i, one] of ids.entries()) await store.append(aHeight(i + 1, { transactionIds: [one] }))
     assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 10), [1, 3])
@@ -66,7 +72,7 @@ describe('the chain store', () => {
   })
 
   it('names the heights of blocks about a subject, in order and in chunks', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     for (const [index, subjects] of [[id(1), id(2)], [], [id(1)], [id(2)], [id(1)]].entries())
       await store.append(aHeight(index + 1, { subjects }))
     assert.deepEqual(await store.findHeightsBySubject(id(1), 0, 10), [1, 3, 5])
@@ -87,14 +93,14 @@ describe('the chain store', () => {
       const second = await openChainStore(await openLevelDatabase(path), NETWORK)
       assert.equal(second.height(), 1)
       assert.deepEqual(await second.loadBlock(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
-      assert.deepEqual(await second.findLocations(id(1)), [{ height: 1, index: 0 }])
+      assert.deepEqual(await second.findTransactionLocations(id(1)), [{ height: 1, index: 0 }])
       assert.deepEqual(await stateOf(second), ['a=1'])
       await second.append(aHeight(2))
       await second.close()
     }))
 
   it('knows how far the proofs were verified: up to the first height that was stored without', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const store = await openChainStore(database, NETWORK)
     await store.append(aHeight(1))
     assert.equal(store.proofsVerifiedTo(), 1)
@@ -114,7 +120,7 @@ describe('the chain store', () => {
 
   it('writes each height in one batch', async () => {
     const batches: (readonly BatchOperation[])[] = []
-    const store = await openChainStore(recording(memoryDatabase(), batches), NETWORK)
+    const store = await openChainStore(recording(createMemoryDatabase(), batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1, { transactionIds: [id(1)], changes: [change('a', 1)] }))
     assert.equal(batches.length, 1)
@@ -122,7 +128,7 @@ describe('the chain store', () => {
   })
 
   it('writes several heights in one batch', async () => {
-    const [database, batches] = [memoryDatabase(), [] as (readonly BatchOperation[])[]]
+    const [database, batches] = [createMemoryDatabase(), [] as (readonly BatchOperation[])[]]
     const store = await openChainStore(recording(database, batches), NETWORK)
     batches.length = 0
     await store.append(aHeight(1), aHeight(2, { areProofsDeferred: true }), aHeight(3))
@@ -133,7 +139,7 @@ describe('the chain store', () => {
   })
 
   it('stays at its height when a write fails, and takes that height again', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     let fails = true
     const failing: Database = {
       ...ported(database),
@@ -149,7 +155,7 @@ describe('the chain store', () => {
   })
 
   it('leaves no gap, repeats no height, and takes one at a time', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     await store.append(aHeight(1))
     for (const height of [0, 1, 3]) await assert.rejects(store.append(aHeight(height)), AssertionFailure)
     const [first, second] = await Promise.allSettled([store.append(aHeight(2)), store.append(aHeight(2))])
@@ -158,14 +164,14 @@ describe('the chain store', () => {
   })
 
   it('refuses ids that do not have 32 bytes', async () => {
-    await assert.rejects(openChainStore(memoryDatabase(), bytes(1)), AssertionFailure)
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    await assert.rejects(openChainStore(createMemoryDatabase(), bytes(1)), AssertionFailure)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     await assert.rejects(store.append(aHeight(1, { transactionIds: [bytes(1)] })), AssertionFailure)
     assert.equal(store.height(), 0)
   })
 
   it('closes the database underneath', async () => {
-    const store = await openChainStore(memoryDatabase(), NETWORK)
+    const store = await openChainStore(createMemoryDatabase(), NETWORK)
     await store.close()
     await assert.rejects(store.append(aHeight(1)), { code: 'closed' })
   })
@@ -173,7 +179,7 @@ describe('the chain store', () => {
 
 describe('opening a chain store', () => {
   it('refuses a database of another network, and names both', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     await openChainStore(database, NETWORK)
     await assert.rejects(openChainStore(database, new Uint8Array(32).fill(8)), {
       code: 'wrong-network',
@@ -184,8 +190,8 @@ describe('opening a chain store', () => {
 
   it('refuses a database of another schema version before it looks at anything else', async () => {
     for (const version of [SCHEMA_VERSION - 1, SCHEMA_VERSION + 1]) {
-      const database = memoryDatabase()
-      await database.write([put(keyIn(BUCKET.schemaVersion), uint32(version))])
+      const database = createMemoryDatabase()
+      await database.write([put(buildBucketKey(BUCKET.schemaVersion), encodeUint32(version))])
       await assert.rejects(openChainStore(database, NETWORK), {
         code: 'wrong-schema',
         message: new RegExp(`schema version ${version}, this psephos writes version ${SCHEMA_VERSION}`),
@@ -194,28 +200,34 @@ describe('opening a chain store', () => {
   })
 
   it('refuses the database of another program, and writes nothing into it', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     await database.write([put(bytes(65, 66), bytes(1))])
     await assert.rejects(openChainStore(database, NETWORK), {
       code: 'wrong-schema',
       message: /not a database of/,
     })
-    assert.equal(await database.get(keyIn(BUCKET.schemaVersion)), undefined)
+    assert.equal(await database.get(buildBucketKey(BUCKET.schemaVersion)), undefined)
   })
 
   for (const [what, damage] of [
-    ['the network id is missing', [remove(keyIn(BUCKET.networkId))]],
-    ['the last height is missing', [remove(keyIn(BUCKET.lastHeight))]],
-    ['the last height is not a height', [put(keyIn(BUCKET.lastHeight), bytes(1))]],
-    ['the last height is beyond counting', [put(keyIn(BUCKET.lastHeight), new Uint8Array(8).fill(255))]],
-    ['the last block is missing', [remove(keyIn(BUCKET.block, uint64(2)))]],
-    ['the last certificate is missing', [remove(keyIn(BUCKET.certificate, uint64(2)))]],
-    ['the last height is too low', [put(keyIn(BUCKET.lastHeight), uint64(1))]],
-    ['the height of the verified proofs is missing', [remove(keyIn(BUCKET.proofsVerified))]],
-    ['proofs are verified above the last height', [put(keyIn(BUCKET.proofsVerified), uint64(3))]],
+    ['the network id is missing', [remove(buildBucketKey(BUCKET.networkId))]],
+    ['the last height is missing', [remove(buildBucketKey(BUCKET.lastHeight))]],
+    ['the last height is not a height', [put(buildBucketKey(BUCKET.lastHeight), bytes(1))]],
+    [
+      'the last height is beyond counting',
+      [put(buildBucketKey(BUCKET.lastHeight), new Uint8Array(8).fill(255))],
+    ],
+    ['the last block is missing', [remove(buildBucketKey(BUCKET.block, encodeUint64(2)))]],
+    ['the last certificate is missing', [remove(buildBucketKey(BUCKET.certificate, encodeUint64(2)))]],
+    ['the last height is too low', [put(buildBucketKey(BUCKET.lastHeight), encodeUint64(1))]],
+    ['the height of the verified proofs is missing', [remove(buildBucketKey(BUCKET.proofsVerified))]],
+    [
+      'proofs are verified above the last height',
+      [put(buildBucketKey(BUCKET.proofsVerified), encodeUint64(3))],
+    ],
   ] as const) {
     it(`refuses a damaged database: ${what}`, async () => {
-      const database = memoryDatabase()
+      const database = createMemoryDatabase()
       const store = await openChainStore(database, NETWORK)
       await store.append(aHeight(1))
       await store.append(aHeight(2))
@@ -225,18 +237,18 @@ describe('opening a chain store', () => {
   }
 
   it('says damaged, not absent, when a block in the middle is gone or a place is nonsense', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const store = await openChainStore(database, NETWORK)
     for (const height of [1, 2, 3]) await store.append(aHeight(height, { transactionIds: [id(height)] }))
     await database.write([
-      remove(keyIn(BUCKET.block, uint64(2))),
-      put(keyIn(BUCKET.transaction, id(1)), bytes(1)),
-      put(keyIn(BUCKET.subject, id(1), bytes(1)), bytes()),
-      put(keyIn(BUCKET.block, uint64(3)), bytes(2)),
+      remove(buildBucketKey(BUCKET.block, encodeUint64(2))),
+      put(buildBucketKey(BUCKET.transaction, id(1)), bytes(1)),
+      put(buildBucketKey(BUCKET.subject, id(1), bytes(1)), bytes()),
+      put(buildBucketKey(BUCKET.block, encodeUint64(3)), bytes(2)),
     ])
     await assert.rejects(store.loadBlock(2), { code: 'damaged' })
     await assert.rejects(store.loadBlock(3), { code: 'damaged', message: /unpacked/ })
-    await assert.rejects(store.findLocations(id(1)), { code: 'damaged' })
+    await assert.rejects(store.findTransactionLocations(id(1)), { code: 'damaged' })
     await assert.rejects(store.findHeightsBySubject(id(1), 0, 10), { code: 'damaged' })
   })
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdir, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type GuardPaths, openGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
+import { type GuardPaths, openDoubleSignGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const SIGNED = { slot: { height: 5, round: 0, step: 3 }, hash: new Uint8Array(32).fill(7) }
@@ -62,11 +62,11 @@ function withPaths(use: (paths: GuardPaths, directory: string) => Promise<void>)
 }
 
 async function openAndClose(paths: GuardPaths, height: number): Promise<void> {
-  const { wal, lastSigned } = await openGuards(paths, height)
+  const { wal, lastSigned } = await openDoubleSignGuards(paths, height)
   await wal.close()
   await lastSigned.close()
 }
 
 async function refuses(paths: GuardPaths, height: number, code: string, message: RegExp): Promise<void> {
-  await assert.rejects(openGuards(paths, height), { name: 'StorageError', code, message })
+  await assert.rejects(openDoubleSignGuards(paths, height), { name: 'StorageError', code, message })
 }

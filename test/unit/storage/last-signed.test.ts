@@ -39,7 +39,7 @@ describe('the last-signed record in a file', () => {
       await signed(path, SLOT)
       await writeFile(`${path}.new`, '{"version":1,"hei')
       const guard = await openLastSigned(path)
-      assert.deepEqual(guard.last(), SLOT)
+      assert.deepEqual(guard.lastSlot(), SLOT)
       await guard.close()
     }))
 
@@ -82,7 +82,7 @@ describe('the last-signed record in a file', () => {
       await assert.rejects(guard.sign(SLOT, STATEMENT, sign), { code: 'failed' })
       await assert.rejects(guard.sign({ ...SLOT, height: 13 }, STATEMENT, sign), { code: 'failed' })
       assert.equal(calls, 0)
-      assert.equal(guard.last(), undefined)
+      assert.equal(guard.lastSlot(), undefined)
       await guard.close()
     }))
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
-import { uint64 } from '../../../storage/buckets.ts'
+import { encodeUint64 } from '../../../storage/buckets.ts'
 import { copyLevelDatabase, type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -35,7 +35,7 @@ describe('a copy of a database that is being written to', () => {
     inTemporaryDirectory(async (directory) => {
       const from = join(directory, 'chain')
       const database = await openLevelDatabase(from)
-      await database.write([{ type: 'put', key: uint64(1), value: new Uint8Array(1000) }])
+      await database.write([{ type: 'put', key: encodeUint64(1), value: new Uint8Array(1000) }])
       const copy = { from, staging: join(directory, 'staging'), to: join(directory, 'to') }
       const onSize = async (bytes: number): Promise<void> => {
         assert.ok(bytes > 1000)
@@ -76,10 +76,10 @@ function startWriting(database: Database): Writer {
   const waiting: { readonly from: number; readonly resolve: () => void }[] = []
   const run = async (): Promise<void> => {
     while (!isStopped) {
-      const number = uint64(batches + 1)
+      const number = encodeUint64(batches + 1)
       const entries = Array.from({ length: 8 }, (_, index) => ({
         type: 'put' as const,
-        key: Uint8Array.of(1 + index, ...uint64(batches % 100)),
+        key: Uint8Array.of(1 + index, ...encodeUint64(batches % 100)),
         value: noise(8192, batches * 8 + index),
       }))
       await database.write([

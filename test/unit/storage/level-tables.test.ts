@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { checkLevelTables, mendLevelDatabase, openLevelDatabase } from '../../../storage/index.ts'
+import { checkLevelTables, openLevelDatabase, repairLevelDatabase } from '../../../storage/index.ts'
 import { crc32c, isDamagedTable } from '../../../storage/level-tables.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
@@ -58,7 +58,7 @@ describe("the check of LevelDB's tables", () => {
         const { path, bytes } = await aTable(directory)
         writeFileSync(path, flipped(bytes, at, bit))
         await assert.rejects(checkLevelTables(directory), { code: 'damaged', message: /\.ldb is malformed/ })
-        await mendLevelDatabase(directory)
+        await repairLevelDatabase(directory)
         await checkLevelTables(directory)
         assert.ok(readdirSync(join(directory, 'lost')).some((name) => path.endsWith(name)))
       })

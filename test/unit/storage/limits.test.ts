@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { AssertionFailure } from '../../../core/base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
-import { checkBatch } from '../../../storage/argument-checks.ts'
+import { assertDatabaseBatch } from '../../../storage/argument-checks.ts'
 import { MAX_BATCH_OPERATIONS, MAX_VALUE_BYTES, MAX_WAL_RECORD_BYTES } from '../../../storage/index.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
 
@@ -11,14 +11,14 @@ describe('the limits of storage', () => {
   it('allow a value of the largest size and none that is larger', () => {
     const largest = new Uint8Array(MAX_VALUE_BYTES)
     const larger = new Uint8Array(MAX_VALUE_BYTES + 1)
-    checkBatch([{ type: 'put', key: KEY, value: largest }])
-    assert.throws(() => checkBatch([{ type: 'put', key: KEY, value: larger }]), AssertionFailure)
+    assertDatabaseBatch([{ type: 'put', key: KEY, value: largest }])
+    assert.throws(() => assertDatabaseBatch([{ type: 'put', key: KEY, value: larger }]), AssertionFailure)
   })
 
   it('allow a batch of the largest size and none that is larger', () => {
     const largest = new Array(MAX_BATCH_OPERATIONS).fill({ type: 'remove', key: KEY })
-    checkBatch(largest)
-    assert.throws(() => checkBatch([...largest, { type: 'remove', key: KEY }]), AssertionFailure)
+    assertDatabaseBatch(largest)
+    assert.throws(() => assertDatabaseBatch([...largest, { type: 'remove', key: KEY }]), AssertionFailure)
   })
 
   it('leave room for the largest block, the largest record of the state and the largest message', () => {

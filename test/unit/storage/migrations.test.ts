@@ -11,7 +11,7 @@ import {
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { openStoredChain } from '../../../node/chain/migration.ts'
-import { BUCKET, keyIn, SCHEMA_VERSION, uint32 } from '../../../storage/buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint32, SCHEMA_VERSION } from '../../../storage/buckets.ts'
 import {
   type BatchOperation,
   type ChainStore,
@@ -20,7 +20,7 @@ import {
   openLevelDatabase,
 } from '../../../storage/index.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
-import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { OLDEST_SCHEMA } from '../../../storage/migrations.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -71,7 +71,7 @@ describe('a database of an older release', () => {
         height,
         `killed at write ${at}`,
       )
-      assert.equal(await database.get(keyIn(BUCKET.migrated)), undefined)
+      assert.equal(await database.get(buildBucketKey(BUCKET.migrated)), undefined)
       writes = at
     }
     assert.equal(writes, 4, 'three pieces and the end')
@@ -94,13 +94,15 @@ describe('a database of an older release', () => {
       code: 'damaged',
       message: /height 1 /,
     })
-    assert.deepEqual(await database.get(keyIn(BUCKET.schemaVersion)), uint32(OLDEST_SCHEMA))
+    assert.deepEqual(await database.get(buildBucketKey(BUCKET.schemaVersion)), encodeUint32(OLDEST_SCHEMA))
   })
 
   it('is refused where it is older than every way, and so is that of a later release', async () => {
     for (const version of [OLDEST_SCHEMA - 1, SCHEMA_VERSION + 1]) {
       const database = await anOldChain(1)
-      await database.write([{ type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(version) }])
+      await database.write([
+        { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(version) },
+      ])
       await assert.rejects(opened(database), { code: 'wrong-schema' })
     }
   })
@@ -119,7 +121,7 @@ async function heightsWithActs(store: ChainStore, uuid: string): Promise<readonl
 
 /** A chain of blocks without meaning, with the oldest schema version that there is a way from. */
 async function anOldChain(height: number): Promise<Database> {
-  const database = memoryDatabase()
+  const database = createMemoryDatabase()
   const store = await openChainStore(database, NETWORK)
   const bytes = Uint8Array.of(1)
   for (let at = 1; at <= height; at++)
@@ -131,7 +133,9 @@ async function anOldChain(height: number): Promise<Database> {
       subjects: [],
       changes: [],
     })
-  await database.write([{ type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(OLDEST_SCHEMA) }])
+  await database.write([
+    { type: 'put', key: buildBucketKey(BUCKET.schemaVersion), value: encodeUint32(OLDEST_SCHEMA) },
+  ])
   return database
 }
 
@@ -155,7 +159,7 @@ function dyingAt(database: Database, at: number): Database {
 }
 
 async function copyOf(database: Database): Promise<Database> {
-  const copy = memoryDatabase()
+  const copy = createMemoryDatabase()
   const batch: BatchOperation[] = []
   for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
     batch.push({ type: 'put', key, value })

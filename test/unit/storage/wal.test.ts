@@ -8,8 +8,8 @@ import { MAX_WAL_BYTES, openWal, type WriteAheadLog } from '../../../storage/ind
 import { FileWal } from '../../../storage/wal.ts'
 import {
   decodeWal,
-  encodeFrame,
-  encodeHeader,
+  encodeWalFrame,
+  encodeWalHeader,
   FRAME_HEADER_BYTES,
   HEADER_BYTES,
   RECORD_HEADER_BYTES,
@@ -38,7 +38,7 @@ describe('the WAL after a power cut', () => {
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
       const first = journalFile(4, [[record(1)]])
-      const last = encodeFrame([randomBytes(100)])
+      const last = encodeWalFrame([randomBytes(100)])
       for (const tail of [new Uint8Array(last.length), last.map((byte, i) => (i < 50 ? byte : 0))]) {
         await writeFile(path, Buffer.concat([first, tail]))
         await withJournal(path, async (wal) => {
@@ -120,12 +120,16 @@ describe('a damaged WAL', () => {
   })
 
   it('is refused when something follows a gap of zeros', () => {
-    const whole = Buffer.concat([journalFile(4, [[record(1)]]), new Uint8Array(40), encodeFrame([record(2)])])
+    const whole = Buffer.concat([
+      journalFile(4, [[record(1)]]),
+      new Uint8Array(40),
+      encodeWalFrame([record(2)]),
+    ])
     assert.deepEqual(pick(decodeWal(whole)), { ok: false, offset: HEADER_BYTES + frameBytes([1]) })
   })
 
   it('is refused when it is empty, cut in its header, of another version or of another kind', () => {
-    const header = encodeHeader(4)
+    const header = encodeWalHeader(4)
     for (const bytes of [header.subarray(0, 0), header.subarray(0, 23), randomBytes(64)]) {
       assert.deepEqual(pick(decodeWal(bytes)), { ok: false, offset: 0 })
     }
@@ -140,7 +144,7 @@ describe('a damaged WAL', () => {
   it('never makes the decoder throw, whatever the bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), fc.boolean(), (bytes, hasHeader) => {
-        decodeWal(hasHeader ? Buffer.concat([encodeHeader(1), bytes]) : bytes)
+        decodeWal(hasHeader ? Buffer.concat([encodeWalHeader(1), bytes]) : bytes)
       }),
       { numRuns: 500 },
     )
@@ -202,7 +206,7 @@ describe('the WAL and the disk', () => {
 })
 
 function journalFile(height: number, frames: readonly (readonly Uint8Array[])[]): Uint8Array {
-  return Uint8Array.from(Buffer.concat([encodeHeader(height), ...frames.map(encodeFrame)]))
+  return Uint8Array.from(Buffer.concat([encodeWalHeader(height), ...frames.map(encodeWalFrame)]))
 }
 
 function frameBytes(recordLengths: readonly number[]): number {

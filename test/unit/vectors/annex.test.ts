@@ -8,7 +8,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import { encodeBooklet, referenceTo } from '../../../core/election/files/index.ts'
 import { encodeTransaction, mixingPieces, pollDrafts } from '../../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
   aDraftWith,
   COMPANION,
@@ -47,7 +47,7 @@ function computed(): Readonly<Record<string, string>> {
     'draft with a companion': toHex(encodeTransaction(draftBy(chain, draft))),
     'paperTotals with details': toHex(encodeTransaction(stated[0]!)),
     'record with an annex': toHex(encodeRecord(recordOf(chain, uuid))),
-    'record root with an annex': toHex(recordRoot(recordOf(chain, uuid))),
+    'record root with an annex': toHex(computeElectionRecordRoot(recordOf(chain, uuid))),
     ...withFiles(),
     ...withReview(),
   }
@@ -83,7 +83,7 @@ function withFiles(): Readonly<Record<string, string>> {
     'companion with an appearance': draft.companion,
     filePiece: toHex(encodeTransaction(piece!)),
     'record with pieces': toHex(encodeRecord(recordOf(chain, draft.uuid))),
-    'record root with pieces': toHex(recordRoot(recordOf(chain, draft.uuid))),
+    'record root with pieces': toHex(computeElectionRecordRoot(recordOf(chain, draft.uuid))),
   }
 }
 

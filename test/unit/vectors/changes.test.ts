@@ -7,7 +7,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { encodeTransaction, memberUuid, type PlanChange, seriesId } from '../../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import {
   agreed,
   atSecond,
@@ -82,7 +82,7 @@ function computed(): object {
       .map(encodeTransaction)
       .map(toHex),
     record: toHex(encodeRecord(recordOf(chain, uuid))),
-    root: toHex(recordRoot(recordOf(chain, uuid))),
+    root: toHex(computeElectionRecordRoot(recordOf(chain, uuid))),
   }
 }
 

@@ -11,8 +11,12 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../../node/home/trustee-backup.ts'
-import { encodeKeyFile, openKey } from '../../../node/keys/keys.ts'
+import {
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  encodeTrusteeBackup,
+} from '../../../node/home/trustee-backup.ts'
+import { decodeOrDecryptKeyFile, encodeKeyFile } from '../../../node/keys/keys.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -22,7 +26,7 @@ import {
   type SealedSecret,
 } from '../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/keys/limits.ts'
-import { deriveMonthKey, joinTrusteeKeys } from '../../../node/keys/trustee-months.ts'
+import { deriveMonthKey, encodeSeedAndMonthKey } from '../../../node/keys/trustee-months.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('../../vectors/node/keystore.json', import.meta.url)
@@ -50,12 +54,13 @@ async function vectors(): Promise<Vectors> {
     seed: KEY,
   }
   const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }
-  made['trustee backup'] = fromUtf8(await encodeBackup(trustee, protection, seededRandom('backup'))) ?? ''
-  const secret = joinTrusteeKeys({ seed: KEY, months: MONTHS })
+  made['trustee backup'] =
+    fromUtf8(await encodeTrusteeBackup(trustee, protection, seededRandom('backup'))) ?? ''
+  const secret = encodeSeedAndMonthKey({ seed: KEY, months: MONTHS })
   const files = {
     'trustee with a month key': await encryptKey(secret, 'trustee', protection, seededRandom('months')),
     'trustee with a month key, unencrypted': await encodeKeyFile(secret, 'trustee'),
-    'backup with a month key': await encodeBackup(
+    'backup with a month key': await encodeTrusteeBackup(
       { ...trustee, months: MONTHS },
       protection,
       seededRandom('2'),
@@ -96,8 +101,8 @@ describe('keystores and backups', () => {
     const keystore = unwrap(decodeKeystore(utf8(pinned['validator at the default cost'] ?? '')))
     assert.equal(keystore.kdf.n, SCRYPT_N)
     assert.deepEqual(unwrap(await decryptKey(keystore, 'validator', PASSPHRASE)), KEY)
-    const backup = unwrap(decodeBackup(utf8(pinned['trustee backup'] ?? '')))
-    assert.deepEqual(unwrap(await openBackup(backup, PASSPHRASE)), KEY)
+    const backup = unwrap(decodeTrusteeBackup(utf8(pinned['trustee backup'] ?? '')))
+    assert.deepEqual(unwrap(await decryptTrusteeBackup(backup, PASSPHRASE)), KEY)
     const { network, publicKey, name } = backup
     const about = `psephos/trustee-backup/1|${network}|${publicKey}|${JSON.stringify(name)}`
     assert.deepEqual(await openWithNoble(backup, about), KEY)
@@ -106,19 +111,19 @@ describe('keystores and backups', () => {
   it('open with a month key, from which the later ones follow', async () => {
     for (const name of ['trustee with a month key', 'trustee with a month key, unencrypted']) {
       const open = (purpose: KeyPurpose) =>
-        openKey(name, utf8(pinned[name]!), purpose, async () => PASSPHRASE)
+        decodeOrDecryptKeyFile(name, utf8(pinned[name]!), purpose, async () => PASSPHRASE)
       assert.deepEqual(await open('trustee'), WITH_MONTHS)
       await assert.rejects(open('validator'))
     }
     const text = pinned['backup with a month key']!
-    const backup = unwrap(decodeBackup(utf8(text)))
-    assert.deepEqual(unwrap(await openBackup(backup, PASSPHRASE)), WITH_MONTHS)
+    const backup = unwrap(decodeTrusteeBackup(utf8(text)))
+    assert.deepEqual(unwrap(await decryptTrusteeBackup(backup, PASSPHRASE)), WITH_MONTHS)
     const { network, publicKey, name } = backup
     const about = `psephos/trustee-backup/2|2031-03|${network}|${publicKey}|${JSON.stringify(name)}`
     assert.deepEqual(await openWithNoble(backup, about), WITH_MONTHS)
-    const changed = unwrap(decodeBackup(utf8(text.replace('2031-03', '2031-04'))))
-    assert.equal((await openBackup(changed, PASSPHRASE)).ok, false)
-    assert.equal(decodeBackup(utf8(text.replace('"version":2', '"version":1'))).ok, false)
+    const changed = unwrap(decodeTrusteeBackup(utf8(text.replace('2031-03', '2031-04'))))
+    assert.equal((await decryptTrusteeBackup(changed, PASSPHRASE)).ok, false)
+    assert.equal(decodeTrusteeBackup(utf8(text.replace('"version":2', '"version":1'))).ok, false)
     const next = (key: Uint8Array) => hkdf(sha256, key, undefined, utf8('psephos/trustee/month/1'), 32)
     assert.deepEqual(deriveMonthKey(MONTHS, MONTHS.month + 2), next(next(MONTHS.key)))
   })

@@ -43,11 +43,11 @@ import {
   validatorsRoot,
 } from '../../../core/ledger/index.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
-import { recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
 import { encodeSignedStatements } from '../../../core/ledger/state/evidence-ssz.ts'
 import { encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
 import { encodeMeasure } from '../../../core/ledger/state/measure.ts'
-import { signingBytes } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
 import { aCeremonyRun, anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony-builders.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
@@ -93,7 +93,7 @@ function transactionVectors(networkId: Uint8Array, transaction: Transaction): Ve
     [`${kind} encoded`]: toHex(encodeTransaction(transaction)),
     [`${kind} id`]: toHex(transactionId(transaction)),
     ...('signature' in transaction
-      ? { [`${kind} signed bytes`]: toHex(signingBytes(networkId, transaction)) }
+      ? { [`${kind} signed bytes`]: toHex(encodeTransactionForSigning(networkId, transaction)) }
       : {}),
   }
 }
@@ -102,7 +102,7 @@ function chainVectors(chain: TestChain, uuid: string, when: string): Vectors {
   const record = recordOf(chain, uuid)
   return {
     [`record ${when}`]: toHex(proveRecord(chain.state, uuid)!.record),
-    [`record root ${when}`]: toHex(recordRoot(record)),
+    [`record root ${when}`]: toHex(computeElectionRecordRoot(record)),
     [`state root ${when}`]: toHex(stateRoot(chain.state)),
     ...(record.board === undefined ? {} : { [`board head ${when}`]: toHex(record.board.hash) }),
   }
@@ -349,7 +349,7 @@ function safeguardVectors(): Vectors {
     ...Object.fromEntries(longer.map(([name, bytes]) => [`longer ${name}`, bytes])),
     ...chainVectors(chain, uuid, 'with a replaced roll in version 4'),
     'record with all safeguards': toHex(encodeRecord({ ...record, safeguards })),
-    'record root with all safeguards': toHex(recordRoot({ ...record, safeguards })),
+    'record root with all safeguards': toHex(computeElectionRecordRoot({ ...record, safeguards })),
   }
 }
 

@@ -13,8 +13,8 @@ import {
   requestId,
   resultFigures,
 } from '../../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../../core/ledger/record/record.ts'
-import { strikeKey } from '../../../core/ledger/state/image.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
+import { encodeStrikeDbKey } from '../../../core/ledger/state/image.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { atSecond, credentialOf, frozenWith, rollIndexesOf } from '../../support/ledger/changes.ts'
@@ -104,8 +104,8 @@ describe('the bytes of requests and endings', () => {
       transactions: each(signatures, (one) => toHex(encodeTransaction(one))),
       ids: each(ACTS, (act) => toHex(requestId(end.requestOfAct(declared, uuid, act)))),
       records: each(all, (chain) => toHex(encodeRecord(recordOf(chain, uuid)))),
-      roots: each(all, (chain) => toHex(recordRoot(recordOf(chain, uuid)))),
-      waitingStrike: toHex(closed.image.get(toHex(strikeKey(0, rollIndexesOf([0])[0]!)))![1]),
+      roots: each(all, (chain) => toHex(computeElectionRecordRoot(recordOf(chain, uuid)))),
+      waitingStrike: toHex(closed.image.get(toHex(encodeStrikeDbKey(0, rollIndexesOf([0])[0]!)))![1]),
       waitingTicket: toHex(
         encodeNamedTicket({ ticket: credentialOf(0), exchange: 1, standing: 'named', by, waiting }),
       ),

@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import { encodeTransaction } from '../../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
 import { aChain, aGenesis, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
@@ -23,7 +23,7 @@ describe('the bytes of the key of return codes', () => {
       companion: draft.companion,
       transaction: toHex(encodeTransaction(transaction)),
       record: toHex(encodeRecord(recordOf(chain, uuid))),
-      root: toHex(recordRoot(recordOf(chain, uuid))),
+      root: toHex(computeElectionRecordRoot(recordOf(chain, uuid))),
     }
     if (process.env.PSEPHOS_WRITE_VECTORS === '1')
       writeFileSync(FILE, `${JSON.stringify(vectors, null, 2)}\n`)

@@ -9,7 +9,7 @@ import { timelineOf, transitionsOf } from '../../../client/records/timeline.ts'
 import type { ActTransaction } from '../../../client/records/types.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
-import { causeOf } from '../../../core/ledger/reasons.ts'
+import { createFailureCause } from '../../../core/ledger/reasons.ts'
 import { IS_DEEP } from '../../support/basics/depth.ts'
 import { loadChains, type RecordedChain, replay } from './chains/recording.ts'
 
@@ -106,8 +106,11 @@ describe('the stories of the recorded chains', () => {
     const [trustee, other] = ['A dealt B; (C', 'there is no roll; D.*']
     const trustees = [trustee, other].map((name) => ({ name, publicKey: new Uint8Array(32) }))
     const draft = { ...stories[0]!.record.draft, trustees }
-    const faults = [causeOf('false-complaint', { trustee, other }), causeOf('bad-share', { trustee, other })]
-    const cause = causeOf('tooFewTrustees', { threshold: 2, trustees: 2, members: 0, faults })
+    const faults = [
+      createFailureCause('false-complaint', { trustee, other }),
+      createFailureCause('bad-share', { trustee, other }),
+    ]
+    const cause = createFailureCause('tooFewTrustees', { threshold: 2, trustees: 2, members: 0, faults })
     assert.deepEqual(storedCause({ draft, reason: ledger.formatCauseInEnglish(cause) }).cause, cause)
     const unknown = storedCause({ draft, reason: 'something else' })
     assert.match(storedCauseText(unknown, (await loadReportLocale('ja')).changes), /something else/)

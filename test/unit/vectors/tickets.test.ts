@@ -18,9 +18,12 @@ import {
   verifyTicketDecryption,
   verifyTicketShuffle,
 } from '../../../core/ledger/index.ts'
-import { encodeRecord, recordRoot } from '../../../core/ledger/record/record.ts'
+import { computeElectionRecordRoot, encodeRecord } from '../../../core/ledger/record/record.ts'
 import { encodeNamedTicket } from '../../../core/ledger/state/ticket-book.ts'
-import { signingBytes, type UnsignedTransaction } from '../../../core/ledger/transactions/transaction-ssz.ts'
+import {
+  encodeTransactionForSigning,
+  type UnsignedTransaction,
+} from '../../../core/ledger/transactions/transaction-ssz.ts'
 import type { Tickets } from '../../../core/ledger/types.ts'
 import {
   aChain,
@@ -56,7 +59,7 @@ function bytesOf(body: UnsignedTransaction): Vectors {
   return {
     [`${body.kind} encoded`]: toHex(encodeTransaction(transaction)),
     [`${body.kind} id`]: toHex(transactionId(transaction)),
-    [`${body.kind} signed bytes`]: toHex(signingBytes(sha256('network'), body)),
+    [`${body.kind} signed bytes`]: toHex(encodeTransactionForSigning(sha256('network'), body)),
   }
 }
 
@@ -90,7 +93,7 @@ function computed(): Vectors {
     ...bytesOf({ kind: 'ticketDecryption', ...work, decryption: Uint8Array.of(4, 5), credentials: tickets }),
     'named ticket': toHex(encodeNamedTicket({ ticket: tickets[0]!, exchange: 1, standing: 'waiting', by })),
     'record with tickets': toHex(encodeRecord(record)),
-    'record root with tickets': toHex(recordRoot(record)),
+    'record root with tickets': toHex(computeElectionRecordRoot(record)),
   }
 }
 

@@ -12,10 +12,10 @@ import {
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
+  deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
-  trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../../node/trustee/view-hashes.ts'
+import { hashDraft } from '../../../node/trustee/view-hashes.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
 
@@ -30,7 +30,7 @@ type Vectors = Readonly<Record<string, string>>
 function computed(): Vectors {
   return {
     'signing key': toHex(deriveTrusteeSigningKey(SEED)),
-    'public key': toHex(trusteePublicKey(SEED)),
+    'public key': toHex(deriveTrusteePublicKey(SEED)),
     'mandatory key, attempt 1': String(deriveMandatoryKey(SEED, PLACE, 1)),
     'mandatory key, attempt 12': String(deriveMandatoryKey(SEED, PLACE, 12)),
     'ceremony seed, attempt 1': deriveCeremonySeed(SEED, PLACE, 1),
@@ -101,7 +101,7 @@ describe("a trustee's secrets", () => {
   it('T23 rest on a hash of the draft that later releases must keep, or trustees lose their keys', () => {
     const record = { draft: aDraft(), administrator: privateKeyOf('an administrator') }
     assert.equal(
-      toHex(draftHash(PLACE.networkId, record)),
+      toHex(hashDraft(PLACE.networkId, record)),
       'ad343d2ee912e86781238b28742879155b7a5037ccdab3e6c957cd374ea9ca64',
     )
   })

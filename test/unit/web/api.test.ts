@@ -17,7 +17,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { HttpResponder } from '../../../network/index.ts'
 import { ApiError, openApiReader } from '../../../node/web/api/chain-reader.ts'
-import { type Api, type ApiResponse, createApi } from '../../../node/web/api/routes.ts'
+import { type Api, type ApiResponse, createPublicApiHandler } from '../../../node/web/api/routes.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
@@ -71,7 +71,10 @@ async function anApi(chain: TestChain): Promise<{ readonly api: Api; readonly as
     return transport.request(id, protocol, request, signal)
   }
   const { genesis, networkId } = chain
-  return { api: createApi(await openApiReader({ genesis: genesisFile(genesis), networkId }, answer)), asked }
+  return {
+    api: createPublicApiHandler(await openApiReader({ genesis: genesisFile(genesis), networkId }, answer)),
+    asked,
+  }
 }
 
 const textOf = async (api: Api, address: string, status = 200): Promise<string> => {
@@ -263,7 +266,9 @@ describe('the addresses for software', () => {
     assert.equal(await codeOf('nothing'), 'unknown-address')
     const { networkId, genesis } = chain
     const silent: HttpResponder = () => assert.fail('there is no block yet')
-    const early = createApi(await openApiReader({ networkId, genesis: genesisFile(genesis) }, silent))
+    const early = createPublicApiHandler(
+      await openApiReader({ networkId, genesis: genesisFile(genesis) }, silent),
+    )
     assert.equal((await jsonOf(early, 'elections.json', 503)).error.code, 'unavailable')
     const written = (await api('elections.json', false)) as ApiResponse
     assert.equal(written.status, 405)
@@ -379,7 +384,7 @@ describe('the addresses for software when plans change', () => {
 describe('a refusal below api/', () => {
   it('is not kept for later readers', async () => {
     let asked = 0
-    const api = createApi(async () => {
+    const api = createPublicApiHandler(async () => {
       asked++
       throw new ApiError('unreachable', 'busy')
     })

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { encodeIds } from '../../../network/index.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { aBridge } from '../../support/node/bridge.ts'
 
@@ -17,7 +17,7 @@ describe('a chunk of a file', () => {
       yield Buffer.from('the piece')
     })
     const rpc = new WebRpc(bridge)
-    const listener = await listen('127.0.0.1:0', undefined, (call) => {
+    const listener = await startHttpListener('127.0.0.1:0', undefined, (call) => {
       if (++arrived > voters) release()
       void rpc.serve('transactions', 'the hall', call)
     })

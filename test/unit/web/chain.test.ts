@@ -8,10 +8,10 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError } from '../../../network/index.ts'
 import { refuseApiWhileBehind } from '../../../node/web/api/catching-up.ts'
 import { openApiReader } from '../../../node/web/api/chain-reader.ts'
-import { sendArchive } from '../../../node/web/api/download.ts'
-import { type Api, type ApiResponse, createApi } from '../../../node/web/api/routes.ts'
+import { sendGzippedElectionArchive } from '../../../node/web/api/download.ts'
+import { type Api, type ApiResponse, createPublicApiHandler } from '../../../node/web/api/routes.ts'
 import { API_QUEUES } from '../../../node/web/limits.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { frozenWith } from '../../support/ledger/changes.ts'
@@ -34,7 +34,7 @@ async function anApi(
     await before(protocol)
     yield* transport.request(id, protocol, request, signal)
   }
-  return createApi(
+  return createPublicApiHandler(
     await openApiReader(
       { genesis: genesisFile(chain.genesis), networkId: chain.networkId },
       refuseApiWhileBehind(answer, isBehind),
@@ -99,8 +99,8 @@ describe('the download of an archive', () => {
   async function serving(answer: HttpResponder, use: (url: string) => Promise<void>): Promise<void> {
     const bridge = aBridge(answer)
     const rpc = new WebRpc(bridge)
-    const listener = await listen('127.0.0.1:0', undefined, (call) => {
-      sendArchive('11111111111111', 'visitor', call, rpc).catch(call.abort)
+    const listener = await startHttpListener('127.0.0.1:0', undefined, (call) => {
+      sendGzippedElectionArchive('11111111111111', 'visitor', call, rpc).catch(call.abort)
     })
     await use(`http://127.0.0.1:${listener.port}/`).finally(() => listener.close().finally(bridge.close))
   }

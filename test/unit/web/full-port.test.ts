@@ -24,7 +24,7 @@ function aPort(
     const socket = Object.assign(new PassThrough(), { remoteAddress })
     const connection = table.accept(socket as unknown as Socket, 1)
     const wire = { method: 'POST', headers: {}, body: socket, output: socket, respond() {}, reset() {} }
-    if (url !== undefined) table.serve(connection!, { ...wire, url })
+    if (url !== undefined) table.dispatchRequest(connection!, { ...wire, url })
     return socket
   }
 }

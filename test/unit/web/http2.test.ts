@@ -14,7 +14,7 @@ import {
   MAX_RESETS,
   MAX_STREAMS,
 } from '../../../node/web/limits.ts'
-import { listen, type WebListener } from '../../../node/web/listener.ts'
+import { startHttpListener, type WebListener } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import {
   cancelFrame,
@@ -51,7 +51,7 @@ describe('HTTP/2 at the port of the pages', () => {
       if (call.url === '/long') void call.stream({}, Readable.from([FILE, FILE]))
       if (call.url === '/echo') void buffer(call.body).then((body) => call.send(200, {}, body))
     }
-    listener = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, handler, {
+    listener = await startHttpListener('127.0.0.1:0', LOCAL_CERTIFICATE, handler, {
       checkMs: MAX_WAIT_MS,
       headersMs: MAX_WAIT_MS,
       ...limits,

@@ -6,7 +6,7 @@ import { connect } from 'node:tls'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
 import type { CallHandler } from '../../../node/web/connections/call.ts'
 import { type ConnectionLimits, MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
@@ -36,7 +36,10 @@ for (const [name, certificate, open] of PORTS)
      * given time limits apply.
      */
     async function answerTo(text: string, limits: Partial<ConnectionLimits> = {}): Promise<string> {
-      const listener = await listen('127.0.0.1:0', certificate, () => {}, { ...UNTIMED, ...limits })
+      const listener = await startHttpListener('127.0.0.1:0', certificate, () => {}, {
+        ...UNTIMED,
+        ...limits,
+      })
       const socket = open(listener.port).on('error', () => undefined)
       let received = ''
       socket.on('data', (part) => (received += part))
@@ -72,7 +75,10 @@ for (const [name, certificate, open] of PORTS)
         call.onClose(onEnd)
         call.send(200, {}, Buffer.alloc(64 * 1024 * 1024))
       }
-      const listener = await listen('127.0.0.1:0', certificate, handler, { ...UNTIMED, silenceMs: 50 })
+      const listener = await startHttpListener('127.0.0.1:0', certificate, handler, {
+        ...UNTIMED,
+        silenceMs: 50,
+      })
       const socket = open(listener.port).on('error', () => undefined)
       socket.write('GET / HTTP/1.1\r\nhost: a\r\n\r\n')
       await ended
@@ -93,7 +99,7 @@ for (const [name, certificate, open] of PORTS)
       headers = 'host: a\r\n',
     ): Promise<readonly string[]> {
       const handled: string[] = []
-      const listener = await listen('127.0.0.1:0', certificate, (call) => {
+      const listener = await startHttpListener('127.0.0.1:0', certificate, (call) => {
         if (handled.push(call.url) <= answered) setImmediate(() => call.send(200, {}))
         else setImmediate(call.abort)
       })

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { PORT_RETRY_MS } from '../../../node/web/limits.ts'
-import { parseHttpListen } from '../../../node/web/listen-address.ts'
+import { parseListenAddress } from '../../../node/web/listen-address.ts'
 import { PortOpener } from '../../../node/web/port-opener.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 
@@ -22,6 +22,6 @@ describe('a port that cannot be opened', () => {
 
   it('is an invalid setting if its address is malformed', () => {
     for (const place of ['127.0.0.256:80', '127.0.0.1.1:80', '*:80', 'a,b:80'])
-      assert.equal(parseHttpListen(place), undefined, place)
+      assert.equal(parseListenAddress(place), undefined, place)
   })
 })

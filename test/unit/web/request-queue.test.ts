@@ -10,7 +10,7 @@ describe('the line of queries', () => {
     const line = new RequestQueue(LIMITS)
     const served: string[] = []
     const ask = async (host: string): Promise<void> => {
-      const leave = await line.enter(host)
+      const leave = await line.acquireSlot(host)
       served.push(leave === undefined ? 'refused' : host)
       // The next one is served later, so that each is noted in its turn.
       setImmediate(() => leave?.())
@@ -22,24 +22,24 @@ describe('the line of queries', () => {
 
   it('refuses at once what does not fit, for one host and for all', async () => {
     const line = new RequestQueue(LIMITS)
-    const leave = await line.enter('a')
-    const waiting = ['a', 'a', 'a'].map((host) => line.enter(host))
-    assert.equal(await line.enter('a'), undefined)
-    waiting.push(line.enter('b'))
-    waiting.push(line.enter('b'))
+    const leave = await line.acquireSlot('a')
+    const waiting = ['a', 'a', 'a'].map((host) => line.acquireSlot(host))
+    assert.equal(await line.acquireSlot('a'), undefined)
+    waiting.push(line.acquireSlot('b'))
+    waiting.push(line.acquireSlot('b'))
     assert.equal(await waiting.splice(2, 1)[0], undefined, 'the newest of the host with most')
-    assert.equal(await line.enter('b'), undefined)
+    assert.equal(await line.acquireSlot('b'), undefined)
     assert.equal(line.length, 4)
     leave?.()
     await Promise.all(waiting.map(async (next) => (await next)?.()))
-    assert.ok(await line.enter('c'))
+    assert.ok(await line.acquireSlot('c'))
   })
 
   it('keeps places free for others if one host has many long responses', async () => {
     const line = new RequestQueue({ ...LIMITS, atOnce: 3, atOncePerHost: 2 })
-    const [first] = await Promise.all([line.enter('slow'), line.enter('slow')])
-    const third = line.enter('slow')
-    const other = await line.enter('other')
+    const [first] = await Promise.all([line.acquireSlot('slow'), line.acquireSlot('slow')])
+    const third = line.acquireSlot('slow')
+    const other = await line.acquireSlot('other')
     assert.equal(line.length, 1)
     other?.()
     assert.equal(line.length, 1)
@@ -49,18 +49,18 @@ describe('the line of queries', () => {
 
   it('refuses who has waited too long, and forgets who has left', async () => {
     const line = new RequestQueue(LIMITS, 20)
-    const leave = (await line.enter('a')) as ReleaseSlot
+    const leave = (await line.acquireSlot('a')) as ReleaseSlot
     const gone = new AbortController()
-    const left = line.enter('b', gone.signal)
+    const left = line.acquireSlot('b', gone.signal)
     gone.abort()
     assert.equal(await left, undefined)
-    assert.equal(await line.enter('b', gone.signal), undefined)
-    assert.equal(await line.enter('c'), undefined)
+    assert.equal(await line.acquireSlot('b', gone.signal), undefined)
+    assert.equal(await line.acquireSlot('c'), undefined)
     assert.equal(line.length, 0)
     leave()
     leave()
-    assert.ok(await line.enter('d'), 'a place that is given back twice is one place')
-    assert.equal(await line.enter('e'), undefined)
+    assert.ok(await line.acquireSlot('d'), 'a place that is given back twice is one place')
+    assert.equal(await line.acquireSlot('e'), undefined)
   })
 })
 
@@ -101,9 +101,9 @@ describe('hosts that fill the line or the room', () => {
 
   it('lose their newest waiting query to a further host', async () => {
     const line = new RequestQueue({ atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 2 })
-    const leave = await line.enter('a')
+    const leave = await line.acquireSlot('a')
     const asked = ['a', 'a', 'b', 'b', 'voter'].map(async (host) => {
-      const next = await line.enter(host)
+      const next = await line.acquireSlot(host)
       next?.()
       return next !== undefined
     })
@@ -115,11 +115,11 @@ describe('hosts that fill the line or the room', () => {
     const line = new RequestQueue({ atOnce: 3, atOncePerHost: 2, waiting: 4, waitingPerHost: 2 }, 1)
     const ended: number[] = []
     const leaves = await Promise.all(
-      ['a', 'a', 'b'].map((host, i) => line.enter(host, undefined, () => ended.push(i))),
+      ['a', 'a', 'b'].map((host, i) => line.acquireSlot(host, undefined, () => ended.push(i))),
     )
-    assert.ok(await line.enter('auditor'))
+    assert.ok(await line.acquireSlot('auditor'))
     leaves[1]?.()
-    assert.equal(await line.enter('c'), undefined)
+    assert.equal(await line.acquireSlot('c'), undefined)
     assert.deepEqual(ended, [1])
   })
 })

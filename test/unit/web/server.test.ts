@@ -13,11 +13,22 @@ import { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import { type HttpResponder, NetworkError, PROTOCOL_LIMITS, post, webPath } from '../../../network/index.ts'
+import {
+  buildPostOptions,
+  buildProtocolUrlPath,
+  type HttpResponder,
+  NetworkError,
+  PROTOCOL_LIMITS,
+} from '../../../network/index.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
-import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
+import {
+  type PagesSettings,
+  type RunningWeb,
+  startWebServer,
+  type WebOptions,
+} from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS, STOP_THREAD_MS } from '../../../node/web/limits.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
@@ -63,7 +74,7 @@ async function serve(
       return worker
     },
   }
-  return { web: await startWeb(options), workers, log }
+  return { web: await startWebServer(options), workers, log }
 }
 
 /** Sends a request as it is, and returns the response with its body as it came. */
@@ -144,7 +155,7 @@ describe('the server of the pages', () => {
     assert.deepEqual([posted.status, posted.headers.allow], [405, 'GET, HEAD'])
     for (const path of ['node.yaml', '../package.json', '%2e%2e/package.json', 'vote-ABCD2345.js.br', 'a/b'])
       assert.equal((await ask(`${url}${path}`)).status, 404, path)
-    assert.equal((await ask(`${url}${webPath(NETWORK, 'summary')}`)).status, 405)
+    assert.equal((await ask(`${url}${buildProtocolUrlPath(NETWORK, 'summary')}`)).status, 405)
     const unknown = await ask(`${url}api/a`)
     assert.deepEqual(
       [unknown.status, JSON.parse(unknown.body.toString()).error.code],
@@ -217,7 +228,7 @@ describe('the server of the pages', () => {
       yield new Uint8Array(300_000)
     }
     const { hostname, port } = new URL(url)
-    const head = `POST /${webPath(NETWORK, 'archive')} HTTP/1.1\r\nhost: a\r\ncontent-length: 1\r\n\r\n`
+    const head = `POST /${buildProtocolUrlPath(NETWORK, 'archive')} HTTP/1.1\r\nhost: a\r\ncontent-length: 1\r\n\r\n`
     for (const sent of ['GET / HTTP/1.1\r\nhost: a\r\n\r\n', head, `${head}a`])
       for (const wait of [0, 1, 5, 20]) {
         const socket = createConnection({ host: hostname, port: Number(port) }).on('error', () => undefined)
@@ -225,7 +236,7 @@ describe('the server of the pages', () => {
         await new Promise((resolve) => setTimeout(resolve, wait))
         socket.destroy()
       }
-    const question = `${url}${webPath(NETWORK, 'ballot')}`
+    const question = `${url}${buildProtocolUrlPath(NETWORK, 'ballot')}`
     for (const forwarded of ['1:2:3:4:5:6:7:8:9::1', '::::', 'x'.repeat(99), '192.0.2.1, 2001:db8::1']) {
       const headers = { 'x-forwarded-for': forwarded }
       const { status } = await ask(question, { method: 'POST', headers, body: Uint8Array.of(1) })
@@ -242,7 +253,10 @@ describe('the server of the pages', () => {
     }
     const [v4, v6] = ['192.0.2.1', '2001:db8::1']
     for (const client of ['unknown', v4, `${v4}:4711`, `${v6}, ${v4}:80`, v6, `[${v6}]`, `[${v6}]:4711`])
-      await ask(url + webPath(NETWORK, 'ballot'), { method: 'POST', headers: { 'x-forwarded-for': client } })
+      await ask(url + buildProtocolUrlPath(NETWORK, 'ballot'), {
+        method: 'POST',
+        headers: { 'x-forwarded-for': client },
+      })
     assert.deepEqual(
       names.map((name) => names.indexOf(name)),
       [0, 1, 1, 1, 4, 4, 4],
@@ -256,11 +270,11 @@ describe('the server of the pages', () => {
 
   it('refuses requests over their limits', async () => {
     const { requestBytes } = PROTOCOL_LIMITS.summary
-    const question = `${url}${webPath(NETWORK, 'summary')}`
+    const question = `${url}${buildProtocolUrlPath(NETWORK, 'summary')}`
     const long = { method: 'POST', body: new Uint8Array(requestBytes + 1) }
     assert.equal((await ask(question, long)).status, 413)
-    assert.equal((await fetch(question, post(long.body))).status, 413)
-    assert.equal((await fetch(question, { ...post(long.body), body: 'no form' })).status, 400)
+    assert.equal((await fetch(question, buildPostOptions(long.body))).status, 413)
+    assert.equal((await fetch(question, { ...buildPostOptions(long.body), body: 'no form' })).status, 400)
     const chunked = { ...long, headers: { 'transfer-encoding': 'chunked' } }
     assert.equal((await ask(question, chunked)).status, 413)
     assert.equal((await ask(url, { headers: { a: 'x'.repeat(MAX_HEADER_BYTES) } })).status, 431)
@@ -323,7 +337,9 @@ describe('the server of the pages with a certificate', () => {
       const exited = once(workers[0]!, 'exit')
       const session = connect(`https://127.0.0.1:${web.port}`, { ca: await readFile(certificate!) })
 
-      const cast = session.request({ ':method': 'POST', ':path': `/${webPath(NETWORK, 'cast')}` }).end('a')
+      const cast = session
+        .request({ ':method': 'POST', ':path': `/${buildProtocolUrlPath(NETWORK, 'cast')}` })
+        .end('a')
 
       assert.match(await text(cast), /the receipt/)
       await stopped
@@ -380,7 +396,7 @@ describe('the server of the pages with a certificate', () => {
 
   it('logs a port that is taken once, and serves there when it is free', () =>
     inTemporaryDirectory(async (directory) => {
-      const { port, close } = await listen('127.0.0.1:0', undefined, () => {})
+      const { port, close } = await startHttpListener('127.0.0.1:0', undefined, () => {})
       const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
       const settings = { listen: `127.0.0.1:${port}`, address: 'https://localhost/', certificate, key }
       const { web, log } = await serve(directory, NO_QUESTION, settings).finally(close)

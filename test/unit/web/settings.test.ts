@@ -3,12 +3,12 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { copyFile, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type HomeNotes, loadNote } from '../../../node/home/notes.ts'
+import { type HomeNotes, loadHomeNote } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
-import { maintainCertificate } from '../../../node/web/pages-certificate.ts'
-import { readCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
+import { keepTlsCertificateCurrent } from '../../../node/web/pages-certificate.ts'
+import { readAndCheckTlsCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { until } from '../../support/processes/processes.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -106,7 +106,7 @@ describe("the operator's own certificate", () => {
       const untilNote = (isRight: (note: HomeNotes['certificate']) => boolean): Promise<true> =>
         until(
           'the note',
-          async () => isRight((await loadNote(home, 'certificate'))!) || undefined,
+          async () => isRight((await loadHomeNote(home, 'certificate'))!) || undefined,
           undefined,
           10,
         )
@@ -116,7 +116,7 @@ describe("the operator's own certificate", () => {
       const errors: string[] = []
       const stop = new AbortController()
       const settings = { ...TLS, address: 'https://localhost/', certificate: 'site.pem', key: 'site.key' }
-      await maintainCertificate(
+      await keepTlsCertificateCurrent(
         { home, settings, everyMs: 10 },
         {
           clock: systemClock,
@@ -126,7 +126,7 @@ describe("the operator's own certificate", () => {
         },
       )
       try {
-        assert.match((await loadNote(home, 'certificate'))?.problem?.reason ?? '', /expired on 2020-/)
+        assert.match((await loadHomeNote(home, 'certificate'))?.problem?.reason ?? '', /expired on 2020-/)
         assert.equal(used.length, 0)
         await copy('local', 'pem')
         await untilNote(({ served, problem }) => served !== undefined && problem === undefined)
@@ -151,18 +151,18 @@ describe("the operator's own certificate", () => {
 
 describe('the certificate of the pages', () => {
   const reasonFor = async (change: object, now?: number): Promise<string> => {
-    const read = await readCertificate(CERTIFICATES, { ...TLS, ...change }, now)
+    const read = await readAndCheckTlsCertificate(CERTIFICATES, { ...TLS, ...change }, now)
     return read.ok ? 'none' : `${read.error.code}: ${read.error.detail}`
   }
 
   it('is read with its key, and is not needed behind a proxy', async () => {
-    const read = await readCertificate(CERTIFICATES, TLS)
+    const read = await readAndCheckTlsCertificate(CERTIFICATES, TLS)
     assert.ok(read.ok && read.value !== undefined)
     assert.match(read.value.cert.toString(), /BEGIN CERTIFICATE/)
     assert.match(read.value.key.toString(), /BEGIN PRIVATE KEY/)
     assert.ok(read.value.expiresAt > Date.now())
     const { certificate, key, ...proxied } = TLS
-    assert.deepEqual(await readCertificate(CERTIFICATES, proxied), { ok: true, value: undefined })
+    assert.deepEqual(await readAndCheckTlsCertificate(CERTIFICATES, proxied), { ok: true, value: undefined })
   })
 
   it('is refused if browsers would refuse it, with what to do', async () => {
@@ -193,7 +193,7 @@ describe('the certificate of the pages', () => {
       await copyFile(join(CERTIFICATES, 'local.pem'), join(directory, 'local.pem'))
       const locked = '-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----\n'
       await writeFile(join(directory, 'local.key'), locked)
-      const read = await readCertificate(directory, TLS)
+      const read = await readAndCheckTlsCertificate(directory, TLS)
       assert.match(read.ok ? '' : read.error.detail, /without a passphrase/)
     })
   })

@@ -18,10 +18,10 @@ import { LockedError } from '../../../apps/office/files/encryption.ts'
 import { replaceFile } from '../../../apps/office/files/read-write.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import type { Protocol } from '../../../network/index.ts'
-import { createJsonResponse, startHttpServer } from '../../../node/operator-api/server.ts'
+import { createJsonResponse, startOperatorHttpServer } from '../../../node/operator-api/server.ts'
 import type { HttpCall } from '../../../node/web/connections/call.ts'
 import { RETRY_AFTER_S, STOP_GRACE_MS } from '../../../node/web/limits.ts'
-import { listen, type WebListener } from '../../../node/web/listener.ts'
+import { startHttpListener, type WebListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -36,7 +36,9 @@ const ca = LOCAL_CERTIFICATE.cert
 /** Starts a port that leaves its calls to the test. Call `nextCall` before the request arrives. */
 async function aPort(hasTls: boolean): Promise<WebListener & { nextCall(): Promise<HttpCall> }> {
   let take = (_: HttpCall): void => undefined
-  const listener = await listen(`${host}:0`, hasTls ? LOCAL_CERTIFICATE : undefined, (call) => take(call))
+  const listener = await startHttpListener(`${host}:0`, hasTls ? LOCAL_CERTIFICATE : undefined, (call) =>
+    take(call),
+  )
   return { ...listener, nextCall: () => new Promise((resolve) => (take = resolve)) }
 }
 
@@ -142,7 +144,7 @@ describe('the port of the pages, when it closes,', () => {
     const [watch, cast] = [await ask('watch'), await ask('cast')]
 
     const closed = close(MAX_WAIT_MS)
-    assert.deepEqual([watch.call.hasAnswer, cast.call.hasAnswer], [true, false])
+    assert.deepEqual([watch.call.hasResponseBegun, cast.call.hasResponseBegun], [true, false])
     await Promise.all([close(0), closed, watch.refused, cast.refused]).finally(bridge.close)
   })
 })
@@ -280,7 +282,7 @@ describe('a server that stops answers an open request:', () => {
       await new Promise(setImmediate)
       return createJsonResponse({})
     }
-    const server = await startHttpServer({ address: local }, [{ path: '/status', answer }])
+    const server = await startOperatorHttpServer({ address: local }, [{ path: '/status', answer }])
     assert.equal(await (await fetch(`${server.url}/status`)).text(), '{}\n')
     await stopped
   })

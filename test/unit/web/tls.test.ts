@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type ConnectionOptions, connect, getCiphers } from 'node:tls'
 import { startServer } from '../../../apps/enrolment/server.ts'
-import { listen } from '../../../node/web/listener.ts'
+import { startHttpListener } from '../../../node/web/listener.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
@@ -40,7 +40,11 @@ const secretSuites = (key: string): readonly string[] =>
 
 describe('TLS has only suites with forward secrecy and AEAD', () => {
   it('at the port of the pages, also after a renewal of the certificate', async () => {
-    const { port, setCertificate, close } = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, () => {})
+    const { port, setCertificate, close } = await startHttpListener(
+      '127.0.0.1:0',
+      LOCAL_CERTIFICATE,
+      () => {},
+    )
     try {
       assert.deepEqual(await suitesAt(port), secretSuites('ECDSA'))
       setCertificate(RSA)

@@ -9,7 +9,7 @@ import {
   type ElectionRecord,
   faultOfChange,
   hasResult,
-  isMotion,
+  isMeetingMotion,
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
@@ -60,7 +60,7 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
   // A reason must not make the cancellation of several papers look like the correction of one.
-  const isOfMeeting = isRoster(record) || isMotion(record)
+  const isOfMeeting = isRoster(record) || isMeetingMotion(record)
   if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
   if (change.kind === 'close') return isOnHold ? 'count' : 'close'
   if (change.kind === 'move' && isOnHold) return 'reopen'

@@ -3,7 +3,7 @@ import {
   closingOf,
   type ElectionRecord,
   isBeforeCount,
-  isCopy,
+  isCorrectedElectionCopy,
   openingOf,
 } from '../../../../core/ledger/index.ts'
 import { requestId, waitingRequests } from '../../../office/reading/chain/request-status.ts'
@@ -18,7 +18,7 @@ export async function afterCorrections(
   desk: Desk,
   election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
-  const copies = recordsOf(election).filter((one) => isCopy(one) && isBeforeCount(one))
+  const copies = recordsOf(election).filter((one) => isCorrectedElectionCopy(one) && isBeforeCount(one))
   const unnoticed: string[] = []
   for (const copy of copies) if (await isUnnoticed(desk, election, copy)) unnoticed.push(copy.draft.uuid)
   return {

@@ -3,8 +3,8 @@ import {
   companionOf,
   draftedAt,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isDraft,
-  isVoid,
 } from '../../../../core/ledger/index.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
@@ -45,11 +45,11 @@ export async function pendingCopies(
   { network }: Desk,
   original: ElectionRecord,
 ): Promise<readonly ElectionRecord[]> {
-  if (!isVoid(original) || original.course?.successor !== undefined) return []
+  if (!hasEndedWithoutResult(original) || original.course?.successor !== undefined) return []
   const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
   const readings = await Promise.all(drafts.map(({ uuid }) => network!.election(uuid)))
   return readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !isVoid(one) && companionOf(one).corrects === original.draft.uuid)
+    .filter((one) => !hasEndedWithoutResult(one) && companionOf(one).corrects === original.draft.uuid)
     .sort((a, b) => draftedAt(b) - draftedAt(a))
 }

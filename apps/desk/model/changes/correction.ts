@@ -5,8 +5,8 @@
 import {
   type ElectionRecord,
   eligibleOf,
-  isVoid,
-  namedMakerOf,
+  findNamedCodeMaker,
+  hasEndedWithoutResult,
   printerOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -87,7 +87,7 @@ export async function planCorrection(
   const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
   const [original, first] = [originals[0]!, publication.content.drafts[0]!]
   const copy = { ...first, draft: first }
-  const maker = namedMakerOf(copy) ?? original.roll?.registrar ?? printerOf(first)
+  const maker = findNamedCodeMaker(copy) ?? original.roll?.registrar ?? printerOf(first)
   const voters =
     publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
   return {
@@ -115,7 +115,10 @@ async function planEnding(
 ): Promise<ChangePlan | 'awaited' | undefined> {
   const { administrator, registrar, isRemoved } = snapshot
   const original = originals[0]!
-  const live = [...originals.filter((one) => !isVoid(one)), ...(await pendingCopies(desk, original))]
+  const live = [
+    ...originals.filter((one) => !hasEndedWithoutResult(one)),
+    ...(await pendingCopies(desk, original)),
+  ]
   if (live.length === 0) return undefined
   if (live.every(({ roll }) => roll === undefined))
     return planDraftWithdrawal(live, reason, { publicKey: administrator! })

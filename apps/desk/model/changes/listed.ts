@@ -1,7 +1,13 @@
 /** Gives an election and its corrected copies one line in the network's list. */
 import { readOriginals } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { hasEnded, isCopy, isVoid, pollIdIn, seriesIdIn } from '../../../../core/ledger/index.ts'
+import {
+  hasEnded,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
+  pollIdIn,
+  seriesIdIn,
+} from '../../../../core/ledger/index.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 
@@ -26,14 +32,15 @@ export async function withLatestCopies(
     if (record === undefined) return
     const { value: [first] = [] } = await network.combine((source) => readOriginals(source, record))
     const origin = first?.record ?? record
-    if (!isCopy(origin)) known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
+    if (!isCorrectedElectionCopy(origin))
+      known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
   }
   await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
   const originals = new Map(all.map((one) => [one.course?.successor, one]))
   const originOf = (one: ElectionListEntry): FirstDraft =>
     known.get(one.uuid) ?? (originals.has(one.uuid) ? originOf(originals.get(one.uuid)!) : one)
   const rank = (one: ElectionListEntry): number =>
-    one.course?.successor ? 0 : 1 + 2 * Number(!isVoid(one)) + Number(one.roll !== undefined)
+    one.course?.successor ? 0 : 1 + 2 * Number(!hasEndedWithoutResult(one)) + Number(one.roll !== undefined)
   return [...groupBy(all, (one) => originOf(one).uuid)].map(([uuid, versions]) => {
     const latest = versions.toSorted((a, b) => rank(b) - rank(a))[0]!
     // The name of an electorate also names its poll.

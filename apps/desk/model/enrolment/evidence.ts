@@ -8,7 +8,7 @@ import { randomUUID } from 'node:crypto'
 import { readdir, rm, stat } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
-import { isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
 import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
@@ -383,10 +383,12 @@ export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredLi
   const isPublished = enrolledIn(snapshot).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
   const open = enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
-    .filter((one) => one.roll === undefined && !isVoid(one))
+    .filter((one) => one.roll === undefined && !hasEndedWithoutResult(one))
     .map(({ draft }) => draft.uuid)
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = (snapshot.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
+  const living = (snapshot.exchanges ?? [])
+    .map(({ record }) => record)
+    .filter((one) => !hasEndedWithoutResult(one))
   const accepted = new Map<string, string>()
   const signed: string[] = []
   for (const { draft, roll } of new Set([...enrolledIn(snapshot), ...living])) {

@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
@@ -31,7 +31,7 @@ export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonl
   const records = (snapshot.exchanges ?? []).map(({ record }) => record)
   const own = records.find(({ draft }) => draft.uuid === roll.election)
   const stated = own && exchangeIn(own.draft.questions)
-  if (stated === undefined || own?.roll !== undefined || isVoid(own)) return []
+  if (stated === undefined || own?.roll !== undefined || hasEndedWithoutResult(own)) return []
   return records.filter(({ draft }) => {
     const other = exchangeIn(draft.questions)
     return other?.weight !== stated.weight || other.group !== stated.group
@@ -56,7 +56,7 @@ export async function overlapOf(
   }
   const elsewhere = new Set<string>()
   let isUnknown = false
-  for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
+  for (const { draft, roll: accepted, rolls } of others.filter((one) => !hasEndedWithoutResult(one))) {
     const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(snapshot, one.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)

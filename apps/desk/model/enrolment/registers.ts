@@ -10,7 +10,7 @@ import { existsSync } from 'node:fs'
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { createDirectory, replaceFile } from '../../../../node/system/index.ts'
+import { createDirectoryAtomically, replaceFileAtomically } from '../../../../node/system/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/register/codes/forget.ts'
@@ -61,13 +61,13 @@ export async function storeEnrolmentRegister(
     const { hash } = await readRoll(rollPath(folder, counted, roll))
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
     // It needs no encryption, and so no key, because it follows from the plain evidence.
-    return replaceFile(storedRegisterPath(folder, hash), register, 0o600)
+    return replaceFileAtomically(storedRegisterPath(folder, hash), register, 0o600)
   }
   // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never
   // overwrite voting codes in that folder.
   if ((await codesIn(folder.credentials)).length > 0) return
   await rm(folder.credentials, { recursive: true, force: true })
-  await createDirectory(folder.credentials, 'file-exists', async (out) => {
+  await createDirectoryAtomically(folder.credentials, 'file-exists', async (out) => {
     await mkdir(out, { recursive: true })
     await cp(join(folderOf(folder), counted.lists), out, { recursive: true })
   })

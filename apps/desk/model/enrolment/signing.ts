@@ -3,7 +3,7 @@
 import { rm } from 'node:fs/promises'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
@@ -123,7 +123,7 @@ async function signIfOpen(
   const publishes = rollStatusOf(record, await readRoll(file)) === undefined
   if (record.roll !== undefined && publishes)
     warn(session.reporter, (t) => t.otherListAccepted({ election: uuid }))
-  if (record.roll !== undefined || isVoid(record)) return
+  if (record.roll !== undefined || hasEndedWithoutResult(record)) return
   // Signing a reserve's roll is safe here, because `signAll` has left out the reserves that are not needed.
   await signOwnRolls(desk, session, uuid, file, {
     publishes,

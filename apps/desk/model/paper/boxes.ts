@@ -1,6 +1,6 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { loadVoterRegister, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
@@ -29,7 +29,9 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
     const known = [...papers, ...cancelled].find((one) => one.read.record === read.record)
     return { read, register: known?.register ?? missing(read.record.draft.name) }
   }
-  const live = election.members.filter(({ record }) => !isVoid(record) && record.roll !== undefined)
+  const live = election.members.filter(
+    ({ record }) => !hasEndedWithoutResult(record) && record.roll !== undefined,
+  )
   return { all, papers: live.map(paired), cancelled: cancelledIn(election).map(paired) }
 }
 

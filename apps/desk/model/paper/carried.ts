@@ -1,5 +1,5 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
-import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import {
   type CarryComparison,
@@ -86,6 +86,7 @@ export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registe
 
 /** Returns the ballots of corrected papers whose codes are revoked on another paper. */
 export async function missedIn({ network }: Desk, home: DeskElection): Promise<readonly MissedRevocation[]> {
-  const register = home.papers && recordsOf(home).some(isCopy) && (await changedRegisterOf(home))
+  const register =
+    home.papers && recordsOf(home).some(isCorrectedElectionCopy) && (await changedRegisterOf(home))
   return register ? missedRevocations((await network!.connection()).client, register) : []
 }

@@ -2,10 +2,10 @@
 
 import { reconciliationOf } from '../../../../client/index.ts'
 import {
+  canStrikeVotersOff,
   type ElectionRecord,
   hasCountBegun,
-  isCopy,
-  takesStrikes,
+  isCorrectedElectionCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
@@ -33,8 +33,8 @@ export function namedIn(record: ElectionRecord): number {
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
-  const held = records.filter((one) => takesStrikes(one) || hasCountBegun(one))
-  return held.filter(isCopy).map(({ draft }) => draft.uuid)
+  const held = records.filter((one) => canStrikeVotersOff(one) || hasCountBegun(one))
+  return held.filter(isCorrectedElectionCopy).map(({ draft }) => draft.uuid)
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */

@@ -1,7 +1,7 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
@@ -38,7 +38,7 @@ export async function lateIn(
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
 export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
   const sent = sentIn(election, await paperFileOf(election.folder).read())
-  return notStruck(desk, election, waitingIn({ waiting: sent }), takesStrikes)
+  return notStruck(desk, election, waitingIn({ waiting: sent }), canStrikeVotersOff)
 }
 
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
@@ -46,7 +46,7 @@ export async function lapsedIn(desk: Desk, election: DeskElection): Promise<read
   const sent = sentIn(election, await paperFileOf(election.folder).read())
   const isQuiet = unlapsedIn(recordsOf(election)).length === 0
   const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
-  return notStruck(desk, election, waitingIn({ waiting }), takesStrikes)
+  return notStruck(desk, election, waitingIn({ waiting }), canStrikeVotersOff)
 }
 
 /** Returns those of the voters who lack a strike on one of the chosen ballot papers. */

@@ -1,7 +1,7 @@
 /** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { takesStrikes } from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
@@ -21,7 +21,7 @@ export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
   const { value: place } = await readPlace(desk.network!, voteId)
   const election = await loadElection(desk, place?.holderId ?? voteId, true)
   const records = election ? recordsOf(election) : []
-  if (!election || !records.some((one) => takesStrikes(one) && namedIn(one) > 0)) return
+  if (!election || !records.some((one) => canStrikeVotersOff(one) && namedIn(one) > 0)) return
   for (const one of election.papers ? records : [])
     if (one.roll && !(await registerFor(election, one))) return
   const struck = await struckVoters(desk, election)

@@ -5,12 +5,12 @@
 
 import { reconciliationOf } from '../../../../client/index.ts'
 import {
+  canStrikeVotersOff,
   closingOf,
   type ElectionRecord,
-  isCopy,
-  isVoid,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
   type Requests,
-  takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { requestDeadline, requestsOf } from '../../../office/reading/chain/requests.ts'
@@ -69,7 +69,7 @@ export async function paperStatus(
 ): Promise<PaperStatus> {
   const folder = new ElectionFolder(desk.folder, id)
   const file = unsigned(await paperFileOf(folder).read(), takenBack)
-  const open = records.filter(takesStrikes)
+  const open = records.filter(canStrikeVotersOff)
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
   const { ticks, unclear, named, isRepeated } = await uncopiedVoters(desk, id, records)
@@ -118,7 +118,7 @@ export function needsOwnSignature(status: PaperStatus | undefined): boolean {
 /** Returns the groups of half-signed strikes that have not lapsed. */
 export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strikes'] {
   return records
-    .flatMap((one) => (isVoid(one) ? [] : (one.requests?.strikes ?? [])))
+    .flatMap((one) => (hasEndedWithoutResult(one) ? [] : (one.requests?.strikes ?? [])))
     .filter(({ lapsesAt }) => lapsesAt > 0)
 }
 
@@ -127,9 +127,10 @@ export function unlapsedIn(records: readonly ElectionRecord[]): Requests['strike
  * Only the list of struck-off voters says which.
  */
 function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: number): number {
-  const live = records.filter((one) => !isVoid(one))
+  const live = records.filter((one) => !hasEndedWithoutResult(one))
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
-  const isComparable = records.length === 1 || (live.length === records.length && !records.some(isCopy))
+  const isComparable =
+    records.length === 1 || (live.length === records.length && !records.some(isCorrectedElectionCopy))
   if (!isComparable || !live.some(canStrikesLapse)) return 0
   const made = live.reduce((sum, one) => sum + reconciliationOf(one).struckOff, 0)
   return Math.max(0, sent - made - holding)
@@ -145,13 +146,13 @@ export function countersOf(records: readonly ElectionRecord[]): string {
  * registrars, and it misses a ballot paper that has closed or is corrected later.
  */
 export function mayLackStrikes(records: readonly ElectionRecord[], sent: number): boolean {
-  const live = records.filter((one) => !isVoid(one))
+  const live = records.filter((one) => !hasEndedWithoutResult(one))
   return (
     live.some((record) => undecidedStrikes(record) > 0) ||
     live.some(mayHideLapses) ||
     lapsedAmong(records, sent, 0) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
-    (records.length > 1 && live.some(isCopy))
+    (records.length > 1 && live.some(isCorrectedElectionCopy))
   )
 }
 

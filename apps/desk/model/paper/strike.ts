@@ -2,7 +2,12 @@
 
 import { readOriginals, reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
+import {
+  canStrikeVotersOff,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import {
   isDraftOfCopy,
@@ -43,7 +48,7 @@ export interface TicksPlan extends StrikePlan {
 /** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
 export function pollingRecord(election: GroupSelection): ElectionRecord | undefined {
   const record = election.slowest?.record
-  return record && isDraftOfCopy(record) ? (recordsOf(election).find(takesStrikes) ?? record) : record
+  return record && isDraftOfCopy(record) ? (recordsOf(election).find(canStrikeVotersOff) ?? record) : record
 }
 
 /** Whether the published election rules out paper ballots. */
@@ -58,7 +63,9 @@ export function takesCodes(election: GroupSelection): boolean {
 
 /** Whether the clerk can still strike off voters. */
 export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
-  return snapshot.registrar !== undefined && !hasNoPaper(snapshot) && takesStrikes(pollingRecord(snapshot))
+  return (
+    snapshot.registrar !== undefined && !hasNoPaper(snapshot) && canStrikeVotersOff(pollingRecord(snapshot))
+  )
 }
 
 /**
@@ -226,12 +233,14 @@ export async function settleEarlierPaper(
     )
     return home.papers && !stillCount ? withClerkDecision(file, [[copy, ...originals]], false) : file
   })
-  if (!stillCount || !takesStrikes(copy)) return
+  if (!stillCount || !canStrikeVotersOff(copy)) return
   await carryOver(desk, home, true, uuid)
   const agreed = new Set((await uncarriedTicks(desk, home, copy))?.map(tickOf))
   const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
   // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
-  const unapproved = new Set(await notStruck(desk, home, carried, (one) => takesStrikes(one) && !isCopy(one)))
+  const unapproved = new Set(
+    await notStruck(desk, home, carried, (one) => canStrikeVotersOff(one) && !isCorrectedElectionCopy(one)),
+  )
   const ticks = carried.filter((tick) => !unapproved.has(tick))
   if (ticks.length === 0) return
   const boxes = await boxesOf(home)

@@ -8,12 +8,12 @@ import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../cor
 import {
   createHome,
   createPracticeKey,
-  openHome,
+  deriveTrusteePublicKey,
+  loadHomeWithKeys,
   saveKey,
-  trusteePublicKey,
 } from '../../../../node/home/index.ts'
 import { type Daemon, startDaemon } from '../../../../node/index.ts'
-import { createDirectory, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
+import { createDirectoryAtomically, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
 import { describeClosedPort } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/files/read-write.ts'
@@ -32,7 +32,7 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
     practice: true,
     time: Date.now(),
     validators: [{ name: t.computer, publicKey: publicKeyOf(keys.validator), addresses: [] }],
-    trustees: [{ name: t.computer, publicKey: trusteePublicKey(keys.trusteeSeed) }],
+    trustees: [{ name: t.computer, publicKey: deriveTrusteePublicKey(keys.trusteeSeed) }],
     administrators: [{ name: t.office, publicKey: publicKeyOf(offices.administrator) }],
     registrars: [{ name: t.office, publicKey: publicKeyOf(offices.registrar) }],
     parameters: { ...DEFAULT_PARAMETERS, heartbeatMs: HEARTBEAT_MS },
@@ -45,7 +45,7 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
     logLevel: 'silent',
     verifierThreads: 1,
   } as const
-  return createDirectory(path, 'file-exists', async (draft) => {
+  return createDirectoryAtomically(path, 'file-exists', async (draft) => {
     const folder = await DeskFolder.open(draft)
     await createHome(draft, { settings, keys, genesisFile: genesis })
     for (const office of OFFICES) {
@@ -57,7 +57,7 @@ export function foundPractice(path: string, { practice: t }: Texts): Promise<voi
 
 /** Starts the node. It takes the port of its last run if that is free, so that printed links still work. */
 export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
-  const home = await openHome(folder.path)
+  const home = await loadHomeWithKeys(folder.path)
   const startAt = async (port: string): Promise<Daemon> => {
     const daemon = await startDaemon({
       home: { ...home, settings: { ...home.settings, pages: { listen: `127.0.0.1:${port}` } } },

@@ -8,8 +8,8 @@ import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { asResult } from '../../../../client/index.ts'
 import { Mutex } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/index.ts'
-import { moveOver } from '../../../../node/system/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
+import { renameWithRetries } from '../../../../node/system/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
@@ -41,7 +41,7 @@ export class Practice {
   }
 
   exists(): Promise<boolean> {
-    return exists(this.#path)
+    return pathExists(this.#path)
   }
 
   /** Founds the network unless it exists. After a problem, lets the node try again. */
@@ -68,7 +68,7 @@ export class Practice {
       if (await this.exists()) {
         await this.#folder()
         // Rename the folder first, so that an interruption leaves no half of a practice.
-        await moveOver(this.#path, `${this.#path}.deleted-${Date.now()}`)
+        await renameWithRetries(this.#path, `${this.#path}.deleted-${Date.now()}`)
       }
       await this.finishDeleting()
     })

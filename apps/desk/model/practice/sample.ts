@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { asResult } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
-import { awaitsCount, hasResult, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
+import { awaitsCount, hasEndedWithoutResult, hasResult, takesBallots } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
@@ -62,7 +62,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)
     } catch (error) {
       const read = await asResult(client.election(uuid))
-      if (read.ok && isVoid(read.value.record)) continue
+      if (read.ok && hasEndedWithoutResult(read.value.record)) continue
       throw error
     }
     progress('neighbours', 0.9)

@@ -2,7 +2,12 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { isBeforeCount, isCopy, isRoster, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  hasEndedWithoutResult,
+  isBeforeCount,
+  isCorrectedElectionCopy,
+  isRoster,
+} from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
@@ -26,9 +31,11 @@ export async function editionsOf(
   }
   const first = await resolve(visited.voteId)
   const editions = new Set([first])
-  for (const copy of first.lineage.filter((record) => isCopy(record) && record.roll !== undefined))
+  for (const copy of first.lineage.filter(
+    (record) => isCorrectedElectionCopy(record) && record.roll !== undefined,
+  ))
     editions.add(await resolve(copy.draft.uuid))
-  if (recordsOf(visited).some(isCopy)) editions.add(visited)
+  if (recordsOf(visited).some(isCorrectedElectionCopy)) editions.add(visited)
   return [...editions].filter(({ members }) => members.length > 0)
 }
 
@@ -50,7 +57,7 @@ export async function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>):
 /** Whether a code can still vote, here or in a corrected copy. */
 export function needsCodes(editions: readonly PublishedElection[]): boolean {
   const records = editions.flatMap(recordsOf)
-  return records.some(isBeforeCount) || records.every((one) => isVoid(one) && !isRoster(one))
+  return records.some(isBeforeCount) || records.every((one) => hasEndedWithoutResult(one) && !isRoster(one))
 }
 
 /** Returns the file with the names of added voters, if there is one. */

@@ -1,6 +1,6 @@
 /** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
 import * as z from 'zod'
-import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../../../client/index.ts'
+import { encodeCheckpointFile, parseCheckpoint, type TrustRoot } from '../../../../client/index.ts'
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../../office/error.ts'
@@ -28,7 +28,7 @@ export async function networkParts(desk: Desk): Promise<HandoverFiles> {
   return {
     [GENESIS]: await readInput(desk.folder.genesisPath, GENESIS_BYTES_MAX),
     [SETTINGS]: utf8(JSON.stringify(ADDRESSES.parse(await presentSettings(desk)))),
-    ...(checkpoint && { [CHECKPOINT]: checkpointFile(networkId, checkpoint) }),
+    ...(checkpoint && { [CHECKPOINT]: encodeCheckpointFile(networkId, checkpoint) }),
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import { currentOrFormerSeatOf, registrarsOf } from '../../../../core/ledger/index.ts'
+import { currentOrFormerRegistrarSeatOf, registrarsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
@@ -37,7 +37,7 @@ export async function restoreVote(
   const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
   const { networkId } = desk.network!.trust
   const wasSeated =
-    oldKey && recordsOf(vote).some((record) => currentOrFormerSeatOf(record, oldKey.publicKey) >= 0)
+    oldKey && recordsOf(vote).some((record) => currentOrFormerRegistrarSeatOf(record, oldKey.publicKey) >= 0)
   const opener = wasSeated ? oldKey : key
   const expected = isBackup ? { step, registrars: [opener.publicKey] } : { step: 'roll', registrars: seated }
   const parts = openHandover(file, { networkId, election: named, ...expected }, opener)

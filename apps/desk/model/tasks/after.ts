@@ -9,10 +9,10 @@ import {
   closingOf,
   type ElectionRecord,
   hasCountBegun,
+  hasEndedWithoutResult,
   hasResult,
   isRoster,
-  isVoid,
-  lacksTotals,
+  lacksRequiredPaperTotals,
   missingDecryptions,
   provisionsOf,
   statusOf,
@@ -58,7 +58,7 @@ export const totalsTask: TaskRule = (snapshot) => {
   if (ready.length > 0) return signing('totals', ready, snapshot)
   if (requests.length > 0) return blocked('totals', 'too-few')
   const due = recordsOf(snapshot).filter(
-    (one) => !isVoid(one) && (areTotalsDue(one, snapshot) || agreedTotals(one)),
+    (one) => !hasEndedWithoutResult(one) && (areTotalsDue(one, snapshot) || agreedTotals(one)),
   )
   if (due.length === 0) return undefined
   const missing = due.filter((one) => !agreedTotals(one) && statusOf(one) !== 'declared')
@@ -79,9 +79,11 @@ const result: TaskRule = (snapshot) => {
     if (isDeclarable(record) && statusOf(record) === 'tallied')
       return files.isRecounted ? done('provisional') : todo('provisional')
     // An older result stays in reach while it lacks its paper totals.
-    return files.isRecounted ? done('result') : { ...todo('result'), isOptional: lacksTotals(record) }
+    return files.isRecounted
+      ? done('result')
+      : { ...todo('result'), isOptional: lacksRequiredPaperTotals(record) }
   }
-  if (isVoid(record)) return blocked('result', 'abandoned')
+  if (hasEndedWithoutResult(record)) return blocked('result', 'abandoned')
   if (awaitsCount(record)) return blocked('result', 'held')
   if (!hasCountBegun(record)) return blocked('result', 'not-closed')
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(slowest) }
@@ -119,7 +121,7 @@ const putAway: TaskRule = (snapshot) => {
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record)) return blocked('put-away', 'no-result')
-    if (recordsOf(snapshot).some((one) => !isVoid(one) && lacksTotals(one)))
+    if (recordsOf(snapshot).some((one) => !hasEndedWithoutResult(one) && lacksRequiredPaperTotals(one)))
       return blocked('put-away', 'no-totals')
     if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }

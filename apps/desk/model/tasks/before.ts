@@ -2,7 +2,13 @@
 
 import { missingNames } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { awaitsCount, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  hasCountBegun,
+  hasEndedWithoutResult,
+  isDraft,
+  missingPieces,
+} from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
 import { keepsCosignedRolls } from '../../../office/register/codes/older-elections.ts'
 import type { SignedRoll } from '../members.ts'
@@ -245,7 +251,7 @@ export const letters: TaskRule = onlyWithCodes((snapshot) => {
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
 const returnKey: TaskRule = (snapshot) => {
-  if (!hasDigits(snapshot) || isVoid(snapshot.slowest!.record)) return undefined
+  if (!hasDigits(snapshot) || hasEndedWithoutResult(snapshot.slowest!.record)) return undefined
   if (withoutReturnKey(snapshot).length === 0) return done('return-key')
   if (!isReturnKeyDue(snapshot)) return blocked('return-key', 'not-ready')
   const obstacle = letters(snapshot)?.obstacle

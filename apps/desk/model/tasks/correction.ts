@@ -5,12 +5,12 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   administratorOf,
-  canBeCopied,
+  canElectionBeCopied,
   closingOf,
   companionOf,
   type ElectionRecord,
-  isVoid,
-  isVoided,
+  hasEndedWithoutResult,
+  isCancelledAfterCount,
   madeChanges,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -45,7 +45,7 @@ export function isAdministratorOf(record: ElectionRecord, { administrator }: Ele
 
 /** Whether a copy could take an election's place, now or after a cancellation. */
 export function isCorrectable(record: ElectionRecord, now: number): boolean {
-  return isChangeable(record, now) || (canBeCopied(record) && record.course?.successor === undefined)
+  return isChangeable(record, now) || (canElectionBeCopied(record) && record.course?.successor === undefined)
 }
 
 /** Whether a correction is begun, and neither finished nor given up. */
@@ -53,11 +53,11 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
   const { original, edit, copy, hasLapsed = false } = correction
   if (!isCorrectable(original, now)) return false
   if (edit !== undefined || copy !== undefined) return true
-  if (!isVoid(original)) return cancellationsOf(correction, now).length > 0
+  if (!hasEndedWithoutResult(original)) return cancellationsOf(correction, now).length > 0
   if (files.followedUp?.[original.draft.uuid]?.includes(GIVEN_UP)) return false
   if (now >= Math.max(closingOf(original), (original.course?.cancelledAt ?? 0) + CONTEST_MS)) return false
   // Registrars void a result in order to vote again.
-  if (isVoided(original)) return true
+  if (isCancelledAfterCount(original)) return true
   // Papers without a roll are drafted anew as a whole, so no copy follows their withdrawal.
   if (original.roll === undefined && companionOf(original).series !== undefined) return hasLapsed
   return hasLapsed || madeChanges(original).some(({ request }) => beginsCorrection(request))
@@ -79,7 +79,7 @@ export function cancellationsOf(
 
 export function correctionStage(correction: PendingCorrection, now: number): CorrectionStage {
   const { original, edit, copy } = correction
-  if (isVoid(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
+  if (hasEndedWithoutResult(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
   const canWithdraw = edit !== undefined && original.roll === undefined
   return canWithdraw || cancellationsOf(correction, now).length === 0 ? 'edit' : 'cancel'
 }

@@ -2,11 +2,11 @@
 
 import {
   closingOf,
-  countDeadlineOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isBeforeCount,
   isRoster,
-  isVoid,
+  latestCountStartOf,
   openingOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
@@ -33,7 +33,7 @@ export function deadlineOf(
 ): TaskDeadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
   const { now, files, exchanges } = snapshot
-  const records = recordsOf(snapshot).filter((one) => !isVoid(one))
+  const records = recordsOf(snapshot).filter((one) => !hasEndedWithoutResult(one))
   const next = (
     kind: TaskDeadline['kind'],
     ...times: readonly (number | undefined)[]
@@ -76,7 +76,10 @@ export function deadlineOf(
     case 'hold':
       return next('plain', ...records.map(reopeningUntil))
     case 'too-few':
-      return next('plain', ...records.map((one) => countDeadlineOf(one) ?? provisionsOf(one).closing?.latest))
+      return next(
+        'plain',
+        ...records.map((one) => latestCountStartOf(one) ?? provisionsOf(one).closing?.latest),
+      )
     case 'attendance':
       return next('day', Date.parse(files.attendance ?? ''))
     default:

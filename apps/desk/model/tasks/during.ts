@@ -7,9 +7,9 @@ import {
   closingOf,
   type ElectionRecord,
   hasCountBegun,
+  hasEndedWithoutResult,
   isDraft,
-  isUnderWay,
-  isVoid,
+  isOpenOrAwaitingCount,
   provisionsOf,
   statusOf,
   undecidedStrikes,
@@ -56,7 +56,8 @@ export function reopeningUntil(record: ElectionRecord): number {
 const paper: TaskRule = (snapshot) => {
   const { slowest, files } = snapshot
   const records = recordsOf(snapshot)
-  if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(snapshot)) return undefined
+  if (records.every((one) => isDraft(one) || hasEndedWithoutResult(one)) || !isRegistrar(snapshot))
+    return undefined
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
     // The search for double votes stays possible, but it cannot change a declared result.
@@ -64,7 +65,7 @@ const paper: TaskRule = (snapshot) => {
     if (step !== undefined) return search
     if (unsent + sent === 0) return undefined
     if (isChecked || (unsent === 0 && !mayLackStrikes(records, sent))) return done('paper')
-    return unsent === 0 && records.every((one) => isVoid(one) || isReconciled(one))
+    return unsent === 0 && records.every((one) => hasEndedWithoutResult(one) || isReconciled(one))
       ? { ...search, isOptional: true }
       : search
   }
@@ -73,7 +74,7 @@ const paper: TaskRule = (snapshot) => {
     // After the closing, the next step is the count, unless the clerk has further voters to tick off.
     if (!files.allowsPaper || statusOf(slowest!.record) === 'closed')
       return { ...todo('paper'), isOptional: true }
-    return records.some(isUnderWay) ? todo('paper') : { id: 'paper', state: 'awaited' }
+    return records.some(isOpenOrAwaitingCount) ? todo('paper') : { id: 'paper', state: 'awaited' }
   }
   const [request] = requestsIn(snapshot, 'strikes')
   return request && step === 'awaits-others'

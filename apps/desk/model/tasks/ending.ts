@@ -5,12 +5,12 @@ import {
   type ElectionRecord,
   hasCountBegun,
   hasEnded,
+  hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
   isDraft,
   isRoster,
-  isVoid,
-  lacksTotals,
+  lacksRequiredPaperTotals,
   provisionsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
@@ -58,7 +58,7 @@ export const release: TaskRule = (snapshot) => {
       ? { ...blocked('release', 'no-totals'), request: requests[0] }
       : signing('release', requests, snapshot)
   }
-  const live = recordsOf(snapshot).filter((one) => !isVoid(one))
+  const live = recordsOf(snapshot).filter((one) => !hasEndedWithoutResult(one))
   if (!live.some((one) => provisionsOf(one).release || one.ending?.release)) return undefined
   if (live.every(({ ending }) => ending?.release)) return done('release')
   if (live.every(hasCountBegun)) return passed('release')
@@ -75,7 +75,7 @@ export const declare: TaskRule = (snapshot) => {
   const asked = requests.filter(({ waiting }) => waiting)
   if (asked.length > 0) return signing(id, asked, snapshot)
   const isPoll = snapshot.joint?.kind === 'poll'
-  const lacksPaper = records.some((one) => hasResult(one) && lacksTotals(one))
+  const lacksPaper = records.some((one) => hasResult(one) && lacksRequiredPaperTotals(one))
   if (requests.length === 0 || (isPoll && (lacksPaper || !jointRecords(snapshot).every(hasEnded))))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
@@ -94,8 +94,8 @@ export const print: TaskRule = (snapshot) => {
 function isNeeded({ office, records }: VacantSeat): boolean {
   return records.some((one) =>
     office === 'registrar'
-      ? !isVoid(one)
-      : !isVoid(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
+      ? !hasEndedWithoutResult(one)
+      : !hasEndedWithoutResult(one) && (isRoster(one) || (isDraft(one) && office !== 'trustee')),
   )
 }
 
@@ -113,6 +113,7 @@ export const successor: TaskRule = (snapshot) => {
   const open = staffed.filter(({ successors }) => successors.length > 0)
   if (open.length === 0) return blocked('successor', 'no-successor')
   // A copy must name the present officers of its original.
-  const isDue = open.some(isNeeded) || recordsOf(snapshot).every((one) => isVoid(one) && !isRoster(one))
+  const isDue =
+    open.some(isNeeded) || recordsOf(snapshot).every((one) => hasEndedWithoutResult(one) && !isRoster(one))
   return { ...todo('successor'), isOptional: !isDue }
 }

@@ -10,9 +10,9 @@ import {
   companionOf,
   type ElectionRecord,
   hasCountBegun,
+  hasEndedWithoutResult,
   hasResult,
   isDraft,
-  isVoid,
 } from '../../../../core/ledger/index.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
@@ -78,7 +78,7 @@ export function heldExchanges({
     if (group.some(hasKey) && !group.some(hasVoters)) return []
     // Also use the reserve if only the reserve has voters. This happens if a group's only voter enrols for
     // the reserve but not for the first exchange.
-    const isLost = isVoid(first.record) || (!hasVoters(first) && group.some(hasVoters))
+    const isLost = hasEndedWithoutResult(first.record) || (!hasVoters(first) && group.some(hasVoters))
     return isLost ? [reserve ?? first] : [first]
   })
 }
@@ -89,7 +89,7 @@ export function heldExchanges({
  * alone in a group. The clerk is warned about abandoned exchanges before signing.
  */
 export function livingExchanges(snapshot: ElectionSnapshot): readonly ElectionWithCeremony[] {
-  return heldExchanges(snapshot).filter(({ record }) => !isVoid(record))
+  return heldExchanges(snapshot).filter(({ record }) => !hasEndedWithoutResult(record))
 }
 
 /**
@@ -121,7 +121,7 @@ function signRolls(
 ): TaskStatus {
   const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
   const requests = requestsOf(open, snapshot.now).filter(({ kind }) => kind === 'roll')
-  return open.some(isVoid) ? todo(id) : signing(id, requests, snapshot)
+  return open.some(hasEndedWithoutResult) ? todo(id) : signing(id, requests, snapshot)
 }
 
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */

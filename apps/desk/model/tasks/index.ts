@@ -4,7 +4,7 @@
  * desk, even after an interruption.
  */
 
-import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, isRoster } from '../../../../core/ledger/index.ts'
 import { awaitsAdministrator } from '../../../office/plans/ending/succession.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
@@ -96,7 +96,7 @@ export function dueTasks(
     .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
     .filter(({ id }) => !snapshot.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
   const followUps = open.filter(({ request }) => request?.missing === 0)
-  if (isVoid(snapshot.slowest?.record))
+  if (hasEndedWithoutResult(snapshot.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
   const timeOf = (task: ClerkTask): number => deadlineOf(task, snapshot)?.at ?? 0
   const urgent = open

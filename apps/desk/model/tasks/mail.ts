@@ -8,8 +8,8 @@ import {
   awaitsCount,
   closingOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isBeforeClosing,
-  isVoid,
   openingOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
@@ -67,7 +67,11 @@ export const cast: TaskRule = onlyWithCodes((snapshot) => {
   const { kind, rolls, acceptedRoll, files, registrar } = snapshot
   const records = recordsOf(snapshot)
   if (kind === 'meeting' || !files.hasKeptRegister || acceptedRoll === files.roll) return undefined
-  if (!registrar || records.every(isVoid) || !isOtherThanMaker(records, registrar, rolls[0]!.publisher))
+  if (
+    !registrar ||
+    records.every(hasEndedWithoutResult) ||
+    !isOtherThanMaker(records, registrar, rolls[0]!.publisher)
+  )
     return undefined
   if (!areBallotsFinal(records))
     return { ...blocked('cast', records.some(awaitsCount) ? 'held' : 'not-closed'), isOptional: true }

@@ -1,6 +1,6 @@
 /** What the tasks need to know about return codes, which clerks and voters call check numbers. */
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { isCopy, provisionsOf } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy, provisionsOf } from '../../../../core/ledger/index.ts'
 import { awaitsReturnKey, isPrinter } from '../../../office/plans/rolls/return-key.ts'
 import type { ElectionSnapshot } from './task.ts'
 
@@ -18,7 +18,7 @@ export function printsDigits(snapshot: ElectionSnapshot): boolean {
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
 export function withoutReturnKey({ kind, members }: ElectionSnapshot): readonly ElectionWithCeremony[] {
   // A corrected ballot paper has codes and tasks of its own.
-  const own = members.filter(({ record }) => kind !== 'papers' || !isCopy(record))
+  const own = members.filter(({ record }) => kind !== 'papers' || !isCorrectedElectionCopy(record))
   return own.filter(({ record }) => awaitsReturnKey(record))
 }
 

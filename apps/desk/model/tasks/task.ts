@@ -5,7 +5,7 @@
 
 import { currentRecords, type ElectionGroup, type ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
 import {
@@ -169,7 +169,7 @@ export function hasOwnKey(snapshot: ElectionSnapshot, keys: readonly Uint8Array[
  */
 export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
   if (registrar === undefined) return false
-  return slowest === undefined || seatOf(slowest.record, registrar) >= 0
+  return slowest === undefined || registrarSeatOf(slowest.record, registrar) >= 0
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */

@@ -1,5 +1,5 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { cancellationsOf, correctionStage, correctionTask, type PendingCorrection } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
@@ -34,7 +34,7 @@ export function voteTasks(current: CurrentElection): VoteTasks {
     return { part: 'before', ...correctionTask(correction, snapshot), election, correction }
   })
   // A result could influence the people who are still to vote on the corrected paper.
-  const lacksPaper = corrections.some(({ original }) => isVoid(original))
+  const lacksPaper = corrections.some(({ original }) => hasEndedWithoutResult(original))
   const own = tasksOf(snapshot).map((task) =>
     lacksPaper && task.id === 'release' && task.state === 'todo'
       ? { ...task, ...blocked(task.id, 'others-vote') }
@@ -74,6 +74,6 @@ function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
   if (id === step.id && (election.snapshot === step.election.snapshot || id === 'successor')) return true
   const correction = step.correction!
   if (request?.record.draft.uuid !== correction.original.draft.uuid) return false
-  if (id === 'tell-voters') return isVoid(correction.original)
+  if (id === 'tell-voters') return hasEndedWithoutResult(correction.original)
   return cancellationsOf(correction, election.snapshot.now).some((one) => one.id === request.id)
 }

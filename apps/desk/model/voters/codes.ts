@@ -6,7 +6,7 @@ import { allRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
 import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
-import { createDirectory } from '../../../../node/system/index.ts'
+import { createDirectoryAtomically } from '../../../../node/system/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { isFirstPaper, papersPlan } from '../../../office/reading/chain/papers.ts'
@@ -95,7 +95,9 @@ async function publish(
       if (name.startsWith('credentials.new-')) await rm(join(folder.path, name), { recursive: true })
     const replaces = (await folder.roll()) !== undefined
     const directory = replaces ? `${folder.credentials}.new-roll` : folder.credentials
-    await createDirectory(directory, 'file-exists', (out) => generate(desk, election, voters, out, session))
+    await createDirectoryAtomically(directory, 'file-exists', (out) =>
+      generate(desk, election, voters, out, session),
+    )
     if (replaces) {
       const hash = toHex(await hashIn(directory))
       await storeCodes(folder, directory, hash, voters)

@@ -4,7 +4,7 @@ import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
 import { createReadCache } from '../../../office/files/read-cache.ts'
@@ -80,7 +80,7 @@ export async function hasList(
   { path }: ElectionFolder,
   { file, bytes }: Omit<StoredList, 'voters'>,
 ): Promise<boolean> {
-  return bytes !== undefined || exists(join(path, file))
+  return bytes !== undefined || pathExists(join(path, file))
 }
 
 function viewOf(bytes: Uint8Array, options: VoterOptions): ListView {

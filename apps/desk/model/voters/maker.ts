@@ -1,6 +1,6 @@
 /** Says which registrar makes an election's voting codes, so that all desks agree. */
 import { equalBytes } from '../../../../core/base/index.ts'
-import { draftWithSuccessors, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { buildDraftWithCurrentOfficers, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { SignedRoll } from '../members.ts'
 import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
 
@@ -14,7 +14,7 @@ function fixedMakerOf({ slowest }: ElectionSnapshot): Uint8Array | undefined {
   if (slowest === undefined) return undefined
   // Only the first registrar can publish the return key, whose secret lies with the codes.
   const { maker, returnCodes } = provisionsOf(slowest.record)
-  return (maker ?? returnCodes) && printerOf(draftWithSuccessors(slowest.record))
+  return (maker ?? returnCodes) && printerOf(buildDraftWithCurrentOfficers(slowest.record))
 }
 
 /** Whether another registrar must make the codes, and this desk cannot take over. */
@@ -31,7 +31,7 @@ export function hasOtherMaker(snapshot: ElectionSnapshot): boolean {
 export function makerOf(snapshot: ElectionSnapshot): Uint8Array | undefined {
   const { slowest, rolls, originalMaker } = snapshot
   if (slowest === undefined) return undefined
-  const first = printerOf(draftWithSuccessors(slowest.record))
+  const first = printerOf(buildDraftWithCurrentOfficers(slowest.record))
   return fixedMakerOf(snapshot) ?? rolls[0]?.publisher ?? originalMaker ?? first
 }
 

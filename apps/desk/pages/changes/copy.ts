@@ -5,8 +5,8 @@ import {
   closingOf,
   type ElectionDraft,
   type ElectionRecord,
-  isVoid,
-  isVoided,
+  hasEndedWithoutResult,
+  isCancelledAfterCount,
   membershipOf,
   provisionsOf,
   statusOf,
@@ -55,7 +55,7 @@ export const copyPage: DeskPage = electionPage({
     const copy = new ElectionFolder(request.folder, begun?.uuid ?? form.text('copy'))
     if (!(await copy.hasDraft())) {
       // A copy that has lapsed still has the clerk's edit.
-      const latest = isVoid(record) ? (copies[0]?.record ?? record) : record
+      const latest = hasEndedWithoutResult(record) ? (copies[0]?.record ?? record) : record
       const copyInto = await (latest ? correctionOf(request, election, latest) : redraftOf(request, election))
       if (copyInto === undefined)
         return { goTo: linkTo('change', { election: election.uuid, act: 'correct' }) }
@@ -209,7 +209,9 @@ export async function copyOffer(
       mayLackTrustee && checkbox('trustees', texts.successor.otherTrustees, false),
       actions(
         button(
-          statusOf(record) === 'failed' || isVoided(record) ? texts.ending.again : texts.plans.copy,
+          statusOf(record) === 'failed' || isCancelledAfterCount(record)
+            ? texts.ending.again
+            : texts.plans.copy,
           undefined,
           election.papers && 'secondary',
         ),

@@ -1,5 +1,5 @@
 /** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
-import { type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult, openingOf } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { byElectorate, type PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
@@ -127,7 +127,8 @@ async function onward(request: DeskPageRequest, edit: DeskElection): Promise<Pag
     (edit.poll && (await loadElection(request, edit.poll))) || edit
   const hasFile =
     snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
-  const hasCodes = !isVoid(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
+  const hasCodes =
+    !hasEndedWithoutResult(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
   const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', {
     election: uuid,
   })

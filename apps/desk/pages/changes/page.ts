@@ -5,10 +5,10 @@ import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
-  countDeadlineOf,
   type ElectionRecord,
-  isVoid,
-  lacksTotals,
+  hasEndedWithoutResult,
+  lacksRequiredPaperTotals,
+  latestCountStartOf,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
@@ -80,14 +80,14 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const standstills = standstillLines(record, words)
   return {
     title: t.title,
-    statesDeadline: countDeadlineOf(record) !== undefined,
+    statesDeadline: latestCountStartOf(record) !== undefined,
     body: [
       awaitsCount(record) ? await waitHtml(request, election, record) : await courseHtml(request, record),
-      all.some(lacksTotals) &&
+      all.some(lacksRequiredPaperTotals) &&
         reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
-      isVoid(record)
+      hasEndedWithoutResult(record)
         ? await copyHtml(request, election, record)
         : offers.length === 0 && paragraph(t.nothing),
       await papersHtml(request, election),

@@ -6,7 +6,7 @@ import { groupBy } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
   isPlanChange,
-  isSameAct,
+  isSameRegistrarAct,
   isVoterChange,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
@@ -128,7 +128,7 @@ async function answer(
   if (does === 'sign' && change.kind === 'remove') {
     // The page for spare codes would remove the voter from all ballot papers.
     const missed = await missedIn(request, (await loadElection(request, home))!)
-    if (missed.some((one) => isSameAct(one.change, change)))
+    if (missed.some((one) => isSameRegistrarAct(one.change, change)))
       return { goTo: linkTo('release', { election: home }) }
   }
   if (does === 'sign' && !isPlanChange(change))

@@ -1,6 +1,6 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { namedMakerOf } from '../../../../core/ledger/index.ts'
+import { findNamedCodeMaker } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { listed, userText } from '../../../office/format/html.ts'
@@ -127,7 +127,7 @@ export async function planHtml(
   })
   const offices = await request.network!.knownOffices()
   const makers = plan.content.drafts
-    .flatMap((one) => namedMakerOf({ ...one, draft: one }) ?? [])
+    .flatMap((one) => findNamedCodeMaker({ ...one, draft: one }) ?? [])
     .map((key) => nameOf(offices, 'registrar', key))
   const terms = [
     ballotsHtml(words, ballots, papers?.series),

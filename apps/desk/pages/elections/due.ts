@@ -3,8 +3,8 @@ import { changeText, courseLines, withdrawalLines } from '../../../../client/cha
 import {
   closingOf,
   hasCountBegun,
+  hasEndedWithoutResult,
   isBeforeClosing,
-  isVoid,
   openingOf,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -199,7 +199,7 @@ async function messageOf(
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
   const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).progress.read()
-  const live = members.map((one) => one.record).filter((one) => !isVoid(one))
+  const live = members.map((one) => one.record).filter((one) => !hasEndedWithoutResult(one))
   const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
   const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)
   const lines = [

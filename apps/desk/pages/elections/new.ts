@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { createUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
@@ -75,7 +75,7 @@ async function copying(request: DeskPageRequest, from: string): Promise<DeskScre
   if (source === undefined) return { ...frame, body: paragraph(t.refused) }
   const folder = new ElectionFolder(request.folder, from)
   const { voters } = await folder.progress.read()
-  const hasList = voters !== undefined && (await exists(join(folder.path, voters.file)))
+  const hasList = voters !== undefined && (await pathExists(join(folder.path, voters.file)))
   return {
     ...frame,
     body: postForm('new', [

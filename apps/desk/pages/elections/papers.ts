@@ -1,5 +1,10 @@
 /** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
-import { type ElectionRecord, hasCountBegun, isCopy, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasCountBegun,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
+} from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -31,13 +36,13 @@ export async function papersHtml(
     // A correction that is begun has its task.
     if (correctionOf(record, corrections)) return false
     const status = statusText(texts, record)
-    const note = status === statusText(texts, leading) ? isCopy(record) && t.isDone : status
+    const note = status === statusText(texts, leading) ? isCorrectedElectionCopy(record) && t.isDone : status
     const name = userText(record.draft.name)
-    if (!isVoid(record)) return note && paragraph(withDetail(name, note))
+    if (!hasEndedWithoutResult(record)) return note && paragraph(withDetail(name, note))
 
     const offer = await copyOffer(request, election, record)
     return [
-      isVoid(leading)
+      hasEndedWithoutResult(leading)
         ? paragraph(withDetail(name, note || ''))
         : [subheading(name), await courseHtml(request, record)],
       offer && hasCountBegun(leading) ? details(texts.ending.again, offer) : offer,

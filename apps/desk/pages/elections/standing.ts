@@ -5,11 +5,11 @@ import { type ElectionGroup, shortageOf, summariseTurnout } from '../../../../cl
 import {
   awaitsCount,
   closingOf,
-  countDeadlineOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isRoster,
   isUpcoming,
-  isVoid,
+  latestCountStartOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
@@ -57,7 +57,7 @@ export async function standingHtml(
 
 /** Returns the time that {@link standingHtml} names. */
 export function standingTime(election: DeskElection, record: ElectionRecord): number | undefined {
-  if (awaitsCount(record)) return countDeadlineOf(waitingRecord(election, record))
+  if (awaitsCount(record)) return latestCountStartOf(waitingRecord(election, record))
   if (record.course?.awaitsOpening) return undefined
   return isUpcoming(record) ? record.draft.opensAt : closingOf(record)
 }
@@ -65,7 +65,7 @@ export function standingTime(election: DeskElection, record: ElectionRecord): nu
 /** Draws each paper's turnout, or its number of voters until voting begins. A sum would count people twice. */
 function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
   const records = recordsOf(election).filter(
-    (one) => one.roll !== undefined && !isVoid(one) && !isRoster(one),
+    (one) => one.roll !== undefined && !hasEndedWithoutResult(one) && !isRoster(one),
   )
   const rows = records.map((record): LabelledValue => {
     const turnout = summariseTurnout(record)
@@ -104,7 +104,7 @@ export async function waitHtml(
 
   const waiting = waitingRecord(election, record)
   const held = findHeldUpPapers(election.joint)
-  const deadline = countDeadlineOf(waiting)
+  const deadline = latestCountStartOf(waiting)
   const lines =
     held && deadline
       ? [t.why, t.othersLater({ names: namesOf(texts, held.short), time: words.format.time(deadline) })]

@@ -6,9 +6,9 @@ import { isUuid } from '../../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
+  hasEndedWithoutResult,
+  isCancelledAfterCount,
   isUpcoming,
-  isVoid,
-  isVoided,
   madeChanges,
   statusOf,
   takesBallots,
@@ -98,7 +98,9 @@ export const tasksPage: DeskPage = {
     const election = await loadElection(request, form.text('election'))
     if (election === undefined) return unknownElection(request)
     await finishFollowUp(request, election.snapshot, form.text('done'))
-    const paper = recordsOf(election).find((one) => isVoid(one) && one.draft.uuid === form.text('cancelled'))
+    const paper = recordsOf(election).find(
+      (one) => hasEndedWithoutResult(one) && one.draft.uuid === form.text('cancelled'),
+    )
     if (paper !== undefined)
       await followUpsFile(request.folder, paper.draft.uuid).change((file) => ({
         ...file,
@@ -119,11 +121,11 @@ async function screenOf(request: DeskPageRequest, election: CurrentElection): Pr
   const named: NamedTimes = new Set([record && standingTime(election, record)])
   const first = await firstHtml(request, election, due, named)
   const papers = await papersHtml(request, election, corrections)
-  if (record && isVoid(record)) {
+  if (record && hasEndedWithoutResult(record)) {
     const end =
       isPastMeeting(record) && statusOf(record) !== 'cancelled'
         ? paragraph(link(linkTo('meeting', { election: uuid }), texts.ending.toMeeting))
-        : await (corrections.length > 0 && !isVoided(record)
+        : await (corrections.length > 0 && !isCancelledAfterCount(record)
             ? courseHtml(request, record)
             : abandoned(request, election, record))
     return { title, back, body: [first, end, papers] }
@@ -167,9 +169,10 @@ async function firstHtml(
   const { texts, now } = request
   const { slowest, snapshot } = vote
   const canCopy = (one: ElectionRecord): boolean =>
-    isVoid(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
+    hasEndedWithoutResult(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
   const isIdle =
-    !isVoid(slowest?.record) && !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one))
+    !hasEndedWithoutResult(slowest?.record) &&
+    !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one))
   const turn = {
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),

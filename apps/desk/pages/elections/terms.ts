@@ -8,8 +8,8 @@ import {
   companionOf,
   isRoster,
   lacksCompanion,
+  maxWaitBeforeCountMsOf,
   provisionsOf,
-  releaseMsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -118,7 +118,7 @@ export function termsHtml(
       spares !== undefined && [t.spares, spares],
       paper !== undefined && !isRoster(election) && [t.paper, texts.draft.yesNo[paper ? 0 : 1]],
       leastBallots !== undefined && !isRoster(election) && [t.leastBallots, leastBallots],
-      release === true && !reconcile && [t.release, duration(releaseMsOf(election))],
+      release === true && !reconcile && [t.release, duration(maxWaitBeforeCountMsOf(election))],
       [t.registrars, userText(`${draft.registrarThreshold}/${draft.registrars.length}`)],
     ]),
     options.some(Boolean) && list(options),

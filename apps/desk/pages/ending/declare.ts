@@ -1,7 +1,7 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { lacksTotals, seatOf, statusOf } from '../../../../core/ledger/index.ts'
+import { lacksRequiredPaperTotals, registrarSeatOf, statusOf } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/format/html.ts'
@@ -80,7 +80,7 @@ async function answer(
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (group.kind === 'poll' && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
-  if (publicKey === undefined || !due.some(({ record }) => seatOf(record, publicKey) >= 0))
+  if (publicKey === undefined || !due.some(({ record }) => registrarSeatOf(record, publicKey) >= 0))
     return { title, body: paragraph(t.ofRegistrars) }
   for (const { record } of due) {
     const after = await afterwardsFile(new ElectionFolder(request.folder, record.draft.uuid)).read()
@@ -136,7 +136,7 @@ async function ownAcceptance(
 }
 
 function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
-  return records.every((one) => statusOf(one) === 'tallied' && !lacksTotals(one))
+  return records.every((one) => statusOf(one) === 'tallied' && !lacksRequiredPaperTotals(one))
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */

@@ -1,7 +1,7 @@
 /** The parts that the pages of the release, the declaration and a succession share. */
 
 import { groupBy } from '../../../../core/base/index.ts'
-import { type ElectionRecord, seatOf, type WholeAct } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, registrarSeatOf, type WholeAct } from '../../../../core/ledger/index.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
 import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/reading/chain/request-status.ts'
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
@@ -29,7 +29,7 @@ export function pendingRequestsFor(
   const whole = [...groupBy(parts, idOf).values()].filter((own) => own.length === own[0]!.whole?.elections)
   const having = (seats: (part: AnyStatus) => readonly number[]): PendingRequests['open'] =>
     whole.filter((own) =>
-      own.some((part) => registrar && seats(part).includes(seatOf(part.record, registrar))),
+      own.some((part) => registrar && seats(part).includes(registrarSeatOf(part.record, registrar))),
     )
   return { signed: having(({ signers }) => signers), open: having(awaitedBy) }
 }

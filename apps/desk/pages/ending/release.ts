@@ -6,11 +6,11 @@ import { currentRecords, type ElectionGroup, findShortMembers } from '../../../.
 import { groupBy } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
-  countDeadlineOf,
   type ElectionRecord,
   hasCountBegun,
-  isVoid,
-  seatOf,
+  hasEndedWithoutResult,
+  latestCountStartOf,
+  registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
@@ -99,7 +99,10 @@ async function answer(
   const { registrar: publicKey } = snapshot
   const uncounted = all.filter(awaitsTotals)
   const due = requestsOf(all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
-  if (publicKey === undefined || ![...due, ...uncounted].some((record) => seatOf(record, publicKey) >= 0))
+  if (
+    publicKey === undefined ||
+    ![...due, ...uncounted].some((record) => registrarSeatOf(record, publicKey) >= 0)
+  )
     return hasReleased(request, election)
       ? { goTo: linkTo('election', { election: election.uuid }) }
       : { title, body: await standingHtml(request, election, all) }
@@ -243,7 +246,7 @@ async function signing(
     return { title, body, errors: form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {} }
   }
   const common = signingAt('release', election, plan, { despite })
-  const hasDeadline = records.some(countDeadlineOf)
+  const hasDeadline = records.some(latestCountStartOf)
   const page = {
     ...common,
     // A signature lapses one day, but the registrars can then sign again.
@@ -330,7 +333,8 @@ async function standingHtml(
   const { texts } = request
   const { record } = slowest!
   const lines = waitLines(all.find(awaitsCount) ?? record, await loadChangeLocale(texts, record))
-  const obstacle = findTask(snapshot, 'release')?.obstacle ?? (isVoid(record) ? 'abandoned' : 'not-closed')
+  const obstacle =
+    findTask(snapshot, 'release')?.obstacle ?? (hasEndedWithoutResult(record) ? 'abandoned' : 'not-closed')
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
     (lines.length > 0 ? lines : [texts.ending.begun]).map((line) => paragraph(line)),

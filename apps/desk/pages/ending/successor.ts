@@ -5,7 +5,7 @@
 import { changeText } from '../../../../client/changes/index.ts'
 import { currentRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { type SuccessionAct, seatOf } from '../../../../core/ledger/index.ts'
+import { registrarSeatOf, type SuccessionAct } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/plans/ending/succession.ts'
@@ -52,7 +52,7 @@ async function answer(
   const toTasks = paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue))
   if (vacancies.length === 0)
     return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
-  if (!publicKey || !(standsIn || all.some((one) => seatOf(one, publicKey) >= 0)))
+  if (!publicKey || !(standsIn || all.some((one) => registrarSeatOf(one, publicKey) >= 0)))
     return { title, body: paragraph(texts.ending.ofRegistrars) }
   const offices = await network!.knownOffices()
   const offers = vacancies.flatMap(({ office, leaving, successors }) =>

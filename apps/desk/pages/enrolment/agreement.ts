@@ -4,7 +4,7 @@
  */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isVoid, registrarsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
@@ -63,7 +63,7 @@ export async function agreementOf(
       .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
       .flatMap(({ signers }) => signers)
   const records = enrolledIn(snapshot)
-  const open = records.filter((one) => one.roll === undefined && !isVoid(one))
+  const open = records.filter((one) => one.roll === undefined && !hasEndedWithoutResult(one))
   const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
   const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isOwnKey(snapshot, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get

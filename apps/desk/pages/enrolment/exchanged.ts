@@ -4,7 +4,7 @@
  */
 
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isShortExchange } from '../../../office/register/rolls/exchange/compare.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
@@ -54,7 +54,9 @@ async function show(
     ...problemsOf({ 'not-exchanged': sizes.some((one) => one.ballots < one.tickets) && t.notAllExchanged }),
     ...(await lostExchanges(request, election)),
   ]
-  const lacksGroup = heldExchanges(snapshot).some(({ record }) => record.voted === 0 || isVoid(record))
+  const lacksGroup = heldExchanges(snapshot).some(
+    ({ record }) => record.voted === 0 || hasEndedWithoutResult(record),
+  )
   return rollSigningPage(
     request,
     election,
@@ -78,7 +80,7 @@ async function lostExchanges(
 ): Promise<readonly Problem[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
   const records = (snapshot.exchanges ?? []).map(({ record }) => record)
-  const lost = heldExchanges(snapshot).filter(({ record }) => isVoid(record))
+  const lost = heldExchanges(snapshot).filter(({ record }) => hasEndedWithoutResult(record))
   return lost.flatMap(({ record }) => {
     const { weight, group } = exchangeIn(record.draft.questions)!
     const sizes = records.flatMap(({ draft, roll }) => {

@@ -1,7 +1,7 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
-import { asResult, type TrustRoot, validatorPages } from '../../../../client/index.ts'
-import { webAddress } from '../../../../network/index.ts'
-import { requireGenesis } from '../../../../node/home/index.ts'
+import { asResult, listValidatorPageUrls, type TrustRoot } from '../../../../client/index.ts'
+import { normaliseWebAddress } from '../../../../network/index.ts'
+import { parseGenesisOrThrow } from '../../../../node/home/index.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
 import { genesisPeers, withClient } from '../../../office/network/connection.ts'
 import { readSite } from '../../../office/network/site.ts'
@@ -52,7 +52,7 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
   if (file === undefined) return wrong({ invitation: texts.noFile })
   const invitation = decodeInvitation(file.bytes)
   if (!invitation.ok) return wrong({ invitation: t.badFile })
-  const founding = requireGenesis(invitation.value.genesis)
+  const founding = parseGenesisOrThrow(invitation.value.genesis)
   if (founding.genesis.practice) return wrong({ invitation: texts.practice.notReal })
   const found = await dictatedTrust(founding, invitationPeers(invitation.value), form.text('id'))
   if ('mismatch' in found) {
@@ -73,13 +73,13 @@ async function certifiedSettings(
   trust: TrustRoot,
   invitation: Invitation,
 ): Promise<Partial<DeskSettings> | undefined> {
-  const named = webAddress(invitation.page ?? '')
+  const named = normaliseWebAddress(invitation.page ?? '')
   const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
   const offices = await withClient(trust, invitationPeers(invitation), quiet, ({ client }) =>
     asResult(client.genesis()),
   )
   if (!offices.ok) return undefined
-  const pages = validatorPages(offices.value.next.validators)
+  const pages = listValidatorPageUrls(offices.value.next.validators)
   const peers = genesisPeers(offices.value.next)
   if (named === undefined || !pages.includes(named)) return { peers }
   const site = await readSite(named, quiet.signal()).catch(() => undefined)

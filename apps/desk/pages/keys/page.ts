@@ -3,12 +3,12 @@
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import {
+  decodeOrDecryptKeyFile,
   findPassphraseError,
-  isPartyName,
+  isValidPartyName,
   MAX_CARD_BYTES,
   MAX_NAME_LENGTH,
   normalisePassphrase,
-  openKey,
 } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { cardFileOf } from '../../../office/signing/keys.ts'
@@ -203,7 +203,7 @@ export async function takeNew(
   const name = form.text('name')
   const passphrase = normalisePassphrase(form.exact('passphrase'))
   const errors = {
-    ...(!isPartyName(name) && { name: t.noName }),
+    ...(!isValidPartyName(name) && { name: t.noName }),
     ...(findPassphraseError(passphrase) !== undefined && { passphrase: t.shortPassphrase }),
     ...(form.exact('passphrase') !== form.exact('again') && { again: t.differ }),
   }
@@ -227,7 +227,7 @@ async function takeFile(
   if (findPassphraseError(passphrase) !== undefined) return { 'file-passphrase': t.shortPassphrase }
   let key: Uint8Array
   try {
-    key = await openKey(file.name, file.bytes, office, async () => passphrase)
+    key = await decodeOrDecryptKeyFile(file.name, file.bytes, office, async () => passphrase)
   } catch (error) {
     return codeOf(error) === 'passphrase-wrong'
       ? { 'file-passphrase': t.wrongPassphrase }

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { LockedError } from '../../../office/files/encryption.ts'
@@ -112,7 +112,7 @@ async function screenOf(
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
     return { ...common, body: paragraph(t.deleted) }
   const stored = await loadSettings(election)
-  const isReady = progress.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
+  const isReady = progress.letters !== undefined && (await pathExists(join(folder.path, ELECTION_FILE)))
   const preset = isReady && stored ? stored : await proposeSettings(request, election)
   const editing = settingsForm(request, election, { stored, preset }, errors, more.sent)
   const outdated = outdatedListHtml(texts, election)
@@ -200,7 +200,7 @@ async function saveSettings(
   form: SubmittedForm,
 ): FormOutcome {
   const { uuid, folder } = election
-  const isFirst = !(await exists(join(folder.path, ELECTION_FILE)))
+  const isFirst = !(await pathExists(join(folder.path, ELECTION_FILE)))
   const errors = await takeSettings(request, election, form)
   if (errors) return screenOf(request, election, errors, { sent: form })
 

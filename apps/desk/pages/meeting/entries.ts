@@ -1,16 +1,22 @@
 /** Leads from the tasks of a meeting's elections to the meeting's page. */
-import { type ElectionRecord, isMotion, isRoster, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isMeetingMotion,
+  isRoster,
+} from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { linkTo, type RedirectResponse } from '../page.ts'
 
 /** Whether a record is the roster of a meeting that had its roll and is over. */
 export function isPastMeeting(record: ElectionRecord): boolean {
-  return isRoster(record) && isVoid(record) && record.roll !== undefined
+  return isRoster(record) && hasEndedWithoutResult(record) && record.roll !== undefined
 }
 
 /** Leads from a motion or a past meeting to the meeting's page, because neither has tasks of its own. */
 export function meetingDetour({ slowest, group }: DeskElection): RedirectResponse | undefined {
   const roster = group?.members[0]?.read.record
-  if (!roster || !slowest || !(isMotion(slowest.record) || isPastMeeting(slowest.record))) return undefined
+  if (!roster || !slowest || !(isMeetingMotion(slowest.record) || isPastMeeting(slowest.record)))
+    return undefined
   return { goTo: linkTo('meeting', { election: roster.draft.uuid }) }
 }

@@ -7,7 +7,7 @@ import {
   type MeetingProceedings,
 } from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { userText } from '../../../office/format/html.ts'
 import { motionOnFloor, planMotion, signMotion } from '../../../office/plans/meeting/acts.ts'
@@ -74,7 +74,7 @@ async function screenOf(
   const { draft } = meeting.roster.record
   const pageUrl = linkIn(meeting, 'meeting')
   const motion = currentMotion(meeting.motions)
-  const isOver = isVoid(meeting.roster.record) && !meeting.motions.some(isOnFloor)
+  const isOver = hasEndedWithoutResult(meeting.roster.record) && !meeting.motions.some(isOnFloor)
   if (isOver) seatIn(request, meeting).keyring.lock()
   const isWorking = work.at(pageUrl)?.state === 'running'
   const { hall } = await loadResults(texts.tag)
@@ -216,7 +216,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
       page !== undefined && URL.canParse(page)
         ? link(new URL(hall, page).href, series.hall, NEW_TAB)
         : withDetail(series.hall, hall),
-      isVoid(meeting.roster.record)
+      hasEndedWithoutResult(meeting.roster.record)
         ? link(linkIn(meeting, 'put-away'), texts.elections.tasks['put-away'])
         : link(linkIn(meeting, 'spares'), t.changes),
       link(linkIn(meeting, 'series-report'), texts.afterwards.result.wholeReport),

@@ -5,12 +5,12 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
+  canStrikeVotersOff,
   hasCountBegun,
+  hasEndedWithoutResult,
   isDraft,
-  isVoid,
   provisionsOf,
   registrarsOf,
-  takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -115,7 +115,7 @@ async function screenOf(
   const common = { title: t.title, errors }
   const record = pollingRecord(election)
   if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
-  if (isDraft(record) || isVoid(record))
+  if (isDraft(record) || hasEndedWithoutResult(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
   if (hasNoPaper(election)) return { ...common, body: paragraph(texts.ending.noPaper) }
   if (!isRegistrar(snapshot)) return { ...common, body: paragraph(t.notRegistrar) }
@@ -214,7 +214,7 @@ function riskNotice(
   const others = registrarsOf(record).filter((key) => !equalBytes(key, snapshot.registrar!))
   const isFirst =
     record.draft.registrarThreshold > 1 &&
-    !recordsOf(snapshot).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
+    !recordsOf(snapshot).some((one) => !hasEndedWithoutResult(one) && undecidedStrikes(one) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
   const names = format.names(others.map(snapshot.nameOf))
   const content = [
@@ -231,7 +231,7 @@ function riskNotice(
   ]
   return {
     rank: 'act',
-    when: step !== undefined && recordsOf(snapshot).some(takesStrikes),
+    when: step !== undefined && recordsOf(snapshot).some(canStrikeVotersOff),
     deadline,
     content,
   }

@@ -1,6 +1,6 @@
 /** The page on which a registrar takes back the signature under a strike that still lacks others. */
 
-import { takesStrikes } from '../../../../core/ledger/index.ts'
+import { canStrikeVotersOff } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
@@ -30,7 +30,7 @@ export const retractStrikePage: DeskPage = electionPage({
 
 /** Whether signatures under this election's strikes can lapse, and can be retracted. */
 export function canRetract(election: DeskElection): boolean {
-  return recordsOf(election).some((one) => canStrikesLapse(one) && takesStrikes(one))
+  return recordsOf(election).some((one) => canStrikesLapse(one) && canStrikeVotersOff(one))
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */

@@ -8,9 +8,9 @@ import { summariseTurnout } from '../../../../client/index.ts'
 import {
   closingOf,
   hasCountBegun,
+  hasEndedWithoutResult,
   isBeforeClosing,
   isDraft,
-  isVoid,
   openingOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
@@ -50,7 +50,7 @@ async function screenOf(
   if (slowest === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   const status = statusOf(slowest.record)
   if (status === 'cancelled' || status === 'on-hold') return { goTo: linkTo('election', { election: uuid }) }
-  if (isDraft(slowest.record) || isVoid(slowest.record))
+  if (isDraft(slowest.record) || hasEndedWithoutResult(slowest.record))
     return {
       ...common,
       body: paragraph(texts.elections.obstacles[isReturnKeyDue(snapshot) ? 'no-return-key' : 'not-ready']),

@@ -4,9 +4,9 @@ import {
   awaitsCount,
   type ElectionRecord,
   faultOfChange,
+  hasEndedWithoutResult,
   hasResult,
   isRoster,
-  isVoid,
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
@@ -60,7 +60,7 @@ async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
   const readings = await Promise.all((await electionsIn(folder)).map((uuid) => network!.election(uuid)))
   const records = readings
     .flatMap(({ value }) => value?.record ?? [])
-    .filter((one) => !isVoid(one))
+    .filter((one) => !hasEndedWithoutResult(one))
     .sort((one, other) => other.draft.opensAt - one.draft.opensAt)
   const ownBallots = await Promise.all(records.map((record) => hasClerkVoted(request, record)))
   const version = [...records.map(statusOf), ...ownBallots].join()

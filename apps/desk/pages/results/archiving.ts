@@ -4,7 +4,12 @@
  */
 
 import { isoTime } from '../../../../core/base/index.ts'
-import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  isBeforeCount,
+} from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
@@ -153,7 +158,7 @@ function mayDelete({ slowest, snapshot }: DeskElection, id: FileGroupId): boolea
 
 /** Whether people have voted or could vote, even if the election was cancelled afterwards. */
 function mayBeContested(record: ElectionRecord): boolean {
-  return !isVoid(record) || record.ballots > 0 || isPastMeeting(record)
+  return !hasEndedWithoutResult(record) || record.ballots > 0 || isPastMeeting(record)
 }
 
 /** Returns the day from which a group of private files can be deleted, such as `2027-06-14`. */
@@ -162,7 +167,9 @@ async function dayOf(id: FileGroupId, folder: ElectionFolder, record: ElectionRe
   if (own !== undefined && own !== '') return own
   if (mayBeContested(record) && FILE_GROUPS[id].isEvidence)
     return contestDay(await afterwardsFile(folder).read(), record)
-  const end = isVoid(record) ? (record.course?.cancelledAt ?? record.draft.opensAt) : closingOf(record)
+  const end = hasEndedWithoutResult(record)
+    ? (record.course?.cancelledAt ?? record.draft.opensAt)
+    : closingOf(record)
   return isoTime(end).slice(0, 10)
 }
 

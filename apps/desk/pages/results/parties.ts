@@ -1,7 +1,7 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
 
 import { shell } from '../../../../core/base/index.ts'
-import { monthOf, monthText } from '../../../../node/home/index.ts'
+import { formatMonth, timeToMonthNumber } from '../../../../node/home/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -18,7 +18,7 @@ export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection):
     return [name, keeps, destroys]
   })
   const closing = Math.max(...recordsOf(election).map(({ draft }) => draft.closesAt))
-  const month = monthText(monthOf(closing) + 1)
+  const month = formatMonth(timeToMonthNumber(closing) + 1)
   const command = shell`psephos trustee forget --home DIR --before ${month} --out FILE`
   return stack([
     heading(t.title),

@@ -2,7 +2,7 @@
  * The page on which the printer sends the key of the return codes to the trustees. It is needed
  * unless the key was already due when the printer signed the roll.
  */
-import { isVoid } from '../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { planReturnKeys, signReturnKeys } from '../../../office/plans/rolls/return-key.ts'
 import { testTrustees } from '../../../office/plans/rolls/trustees-test.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -86,7 +86,9 @@ function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   const { uuid, members } = election
   if (findTask(election.snapshot, PATH)?.state !== 'done') return
-  const keyed = members.filter(({ record }) => record.returnKey !== undefined && !isVoid(record))
+  const keyed = members.filter(
+    ({ record }) => record.returnKey !== undefined && !hasEndedWithoutResult(record),
+  )
   await work.begin(linkTo(PATH, { election: uuid }), async (reporter) => {
     const { client } = await network!.connection()
     await testTrustees({ client, trust: network!.trust }, keyed, pagesOf(election), reporter)

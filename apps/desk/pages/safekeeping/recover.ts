@@ -5,7 +5,11 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { findPassphraseError, normalisePassphrase, openKey } from '../../../../node/home/index.ts'
+import {
+  decodeOrDecryptKeyFile,
+  findPassphraseError,
+  normalisePassphrase,
+} from '../../../../node/home/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
@@ -125,7 +129,7 @@ async function keysIn(
     // A key file does not say which office it is for. With another one, its passphrase seems wrong.
     const [likely, other] = name.includes(OFFICES[0]) ? OFFICES : [OFFICES[1], OFFICES[0]]
     const openAs = async (office: DeskOffice): Promise<void> => {
-      const privateKey = await openKey(name, bytes, office, async () => passphrase)
+      const privateKey = await decodeOrDecryptKeyFile(name, bytes, office, async () => passphrase)
       keys.set(office, { privateKey, publicKey: publicKeyOf(privateKey) })
     }
     const code = await openAs(likely)

@@ -2,7 +2,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { normalisePassphrase, openKey } from '../../../../node/home/index.ts'
+import { decodeOrDecryptKeyFile, normalisePassphrase } from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
@@ -129,7 +129,12 @@ async function openOldKey(
   if (file === undefined) return lacksKey
   const passphrase = normalisePassphrase(form.exact('old'))
   try {
-    const privateKey = await openKey(file.name, file.bytes, 'registrar', async () => passphrase)
+    const privateKey = await decodeOrDecryptKeyFile(
+      file.name,
+      file.bytes,
+      'registrar',
+      async () => passphrase,
+    )
     return equalBytes(publicKeyOf(privateKey), publicKey) ? { oldKey: { privateKey, publicKey } } : lacksKey
   } catch (error) {
     const t = texts.keys

@@ -1,7 +1,12 @@
 /** The page with the results of all ballot papers. One button recounts them all. */
 
 import { currentRecords, type ElectionFigures, lacksPaperTotals } from '../../../../client/index.ts'
-import { closingOf, countLeftOutBallots, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  countLeftOutBallots,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+} from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/format/html.ts'
 import { overviewPaper } from '../../../office/output/report/overview.ts'
@@ -127,7 +132,7 @@ async function resultOf(
 ): Promise<{ readonly figures?: ElectionFigures; readonly notice: string }> {
   const { uuid, name } = record.draft
   if (record.result === undefined) {
-    const why = isVoid(record) ? statusText(own, record) : own.afterwards.result.notYet
+    const why = hasEndedWithoutResult(record) ? statusText(own, record) : own.afterwards.result.notYet
     return { notice: oneLine(`${name}: ${why}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)

@@ -1,6 +1,6 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
 
-import { isCopy } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { linkTo, type PageResponse } from '../page.ts'
 
@@ -32,8 +32,9 @@ export function detourOf(election: DeskElection, path: string): PageResponse | u
   if (!OF_ALL.includes(path) || slowest === undefined) return undefined
 
   const { record } = slowest
-  if (group?.kind === 'papers' && !isCopy(record)) return { goTo: linkTo(path, { election: group.id }) }
+  if (group?.kind === 'papers' && !isCorrectedElectionCopy(record))
+    return { goTo: linkTo(path, { election: group.id }) }
   // A copy without a roll has no place yet, and its voters are prepared under its own id.
-  const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCopy(record))
+  const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCorrectedElectionCopy(record))
   return hasLostPlace ? { goTo: linkTo(path, { election: holderId }) } : undefined
 }

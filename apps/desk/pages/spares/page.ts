@@ -3,7 +3,7 @@
  * others. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
 import { toHex } from '../../../../core/base/index.ts'
-import { maxRemovals } from '../../../../core/ledger/index.ts'
+import { maxVoterRemovals } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { entryText } from '../../../office/output/text/code-change.ts'
@@ -72,7 +72,7 @@ async function screenOf(
   const { texts } = request
   const { uuid } = election
   const { title, ...t } = texts.spares
-  if (!recordsOf(election).some((record) => record.roll && maxRemovals(record) > 0))
+  if (!recordsOf(election).some((record) => record.roll && maxVoterRemovals(record) > 0))
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }

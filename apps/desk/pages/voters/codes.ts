@@ -3,7 +3,7 @@
  * file for the other registrars. The roll contains no names.
  */
 
-import { isCopy } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -137,7 +137,7 @@ export async function codesSigning(
   const { problems: doubts, ...codes } = await planCodes(request, election, voters)
   const { count, keepsCodes } = codes
   const record = ownRecord(election)
-  const needsLetters = !keepsCodes && record !== undefined && isCopy(record)
+  const needsLetters = !keepsCodes && record !== undefined && isCorrectedElectionCopy(record)
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
   const [rival] = othersRolls(snapshot)
   const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }

@@ -4,7 +4,7 @@
  */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { seatOf } from '../../../../core/ledger/index.ts'
+import { registrarSeatOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
@@ -136,7 +136,7 @@ async function fileScreen(
 function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
   if (!namesMaker(snapshot) || progress.comparedLists === undefined) return false
   const { record } = slowest!
-  return record.safeguards!.signatureSteps[seatOf(record, snapshot.registrar!)]! > 0
+  return record.safeguards!.signatureSteps[registrarSeatOf(record, snapshot.registrar!)]! > 0
 }
 
 /**

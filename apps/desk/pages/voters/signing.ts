@@ -1,6 +1,6 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isDraft, seatOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, registrarSeatOf } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
@@ -44,7 +44,7 @@ export async function rollSigningPage<P extends ActPlan>(
   })
   if (!isShownWhole) return { title, body: [summary, more] }
   const { record } = members[0]!
-  const signed = signers.map((key) => seatOf(record, key))
+  const signed = signers.map((key) => registrarSeatOf(record, key))
   const whole = {
     summary: [signing.summary, summary],
     more: [more, signing.more],

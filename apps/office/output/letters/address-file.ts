@@ -1,6 +1,6 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../files/change-file.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
@@ -17,7 +17,7 @@ export async function addressOfCodes(directory: string, columns: readonly string
 export async function saveAddress(directory: string, addressHeadings: AddressColumns): Promise<void> {
   const path = join(directory, MAPPING_FILE)
   await changeFile(path, async () => {
-    const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
+    const mapping = (await pathExists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
     return `${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`
   })
 }

@@ -8,7 +8,12 @@ import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../../core/election/index.ts'
 import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
-import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import {
@@ -55,7 +60,7 @@ export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
 /** Returns the JSON field `sheets` for an election, or for all papers of a series. It needs return codes. */
 export function sheetsField(networkId: Uint8Array, records: readonly ElectionRecord[]): { sheets?: object } {
   const papers = records
-    .filter((record) => provisionsOf(record).returnCodes && !isVoid(record))
+    .filter((record) => provisionsOf(record).returnCodes && !hasEndedWithoutResult(record))
     .map((record) => {
       const { uuid: election, name, questions } = record.draft
       const { translations, corrects } = companionOf(record)
@@ -82,7 +87,7 @@ export async function certifiedSheets(
     throw unfit(
       'the network has other questions or answers than the file of --draft, or the election has ended',
     )
-  const live = reads.filter(({ record }) => !isVoid(record))
+  const live = reads.filter(({ record }) => !hasEndedWithoutResult(record))
   for (const { record } of live) {
     const own = secrets.find(({ election }) => election === record.draft.uuid)
     if (own !== undefined) await requireInUse(own, record)

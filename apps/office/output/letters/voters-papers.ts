@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { memberUuid } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import { registerIn } from '../../register/codes/credentials-file.ts'
 import { readRegister } from '../../register/codes/register.ts'
@@ -29,7 +29,7 @@ export async function readVotersPapers(
   papers: readonly NamedPaper[],
 ): Promise<VotersPapers> {
   const all = await registerIn(directory)
-  if (papers.length === 0 || !(await exists(all))) return new Map()
+  if (papers.length === 0 || !(await pathExists(all))) return new Map()
 
   const people = await readRegister('', all)
   const names = new Map(people.map((person): [string, string[]] => [personKey(person), []]))
@@ -37,7 +37,7 @@ export async function readVotersPapers(
     if (VOID.includes(status)) continue
     if (election !== memberUuid(series, number)) return new Map()
     const register = await registerIn(join(directory, election))
-    if (!(await exists(register))) return new Map()
+    if (!(await pathExists(register))) return new Map()
     for (const person of await readRegister('', register)) names.get(personKey(person))?.push(name)
   }
 

@@ -5,11 +5,11 @@
  */
 import { type Client, currentRecords } from '../../../../client/index.ts'
 import {
-  currentOrFormerSeatOf,
+  currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
   hasCountBegun,
-  isVoid,
-  seatOf,
+  hasEndedWithoutResult,
+  registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import { someOf, warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
@@ -32,12 +32,16 @@ export function isOtherThanMaker(
   registrar: Uint8Array,
   publisher: Uint8Array,
 ): boolean {
-  return records.every((one) => ![-1, currentOrFormerSeatOf(one, publisher)].includes(seatOf(one, registrar)))
+  return records.every(
+    (one) => ![-1, currentOrFormerRegistrarSeatOf(one, publisher)].includes(registrarSeatOf(one, registrar)),
+  )
 }
 
 /** Whether no reopening, strike or new code can change any more which ballots of these elections count. */
 export function areBallotsFinal(records: readonly ElectionRecord[]): boolean {
-  return records.some(hasCountBegun) && records.every((one) => hasCountBegun(one) || isVoid(one))
+  return (
+    records.some(hasCountBegun) && records.every((one) => hasCountBegun(one) || hasEndedWithoutResult(one))
+  )
 }
 
 /** Returns the voters whose ballots count, with their ballot papers. Warns of voters without an address. */

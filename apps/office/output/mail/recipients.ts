@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { setImmediate as turn } from 'node:timers/promises'
 import { present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
 import { OfficeError } from '../../error.ts'
 import { createReadCache } from '../../files/read-cache.ts'
@@ -47,7 +47,7 @@ export async function readRecipients(
   const path = await registerIn(directory)
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
-  return recipientsIn((await exists(path)) && (await exists(newer)) ? newer : path, corrected)
+  return recipientsIn((await pathExists(path)) && (await pathExists(newer)) ? newer : path, corrected)
 }
 
 /** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
@@ -56,7 +56,7 @@ export async function recipientsIn(
   corrected: ReadonlyMap<string, string>,
   added: readonly RegisterEntry[] = [],
 ): Promise<readonly MailRecipient[]> {
-  if (!(await exists(path))) {
+  if (!(await pathExists(path))) {
     last.forget()
     return []
   }

@@ -1,11 +1,15 @@
 /** Writes the web pages of a network into a directory, from which any web server can serve them. */
 import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { checkpointFile, knownValidators, lastValidatorChangeOf } from '../../../../client/index.ts'
+import {
+  checkpointOrGenesisValidators,
+  encodeCheckpointFile,
+  lastValidatorChangeOf,
+} from '../../../../client/index.ts'
 import { equalBytes, listText, toHex, utf8 } from '../../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../../node/home/index.ts'
 import {
-  chooseOtherHosts,
+  chooseOtherNodeWebAddresses,
   findPagesSettingErrors,
   PAGES_SETTINGS,
   type PagesSettings,
@@ -127,7 +131,7 @@ async function siteOf(
   const { networkId } = trust
   const ownHosts = [
     ...(own?.address === undefined ? [] : [own.address]),
-    ...(own ? chooseOtherHosts(own, { validators: knownValidators(trust) }) : []),
+    ...(own ? chooseOtherNodeWebAddresses(own, { validators: checkpointOrGenesisValidators(trust) }) : []),
   ]
   const given = {
     listen: '127.0.0.1:0',
@@ -150,7 +154,7 @@ async function siteOf(
   return {
     site,
     genesis,
-    checkpoint: lastValidatorChangeOf(trust) && checkpointFile(networkId, trust.checkpoint!),
+    checkpoint: lastValidatorChangeOf(trust) && encodeCheckpointFile(networkId, trust.checkpoint!),
   }
 }
 

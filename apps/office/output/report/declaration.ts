@@ -33,12 +33,12 @@ import {
   type ElectionRecord,
   electorateUuid,
   type FindRecord,
-  findFirstOriginal,
-  findLatestCopy,
+  findFirstOriginalElection,
+  findLatestElectionCopy,
+  hasEndedWithoutResult,
   hasResult,
   isRoster,
   isSeriesId,
-  isVoid,
   MAX_UUID_LENGTH,
   membershipOf,
   statusOf,
@@ -93,7 +93,7 @@ export async function declarationPage(
   const records = allRecords(group).filter((record) => !isRoster(record))
   const first = records.find(isDeclared)
   if (first === undefined) throw notDeclared(id, records)
-  for (const record of records.filter((one) => !isDeclared(one) && !isVoid(one)))
+  for (const record of records.filter((one) => !isDeclared(one) && !hasEndedWithoutResult(one)))
     reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
   const needed = records.filter((one) => isPoll || isDeclared(one) || one.course?.successor !== undefined)
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
@@ -196,7 +196,7 @@ function resultsOf(
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
   if (!byUuid.has(id) && !isSeriesId(id)) return pollResults(id, byUuid, trust)
   const declared = [...byUuid.values()]
-    .map((one) => ({ one, member: membershipOf(findFirstOriginal(one.record, find)) }))
+    .map((one) => ({ one, member: membershipOf(findFirstOriginalElection(one.record, find)) }))
     .filter(
       ({ one, member }) => isDeclared(one.record) && (one.record.draft.uuid === id || member?.id === id),
     )
@@ -223,10 +223,12 @@ function pollResults(
   if (!names.ok) return []
   const parts = names.value.electorates.map((electorate, number) => ({
     electorate,
-    ...byUuid.get(findLatestCopy(originals[number]!, find).draft.uuid)!,
+    ...byUuid.get(findLatestElectionCopy(originals[number]!, find).draft.uuid)!,
   }))
   const records = parts.map(({ record }) => record)
   requireSameQuestions(records)
-  const isFinal = records.every((one) => isDeclared(one) || (isVoid(one) && !one.course?.successor))
+  const isFinal = records.every(
+    (one) => isDeclared(one) || (hasEndedWithoutResult(one) && !one.course?.successor),
+  )
   return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
 }

@@ -3,8 +3,8 @@ import { courseLines, standstillLines, withdrawalLines } from '../../../../clien
 import { isoTime, present } from '../../../../core/base/index.ts'
 import {
   companionOf,
-  countDeadlineOf,
   type ElectionRecord,
+  latestCountStartOf,
   madeChanges,
   openingOf,
   openRequests,
@@ -33,7 +33,7 @@ export function changedLines(record: ElectionRecord, time: number): readonly str
 /** Returns the JSON fields that qualify an election's status. */
 export function courseFields(election: Pick<ElectionRecord, 'course' | 'reconciliation'>): object {
   const { cancelledAt, successor, awaitsOpening } = election.course ?? {}
-  const heldUntil = countDeadlineOf(election)
+  const heldUntil = latestCountStartOf(election)
   return present({
     cancelledAt: cancelledAt && isoTime(cancelledAt),
     heldUntil: heldUntil && isoTime(heldUntil),

@@ -40,9 +40,9 @@ import {
   type ElectionStatus,
   eligibleOf,
   findFatalBallotShortage,
+  isCancelledAfterCount,
   isDraft,
-  isVoided,
-  lacksTotals,
+  lacksRequiredPaperTotals,
   madeChanges,
   missingPieces,
   openingOf,
@@ -99,7 +99,8 @@ export function ballotsText(record: ElectionRecord, { isForPerson }: Wording = F
   const { ballots, voted, roll, draft } = record
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
-  if (isVoided(record)) return `Electronic ballots: ${ballots} cast, ${voted} in the voided result.`
+  if (isCancelledAfterCount(record))
+    return `Electronic ballots: ${ballots} cast, ${voted} in the voided result.`
   if (['cancelled', 'failed'].includes(statusOf(record)))
     return `Electronic ballots: ${ballots} cast, none counting.`
   const { sealed } = record.reconciliation ?? {}
@@ -330,7 +331,7 @@ export function whyNoResult(read: CertifiedElection): string {
   const { draft, reason, course = {} } = read.record
   const cancelled = cancellationOf(read.record)
   const copy = course.successor === undefined ? '' : ` (its corrected copy is ${course.successor})`
-  const ended = isVoided(read.record)
+  const ended = isCancelledAfterCount(read.record)
     ? 'was counted, but its result is voided'
     : 'was cancelled and is not counted'
   const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
@@ -364,7 +365,7 @@ function waitText(record: ElectionRecord): string {
   if (release !== undefined && awaits !== 'voting' && awaits !== 'others') return 'Its count is released.'
   const canRelease =
     release === undefined && findFatalBallotShortage(record) === undefined && awaits !== 'others'
-  const needsTotals = provisionsOf(record).reconcile && lacksTotals(record)
+  const needsTotals = provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)
   const first = needsTotals ? 'state the paper totals (psephos election paper), and then ' : ''
   return [...lines, ...(canRelease ? [`Registrars ${first}release it with: ${command}`] : [])].join(' ')
 }

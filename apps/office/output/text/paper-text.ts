@@ -10,8 +10,8 @@ import {
   applies,
   awaitsCount,
   type ElectionRecord,
-  isSorted,
-  isVoided,
+  isCancelledAfterCount,
+  isDecryptingOrTallied,
   madeChanges,
   type PaperTotals,
   provisionsOf,
@@ -114,7 +114,9 @@ export function paperText(record: ElectionRecord, wording: Wording, time = 0): s
       : ''
   const said = struckOff + ticketsText(record) + waiting
   const takesTotals =
-    isSorted(record) || isVoided(record) || (applies('requests', record) && awaitsCount(record))
+    isDecryptingOrTallied(record) ||
+    isCancelledAfterCount(record) ||
+    (applies('requests', record) && awaitsCount(record))
   return takesTotals ? `${said} ${countText(record, wording, time)}` : said
 }
 

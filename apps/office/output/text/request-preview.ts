@@ -3,7 +3,12 @@
 import { reconciliationView } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { type ElectionRecord, eligibleOf, isSameAct, votersOnPaper } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  eligibleOf,
+  isSameRegistrarAct,
+  votersOnPaper,
+} from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { count, indent, oneLine, pairs } from '../../format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
@@ -82,7 +87,9 @@ function effectLine(signing: AnyRequested, all: readonly AnyRequested[], key: Si
 
 function rivalLines(signing: AnyRequested): readonly string[] {
   return waitingActs([signing.record])
-    .filter((one) => isSameAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing))
+    .filter(
+      (one) => isSameRegistrarAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing),
+    )
     .map((one) => `Request ${idOf(one)} asks for the same, but its signatures count separately.`)
 }
 

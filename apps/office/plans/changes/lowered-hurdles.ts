@@ -9,7 +9,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   findBallotShortage,
-  isVoid,
+  hasEndedWithoutResult,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
@@ -27,7 +27,8 @@ export async function fetchLoweredHurdles(
   const { rules } = companionOf(record)
   if (rules === undefined || !dependsOnEligible(rules)) return []
   const group = await readGroupForActs(client, record.draft.uuid)
-  const contest = group.kind === 'poll' ? currentRecords(group).filter((one) => !isVoid(one)) : [record]
+  const contest =
+    group.kind === 'poll' ? currentRecords(group).filter((one) => !hasEndedWithoutResult(one)) : [record]
   const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,

@@ -10,12 +10,12 @@ import {
   type ElectionRecord,
   faultOfChange,
   findBallotShortage,
+  hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
-  isMotion,
+  isMeetingMotion,
   isPlanChange,
-  isSameAct,
-  isVoid,
+  isSameRegistrarAct,
   isVoterChange,
   type MadeChange,
   madeChanges,
@@ -183,7 +183,7 @@ function withRetractions(plan: ChangePlan, signer: RequestSigner): ChangePlan {
 
 /** Whether the other members of a poll or series can change although this one cannot. */
 function canDoWithout({ record, change }: ProposedChange): boolean {
-  if (isVoid(record) || isMotion(record)) return true
+  if (hasEndedWithoutResult(record) || isMeetingMotion(record)) return true
   if (change.kind === 'move') return change.to === change.from
   return change.kind === 'close' && !isBeforeClosing(record)
 }
@@ -191,10 +191,10 @@ function canDoWithout({ record, change }: ProposedChange): boolean {
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
 function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
   if (faultOfChange(record, change, Date.now()) === undefined) return undefined
-  if (isVoid(record) && change.kind !== 'cancel') return undefined
+  if (hasEndedWithoutResult(record) && change.kind !== 'cancel') return undefined
   const made = madeChanges(record)
   if (change.kind !== 'move' && change.kind !== 'close')
-    return made.find(({ request }) => isSameAct(request.change, change))
+    return made.find(({ request }) => isSameRegistrarAct(request.change, change))
   const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
   const isReached = change.kind === 'close' || change.to === change.from
   return isReached && last?.request.change.kind === change.kind ? last : undefined
@@ -262,11 +262,13 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
   // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
   if (change.kind === 'withdraw' && group.kind === 'poll')
     for (const record of records)
-      if (!isVoid(record) && !fulfilmentOf({ record, change }))
+      if (!hasEndedWithoutResult(record) && !fulfilmentOf({ record, change }))
         requirePossible({ record, change }, Date.now())
   const leftOut = records
-    .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
-    .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))
+    .filter((record) => !hasEndedWithoutResult(record) && !own.some((one) => one.record === record))
+    .filter(
+      (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
+    )
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
   return withLeftOut(withRetractions(changePlan<PlanChange>(own), signer), leftOut)
 }
@@ -305,7 +307,9 @@ export function planRetraction(records: Records, id: string, signer: RequestSign
 /** Plans the administrator's withdrawal of those drafts that have not ended. */
 export function planDraftWithdrawal(records: Records, reason: string, signer: RequestSigner): ChangePlan {
   const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
-  const requests = records.filter((record) => !isVoid(record)).map((record) => ({ record, request }))
+  const requests = records
+    .filter((record) => !hasEndedWithoutResult(record))
+    .map((record) => ({ record, request }))
   for (const { record } of requests) requireWithdrawable(record, signer)
   return changePlan(requests, 'draft-withdrawal')
 }

@@ -4,15 +4,15 @@ import { equalBytes, groupBy, toHex, utf8 } from '../../../../core/base/index.ts
 import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
+  doesActNeedPublicReason,
   type ElectionRecord,
   isRequestSpent,
-  isSameAct,
+  isSameRegistrarAct,
   MAX_CHANGE_REASON_BYTES,
   madeChanges,
-  needsReason,
   type PlanChange,
+  registrarSeatOf,
   requestId,
-  seatOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
@@ -57,7 +57,7 @@ export function planRequests<A extends WholeAct>(
     for (const wish of group) requirePossible(wish, now)
     const joined = waitingFor(group, stated, signer, now)
     if (joined !== undefined) return joined
-    if (stated === undefined && needsReason(change))
+    if (stated === undefined && doesActNeedPublicReason(change))
       throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
     const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
     // The expiry is rounded, so that registrars who ask at the same moment make the same request.
@@ -81,7 +81,8 @@ function waitingFor<A extends WholeAct>(
   const alike = wishes.flatMap(({ record, change }) =>
     waitingActs([record], now)
       .filter(
-        ({ request }) => isSameAct(request.change, change) && (reason ?? request.reason) === request.reason,
+        ({ request }) =>
+          isSameRegistrarAct(request.change, change) && (reason ?? request.reason) === request.reason,
       )
       .filter((one) => !retractorsOf(one).includes(registrarIndex(record, signer)))
       .filter((one) => awaitedBy(one).length >= one.missing && (one.whole?.elections ?? 1) === wishes.length)
@@ -154,7 +155,7 @@ export function reasonError(reason: string): 'noReason' | 'longReason' | undefin
 
 /** Returns the seat that a registrar holds in an election; -1 if the key holds none. */
 export function registrarIndex(record: ElectionRecord, { publicKey }: RequestSigner): number {
-  return seatOf(record, publicKey)
+  return registrarSeatOf(record, publicKey)
 }
 
 export function requirePossible({ record, change }: ProposedChange<WholeAct>, now: number): void {

@@ -1,7 +1,12 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
 
 import { equalBytes } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isDraft,
+  isNamedCodeMaker,
+  registrarSeatOf,
+} from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
@@ -43,7 +48,7 @@ export function planRollRetraction(
     )
   for (const record of records) requireRetractable(record)
   const dropsOthers = (record: ElectionRecord): boolean =>
-    isNamedMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
+    isNamedCodeMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)
   return {
     act: 'roll-retraction',
     office: 'registrar',
@@ -64,7 +69,7 @@ export async function signRollRetraction(
   const { client, key, timeoutS } = session
   for (const uuid of plan.elections) {
     const read = await client.election(uuid)
-    const step = read.record.safeguards!.signatureSteps[seatOf(read.record, key.publicKey)]!
+    const step = read.record.safeguards!.signatureSteps[registrarSeatOf(read.record, key.publicKey)]!
     const retraction = signedAtOnce(session, read, { kind: 'roll', step }, true)
     const isGone = (record: ElectionRecord): boolean => signedRollOf(record, key) === undefined
     const { record } = await sendAndWait(session, uuid, [retraction], isGone, timeoutS)

@@ -9,16 +9,16 @@ import {
   type Act,
   type ElectionRecord,
   hasEnded,
+  isAdminStandInForRegistrars,
+  isDecryptingOrTallied,
   isPlanChange,
   isRequestSpent,
-  isSameAct,
-  isSorted,
-  isStandIn,
+  isSameRegistrarAct,
   MAX_REQUEST_MS,
   madeChanges,
   type Request,
+  registrarSeatOf,
   type Strike,
-  seatOf,
   signTransaction,
   statusOf,
   supportersOf,
@@ -90,7 +90,10 @@ export async function signRequests<A extends AnyRequested['request']['change']>(
   isRetraction = false,
 ): Promise<readonly ChangeStatus<A>[]> {
   for (const signing of signings)
-    if (!isRetraction && retractorsOf(signing).includes(seatOf(signing.record, session.key.publicKey)))
+    if (
+      !isRetraction &&
+      retractorsOf(signing).includes(registrarSeatOf(signing.record, session.key.publicKey))
+    )
       throw rejectionError(signing.record, 'you have retracted from this request; ask for the change again')
   // In protocol version 4, the end of another election can end a hold. The count would then overtake the request.
   const isHeld = ({ record }: AnyRequested): boolean => statusOf(record) === 'on-hold'
@@ -130,8 +133,9 @@ function joined(parts: readonly AnyRequested[]): Request {
 /** Whether the registrar has nothing to send for this election. */
 function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): boolean {
   const { record, whole, request, vacant = [] } = signing
-  if (isStandIn(record, request.change, vacant, key.publicKey)) return agreementOn(signing) !== undefined
-  const seat = seatOf(record, key.publicKey)
+  if (isAdminStandInForRegistrars(record, request.change, vacant, key.publicKey))
+    return agreementOn(signing) !== undefined
+  const seat = registrarSeatOf(record, key.publicKey)
   if (seat < 0 || agreementOn(signing) !== undefined || (whole && isRequestSpent(record, whole.id)))
     return true
   const pending = pendingOf(signing)
@@ -151,8 +155,8 @@ async function settled<A extends AnyRequested['request']['change']>(
     if (signing.whole !== undefined)
       return !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
     const since = madeChanges(record).slice(madeChanges(before).length)
-    const isMade = isPlanChange(act) && since.some((one) => isSameAct(one.request.change, act))
-    return isSorted(record) || hasEnded(record) || (!isRetraction && isMade)
+    const isMade = isPlanChange(act) && since.some((one) => isSameRegistrarAct(one.request.change, act))
+    return isDecryptingOrTallied(record) || hasEnded(record) || (!isRetraction && isMade)
   }
   const { record, time } = await session.client.waitFor(
     before.draft.uuid,

@@ -4,16 +4,24 @@
  */
 import { addFigures, haveSameQuestions, recordFigures } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
-import { canBeVoided, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import {
+  canResultBeVoided,
+  type ElectionRecord,
+  hasEndedWithoutResult,
+} from '../../../../core/ledger/index.ts'
 import { rejectionError } from './requests.ts'
 
 /** Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. */
 export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
   const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
   return (isPoll ? [records] : records.map((record) => [record]))
-    .filter((contest) => contest.every((record) => canBeVoided(record) || isVoid(record)))
-    .filter((contest) => contest.some(canBeVoided) && haveSameQuestions(contest) && isUncertain(contest))
-    .flatMap((contest) => contest.filter(canBeVoided))
+    .filter((contest) =>
+      contest.every((record) => canResultBeVoided(record) || hasEndedWithoutResult(record)),
+    )
+    .filter(
+      (contest) => contest.some(canResultBeVoided) && haveSameQuestions(contest) && isUncertain(contest),
+    )
+    .flatMap((contest) => contest.filter(canResultBeVoided))
 }
 
 function isUncertain(contest: readonly ElectionRecord[]): boolean {
@@ -24,7 +32,7 @@ function isUncertain(contest: readonly ElectionRecord[]): boolean {
 
 /** Fails if cancelling `cancelled` would void a verdict that stands. `all` has their whole poll. */
 export function requireVoidable(cancelled: readonly ElectionRecord[], all: readonly ElectionRecord[]): void {
-  const counted = cancelled.filter(canBeVoided)
+  const counted = cancelled.filter(canResultBeVoided)
   const voidable = counted.length > 0 ? voidableAmong(all) : []
   const standing = counted.find((record) => !voidable.includes(record))
   if (standing !== undefined)

@@ -1,5 +1,10 @@
 /** Withdraws drafts as their administrator. */
-import { type ElectionRecord, isVoid, signTransaction, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  hasEndedWithoutResult,
+  signTransaction,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { send } from '../../network/transactions.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { checkedReason, rejectionError, requireWithdrawable } from './requests.ts'
@@ -25,7 +30,7 @@ export async function withdrawDrafts(
     statusOf(record) === 'cancelled' || record.roll !== undefined
   for (const { draft } of records) {
     const { record } = await client.waitFor(draft.uuid, isSettled, timeoutS * 1000)
-    if (isVoid(record)) continue
+    if (hasEndedWithoutResult(record)) continue
     rethrowPartial(
       rejectionError(record, 'the registrars accepted its roll first, so only they can cancel it'),
       records.length,

@@ -19,9 +19,9 @@ import {
   type ElectionDraft,
   type ElectionRecord,
   exchangeFault,
+  hasEndedWithoutResult,
   isDraft,
   isRoster,
-  isVoid,
   missingPieces,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
@@ -67,7 +67,7 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
   if ((await unlessUnknown(session.client.election(uuid))) === undefined) return
   const record = await ownRecord(session, uuid)
   const advice = 'For a new election, change or delete "uuid" in the file, and make new codes for the new id'
-  if (isVoid(record))
+  if (hasEndedWithoutResult(record))
     throw exists(`election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`)
   if ((await findEarlierRun(session, plan)).known.has(uuid)) return
   if (contentOf(record.draft) !== contentOf(draft))
@@ -172,7 +172,7 @@ function requireSameDraft(
   draft: ElectionDraft,
   { papers, poll }: PublicationPlan,
 ): void {
-  if (papers && isVoid(record))
+  if (papers && hasEndedWithoutResult(record))
     throw exists(
       `you have drafted this file before, and its paper "${draft.name}" has ended without a result. ` +
         'To draft all papers anew, add a line such as "nonce: 2" to the file',

@@ -12,7 +12,7 @@ import {
   firstCredential,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../files/change-file.ts'
 import { readText } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
@@ -33,7 +33,7 @@ async function notesOf(
   file: NotesFile,
 ): Promise<readonly (readonly string[])[]> {
   const path = `${keyFile}.${file}`
-  const text = keyFile !== undefined && (await exists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
+  const text = keyFile !== undefined && (await pathExists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
   return text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]))
 }
 

@@ -1,6 +1,11 @@
 /** Checks an early closing for the ballots of revoked codes, because the count can follow it without a release. */
 import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { closingOf, type ElectionRecord, isCopy, provisionsOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
@@ -23,7 +28,7 @@ export async function checkClosing<P extends AnyPlan>(
   const copies = plan.requests
     .filter(hastensCount)
     .map(({ record }) => record)
-    .filter(isCopy)
+    .filter(isCorrectedElectionCopy)
   if (plan.act !== 'change' || copies.length === 0) return plan
   const group = await loadGroup()
   if (group.kind !== 'papers' || !mayMissRevocations(currentRecords(group))) return plan

@@ -20,8 +20,8 @@ import { optionArgs, shell } from '../../../../core/base/index.ts'
 import {
   type DeclarationAct,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isRoster,
-  isVoid,
   type Lot,
   resultFigures,
   statusOf,
@@ -132,7 +132,9 @@ export function planDeclaration(
 ): DeclarationPlan {
   const { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() } = input
   const all = currentRecords(group)
-  const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
+  const members = all.filter(
+    (record) => all.length === 1 || !(isRoster(record) || hasEndedWithoutResult(record)),
+  )
   const open = members.filter((record) => statusOf(record) !== 'declared')
   const leftOut = open.flatMap((record) => {
     const why = obstacleTo(record, declarationOf(record, []), now)
@@ -172,7 +174,7 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = f
 
 /** Whether an election needs a declaration, or has one. */
 export function isDeclarable(record: ElectionRecord): boolean {
-  return takesDeclaration(record) && !isRoster(record) && !isVoid(record)
+  return takesDeclaration(record) && !isRoster(record) && !hasEndedWithoutResult(record)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */

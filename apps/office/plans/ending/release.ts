@@ -13,17 +13,17 @@ import {
 import {
   awaitsCount,
   companionOf,
+  countUncertainBallots,
   countUnfinishedStrikes,
   type ElectionRecord,
   hasCountBegun,
-  isCopy,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
   isRoster,
-  isVoid,
-  lacksTotals,
+  lacksRequiredPaperTotals,
   provisionsOf,
   releaseFigures,
   statusOf,
-  uncertainBallots,
   undecidedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
@@ -88,7 +88,7 @@ export async function loadReleaseFacts<Voter>(
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
   const group = currentRecords({ members })
-  const copies = group.filter((record) => isCopy(record) && awaitsCount(record))
+  const copies = group.filter((record) => isCorrectedElectionCopy(record) && awaitsCount(record))
 
   const originals: ElectionRecord[] = []
   const uncarried = new Map<string, readonly Voter[]>()
@@ -104,7 +104,9 @@ export async function loadReleaseFacts<Voter>(
     ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
     : undefined
   const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
-  const isComplete = group.every((record) => isVoid(record) || known.includes(record.draft.uuid))
+  const isComplete = group.every(
+    (record) => hasEndedWithoutResult(record) || known.includes(record.draft.uuid),
+  )
   return {
     group,
     originals,
@@ -238,7 +240,7 @@ export function hasTooFewBallots(record: ElectionRecord): boolean {
 /** Whether a closed election lacks its paper totals, and could take them now. */
 export function awaitsTotals(record: ElectionRecord): boolean {
   const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
-  return statusOf(record) === 'closed' && lacksTotals(record) && canBeStated
+  return statusOf(record) === 'closed' && lacksRequiredPaperTotals(record) && canBeStated
 }
 
 function missingTotalsProblem({ draft }: ElectionRecord): Problem {
@@ -308,7 +310,7 @@ function unfinishedWork(
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
 function differenceIn(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
-  if (ballots === voters && !uncertainBallots(record).weightDifference) return []
+  if (ballots === voters && !countUncertainBallots(record).weightDifference) return []
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>
     ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })

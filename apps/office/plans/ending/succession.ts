@@ -4,20 +4,20 @@ import { equalBytes, groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Amended,
   administratorOf,
-  decidedOffices,
+  computeGenesisAfterAllDecisions,
   type ElectionOffice,
   type ElectionRecord,
-  findActError,
-  findStatusError,
+  findActStatusError,
+  findRegistrarActError,
   findSuccessorError,
-  findVacantSeatsAt,
+  findVacantRegistrarSeatsAt,
+  hasEndedWithoutResult,
   hasLeftOffice,
   holdersOf,
+  isAdminStandInForRegistrars,
   isDraft,
-  isMotion,
-  isNamedMaker,
-  isStandIn,
-  isVoid,
+  isMeetingMotion,
+  isNamedCodeMaker,
   type Party,
   type SuccessionAct,
   seatHolders,
@@ -102,8 +102,9 @@ export function vacanciesOf(
   return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((own) => {
     const { office, leaving } = own[0]!
     const records = own.map(({ record }) => record)
-    const successors = holdersOf(decidedOffices(decisions), office).filter(({ publicKey: joining }) =>
-      records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
+    const successors = holdersOf(computeGenesisAfterAllDecisions(decisions), office).filter(
+      ({ publicKey: joining }) =>
+        records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
     )
     const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
     return { office, leaving, records, successors, orphans }
@@ -113,7 +114,7 @@ export function vacanciesOf(
 /** Returns the seats without which a registrar's succession is made. */
 function vacantIn(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
   const { version, height = Infinity } = decisions
-  return offersOf(version).skipsVacantSeats ? findVacantSeatsAt(decisions, record, height) : []
+  return offersOf(version).skipsVacantSeats ? findVacantRegistrarSeatsAt(decisions, record, height) : []
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {
@@ -127,8 +128,8 @@ export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | u
 
 /** An election without a result needs its officers only for a copy. */
 function needsOfficers(record: ElectionRecord): boolean {
-  if (isVoid(record)) return !isMotion(record) && record.course?.successor === undefined
-  return findStatusError(record, 'succeed', 0) === undefined
+  if (hasEndedWithoutResult(record)) return !isMeetingMotion(record) && record.course?.successor === undefined
+  return findActStatusError(record, 'succeed', 0) === undefined
 }
 
 function faultOf(
@@ -136,7 +137,7 @@ function faultOf(
   act: SuccessionAct,
   decisions: ValidatorDecisions,
 ): string | undefined {
-  return findActError(record, act, 0) ?? findSuccessorError(decisions, record, act)
+  return findRegistrarActError(record, act, 0) ?? findSuccessorError(decisions, record, act)
 }
 
 /**
@@ -160,7 +161,9 @@ export function planSuccession(
     const fault = faultOf(record, change, decisions)
     if (fault !== undefined) throw rejectionError(record, fault)
   }
-  const own = records.filter((one) => isStandIn(one, change, vacantIn(one, decisions), signer.publicKey))
+  const own = records.filter((one) =>
+    isAdminStandInForRegistrars(one, change, vacantIn(one, decisions), signer.publicKey),
+  )
   const isAdministrator = own.length > 0
   const signed = isAdministrator ? own : records.filter((record) => !isOrphan(record, decisions))
   if (signed.length === 0) throw rejectionError(records[0]!, NO_REGISTRAR)
@@ -175,7 +178,10 @@ export function planSuccession(
     leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
   }
   const dropsRoll = (record: ElectionRecord): boolean =>
-    office === 'registrar' && isDraft(record) && isNamedMaker(record, leaving) && record.roll === undefined
+    office === 'registrar' &&
+    isDraft(record) &&
+    isNamedCodeMaker(record, leaving) &&
+    record.roll === undefined
   const makerLeaves: Problem = { code: 'maker-leaves', message: (t) => t.maker.leaves }
   return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
 }

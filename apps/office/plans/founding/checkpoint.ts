@@ -11,12 +11,12 @@
 import {
   asResult,
   type Checkpoint,
-  checkpointFile,
+  checkpointHeadOrGenesis,
   compareCheckpoints,
+  encodeCheckpointFile,
   lastValidatorChangeOf,
   NO_CHANGES,
   type TrustRoot,
-  trustedStart,
 } from '../../../../client/index.ts'
 import { fromHex, toHex, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
@@ -79,7 +79,7 @@ export async function dictatedTrust(
 
 /** Whether these validators are not those with which a client starts. */
 export function hasOtherValidators(trust: TrustRoot, keys: readonly Uint8Array[]): boolean {
-  return toHex(validatorsRoot(keys)) !== toHex(validatorsRoot(trustedStart(trust).validators))
+  return toHex(validatorsRoot(keys)) !== toHex(validatorsRoot(checkpointHeadOrGenesis(trust).validators))
 }
 
 /**
@@ -116,7 +116,7 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
         `${checkpointPath(home)} contradicts the given checkpoint, so one is false; compare the present id ` +
           'with other institutions, and remove the false file',
       )
-    return relation === 'newer' ? checkpointFile(networkId, checkpoint) : undefined
+    return relation === 'newer' ? encodeCheckpointFile(networkId, checkpoint) : undefined
   }
   // A home that needs no change can be read-only.
   if ((await ifNewer()) !== undefined) await changeFile(checkpointPath(home), ifNewer, { mode: 0o644 })

@@ -8,27 +8,32 @@ import { shell, toHex } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { type Genesis, networkIdOf } from '../../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../../network/index.ts'
-import { peerAt } from '../../../../network/multiaddrs.ts'
+import { requirePeerIdInAddress } from '../../../../network/multiaddrs.ts'
 import {
   cardPath,
-  createHomeOfNoNetwork,
-  createKeys,
+  createHomeWithoutGenesis,
   decodeCard,
+  deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
   encodeCard,
-  exists,
+  generateNodeKeys,
   genesisPath,
   type KeyProtection,
   MAX_ADDRESS_LENGTH,
   MAX_LISTEN_ADDRESSES,
   type NodeSettings,
-  requireGenesis,
+  parseGenesisOrThrow,
+  pathExists,
   requireNotBackup,
   signCard,
-  trusteePublicKey,
   type ValidatorCard,
 } from '../../../../node/home/index.ts'
-import { createDirectory, createFile, NodeError, systemRandom } from '../../../../node/system/index.ts'
+import {
+  createDirectoryAtomically,
+  createFileAtomically,
+  NodeError,
+  systemRandom,
+} from '../../../../node/system/index.ts'
 import { differenceTo } from './founding.ts'
 
 export interface FounderOptions {
@@ -45,7 +50,7 @@ export async function createFounderHome(
   protection?: KeyProtection,
 ): Promise<ValidatorCard> {
   const { name, listen } = settings
-  const keys = createKeys(systemRandom)
+  const keys = generateNodeKeys(systemRandom)
   const peerId = derivePeerName(keys.network)
   withPeerId(listen, peerId)
   const card = signCard(
@@ -53,14 +58,14 @@ export async function createFounderHome(
       office: 'validator',
       name,
       publicKey: toHex(publicKeyOf(keys.validator)),
-      trustee: toHex(trusteePublicKey(keys.trusteeSeed)),
+      trustee: toHex(deriveTrusteePublicKey(keys.trusteeSeed)),
       addresses: withPeerId(addresses, peerId),
       made: new Date(now).toISOString(),
     },
     [keys.validator, deriveTrusteeSigningKey(keys.trusteeSeed)],
   )
-  await createDirectory(directory, 'home-exists', (draft) =>
-    createHomeOfNoNetwork(draft, { settings, keys, card: encodeCard(card) }, protection),
+  await createDirectoryAtomically(directory, 'home-exists', (draft) =>
+    createHomeWithoutGenesis(draft, { settings, keys, card: encodeCard(card) }, protection),
   )
   return card
 }
@@ -77,7 +82,7 @@ export function withPeerId(addresses: readonly string[], peerId: string): readon
     const whole = address.includes('/p2p/') ? address : `${address}/p2p/${peerId}`
     if (whole.length > MAX_ADDRESS_LENGTH)
       throw invalid(`an address has ${whole.length} characters: give one with at most ${MAX_ADDRESS_LENGTH}`)
-    if (peerAt(whole) !== peerId)
+    if (requirePeerIdInAddress(whole) !== peerId)
       throw invalid(`${address} ends in the peer id of another node: leave /p2p/... out`)
     return whole
   })
@@ -92,7 +97,7 @@ export async function joinNetwork(
   genesisFile: Uint8Array,
   isNewcomer = false,
 ): Promise<{ readonly genesis: Genesis; readonly networkId: Uint8Array; readonly card: ValidatorCard }> {
-  const { genesis, networkId } = requireGenesis(genesisFile)
+  const { genesis, networkId } = parseGenesisOrThrow(genesisFile)
   await requireNotBackup(directory)
   const card = await loadOwnCard(directory)
   const difference = isNewcomer ? undefined : differenceTo(genesis, card)
@@ -104,7 +109,7 @@ export async function joinNetwork(
         'If the network runs already, add --newcomer',
     )
   const path = genesisPath(directory)
-  if (await exists(path)) {
+  if (await pathExists(path)) {
     const present = toHex(networkIdOf(new Uint8Array(await readFile(path))))
     if (present !== toHex(networkId))
       throw new NodeError(
@@ -112,14 +117,14 @@ export async function joinNetwork(
         `${directory} already belongs to network ${present}, ` +
           `and the genesis file is of network ${toHex(networkId)}`,
       )
-  } else await createFile(path, genesisFile, 0o644)
+  } else await createFileAtomically(path, genesisFile, 0o644)
   return { genesis, networkId, card }
 }
 
 /** Loads the card of the institution that owns a home. */
 export async function loadOwnCard(directory: string): Promise<ValidatorCard> {
   const path = cardPath(directory)
-  if (!(await exists(path)))
+  if (!(await pathExists(path)))
     throw new NodeError(
       'home-missing',
       `there is no ${path}. To make an institution's home and card: ` +

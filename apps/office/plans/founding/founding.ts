@@ -18,7 +18,7 @@ import {
 import {
   CARD_LIFETIME_MS,
   type Card,
-  keysOf,
+  listCardPublicKeys,
   MAX_NAME_LENGTH,
   type OfficeCard,
   type ValidatorCard,
@@ -137,7 +137,7 @@ function repeated(cards: readonly Card[]): string | undefined {
   for (const card of cards) {
     const own = [
       ['name', `${card.office} ${card.name}`],
-      ...keysOf(card).map((key) => ['key', key]),
+      ...listCardPublicKeys(card).map((key) => ['key', key]),
       ...(card.office === 'validator' ? card.addresses : []).map((text) => [
         'address',
         text.replace(/\/p2p\/.*/, ''),

@@ -4,7 +4,7 @@
  * only the genesis file and the checkpoint; the addresses are hints until the network has certified them.
  */
 import * as z from 'zod'
-import { validatorPages } from '../../../../client/index.ts'
+import { listValidatorPageUrls } from '../../../../client/index.ts'
 import {
   type CodedError,
   ok,
@@ -15,7 +15,7 @@ import {
   utf8,
 } from '../../../../core/base/index.ts'
 import { parseGenesis } from '../../../../core/ledger/index.ts'
-import { isWebAddress, webAddress } from '../../../../network/index.ts'
+import { isWebAddress, normaliseWebAddress } from '../../../../network/index.ts'
 import { MAX_ADDRESS_LENGTH } from '../../../../node/home/index.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../../limits.ts'
 import { genesisPeers } from '../../network/connection.ts'
@@ -57,8 +57,8 @@ export function decodeInvitation(file: Uint8Array): Result<Invitation, CodedErro
 /** Lists the addresses at which the reader of an invitation can look for the network. */
 export function invitationPeers({ genesis, page, peers }: Invitation): readonly string[] {
   const founding = unwrap(parseGenesis(genesis))
-  const named = webAddress(page ?? '')
-  const founders = [...validatorPages(founding.validators), ...genesisPeers(founding)]
+  const named = normaliseWebAddress(page ?? '')
+  const founders = [...listValidatorPageUrls(founding.validators), ...genesisPeers(founding)]
   // Try web addresses first, because the firewalls of offices often block other ports.
   return [...new Set([...founders, ...(named ? [named] : []), ...peers])].sort(
     (one, other) => Number(isWebAddress(other)) - Number(isWebAddress(one)),

@@ -12,7 +12,7 @@ import {
   utf8,
 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { type Card, signedBytes, verifyCard } from '../../../../node/home/index.ts'
+import { type Card, encodeCardSigningBytes, verifyCard } from '../../../../node/home/index.ts'
 import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../../limits.ts'
 
 /** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */
@@ -39,7 +39,7 @@ export function decodeReply(
 
 /** Returns eight groups of four digits that cover all that the cards say, in any order of the cards. */
 export function fingerprintOfCards(cards: readonly Card[]): string {
-  const hashes = cards.map((card) => toHex(sha256(signedBytes(card)))).sort()
+  const hashes = cards.map((card) => toHex(sha256(encodeCardSigningBytes(card)))).sort()
   const hash = sha256(utf8(`psephos/check-number/1|${hashes.join()}`))
   return toHex(hash.subarray(0, CHECK_BYTES)).replace(/.{4}(?!$)/g, '$& ')
 }

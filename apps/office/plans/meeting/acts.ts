@@ -15,8 +15,8 @@ import {
   type ChangeRequest,
   type ElectionRecord,
   faultOfChange,
+  hasEndedWithoutResult,
   isDraft,
-  isVoid,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
 import {
@@ -247,6 +247,6 @@ async function requestOnMotion(
 }
 
 function requireSitting({ roster: { record } }: MeetingProceedings): void {
-  if (isVoid(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
+  if (hasEndedWithoutResult(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
   acceptedRoll(record)
 }

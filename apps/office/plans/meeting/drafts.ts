@@ -15,9 +15,9 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
+  buildDraftWithCurrentOfficers,
   companionOf,
   draftedAt,
-  draftWithSuccessors,
   type ElectionRecord,
   memberUuid,
   NEWEST_VERSION,
@@ -120,7 +120,7 @@ export function motionDraft(meeting: MeetingProceedings, wording: MotionWording)
     }),
   )
   const draft = {
-    ...draftWithSuccessors(record),
+    ...buildDraftWithCurrentOfficers(record),
     uuid,
     name: motionName(number, wording.question),
     description: wording.description ?? '',

@@ -5,9 +5,9 @@ import {
   areSameTotals,
   type ElectionRecord,
   faultOfTotals,
-  findActError,
+  findRegistrarActError,
   type PaperTotals,
-  seatOf,
+  registrarSeatOf,
 } from '../../../../core/ledger/index.ts'
 import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { OfficeError } from '../../error.ts'
@@ -85,7 +85,7 @@ export function planTotals(
     warnings,
     isStated: isJoint({ record, change: { kind: 'totals', totals } })
       ? nextSignature(record, registrar, totals, time) === undefined
-      : signers.includes(seatOf(record, registrar)),
+      : signers.includes(registrarSeatOf(record, registrar)),
     replaced: ifOther(last?.totals),
     agreed: ifOther(agreedTotals(record)),
     rivals,
@@ -103,14 +103,14 @@ function nextSignature(
   totals: PaperTotals,
   time: number,
 ): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
-  const seat = seatOf(record, publicKey)
+  const seat = registrarSeatOf(record, publicKey)
   const own = waitingActs([record], time).find(
     ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
   )
   if (totalsOutcome(record, { registrar: seat, totals }) === 'agreed')
     return own && { asked: own, isRetraction: true }
   const change = { kind: 'totals', totals } as const
-  const fault = findActError(record, change, time)
+  const fault = findRegistrarActError(record, change, time)
   if (fault !== undefined) return { fault }
   const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
   return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }

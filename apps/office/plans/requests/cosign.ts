@@ -1,7 +1,11 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { acceptsUncertainBallots, canBeVoided, type WholeAct } from '../../../../core/ledger/index.ts'
+import {
+  canResultBeVoided,
+  isDeclarationAcceptingDifference,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
 import { takesAcceptance } from '../changes/older-acts.ts'
@@ -61,7 +65,7 @@ export function planSignature(
   ])
   // Before protocol version 6, the declaration itself accepts.
   const accepted = parts.flatMap(({ record, request }) =>
-    acceptsUncertainBallots(request.change) || !takesAcceptance(record) ? [record] : [],
+    isDeclarationAcceptingDifference(request.change) || !takesAcceptance(record) ? [record] : [],
   )
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
@@ -73,7 +77,7 @@ export function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup)
   return (
     kind === 'withdraw' ||
     kind === 'declare' ||
-    (kind === 'cancel' && selectedRecords(named).some(canBeVoided))
+    (kind === 'cancel' && selectedRecords(named).some(canResultBeVoided))
   )
 }
 

@@ -4,10 +4,10 @@ import {
   type ChangeRequest,
   type ElectionRecord,
   isPlanChange,
-  isSameAct,
+  isSameRegistrarAct,
   madeChanges,
+  registrarSeatOf,
   resultFigures,
-  seatOf,
 } from '../../../../core/ledger/index.ts'
 import {
   type AnyRequested,
@@ -37,9 +37,9 @@ export async function earlierOutcomes(
     if (outcome.state === 'made' && act !== 'retraction' && !isAsShown(shown, record)) return undefined
     outcomes.push(outcome)
   }
-  const hasSeat = ({ record }: AnyStatus): boolean => seatOf(record, key.publicKey) >= 0
+  const hasSeat = ({ record }: AnyStatus): boolean => registrarSeatOf(record, key.publicKey) >= 0
   const isSigned = ({ record, signers }: AnyStatus): boolean =>
-    signers.includes(seatOf(record, key.publicKey))
+    signers.includes(registrarSeatOf(record, key.publicKey))
   const isDone = (one: AnyStatus): boolean =>
     one.state === 'made' || (one.state === 'waiting' && (isSigned(one) || !hasSeat(one)))
   if (act !== 'retraction') return outcomes.every(isDone) ? outcomes : undefined
@@ -60,7 +60,7 @@ function madeSince(
   const since = madeChanges(record).slice(madeChanges(before).length)
   return since
     .map((one) => one.request)
-    .find(({ change, reason }) => reason === request.reason && isSameAct(change, request.change))
+    .find(({ change, reason }) => reason === request.reason && isSameRegistrarAct(change, request.change))
 }
 
 /** Whether a release or a declaration was made with the figures that the registrar saw. */

@@ -2,7 +2,7 @@
 
 import type { Client, ElectionGroup } from '../../../../client/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
-import { isCopy, isRoster } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy, isRoster } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../reading/chain/papers.ts'
@@ -58,7 +58,13 @@ export async function planNamedVoterChange(
 export async function fetchVoterGroup(client: Client, id: string): Promise<ElectionGroup> {
   const group = await fetchCodeGroup(client, id)
   const record = group.selected[0]?.record
-  if (group.kind !== 'election' || record === undefined || isRoster(record) || isCopy(record)) return group
+  if (
+    group.kind !== 'election' ||
+    record === undefined ||
+    isRoster(record) ||
+    isCorrectedElectionCopy(record)
+  )
+    return group
 
   const whole = await client.wholeGroup(id)
   if (whole.series === undefined) return group

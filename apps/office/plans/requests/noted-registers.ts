@@ -4,7 +4,7 @@
  */
 import type { ElectionGroup } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
-import { isCopy } from '../../../../core/ledger/index.ts'
+import { isCorrectedElectionCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { hasStableCode } from '../../error.ts'
 import { cancelledWithSpares, requirePapers } from '../../reading/chain/papers.ts'
@@ -39,7 +39,9 @@ async function loadNotedVoters(
   group: ElectionGroup,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) => isCopy(record))
+  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) =>
+    isCorrectedElectionCopy(record),
+  )
   const files: string[] = []
   for (const id of [group.id, ...copies.map(({ record }) => record.draft.uuid)]) {
     const words = await loadNote(session, 'paths', id)

@@ -8,14 +8,14 @@ import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
-  isNamedMaker,
-  lacksMakersSignature,
+  findNamedCodeMaker,
+  isNamedCodeMaker,
+  lacksCodeMakerRollSignature,
   MAKER_SEAT,
   MAX_ROLL_REPLACEMENTS,
-  namedMakerOf,
   WITHOUT_MAKER,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { nameOf } from '../../network/party-names.ts'
@@ -71,7 +71,7 @@ export async function requireMakerFirst(
   if (series !== undefined && id !== series)
     throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
   if (!publishes) return
-  if (!isNamedMaker(record, registrar)) throw await notMaker(election)
+  if (!isNamedCodeMaker(record, registrar)) throw await notMaker(election)
   if (isNewRoll(record, roll) && rollsLeft(record) === 0)
     throw new OfficeError(
       'refused',
@@ -90,7 +90,7 @@ export async function withOwnRegister(
 ): Promise<RollFile> {
   const { uuid } = record.draft
   if (registrar === undefined || roll.fingerprint !== undefined) return roll
-  if (isNamedMaker(record, registrar) && (await exists(await credentialsIn(directory))))
+  if (isNamedCodeMaker(record, registrar) && (await pathExists(await credentialsIn(directory))))
     return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
   throw usageError(
     `election ${uuid} names a maker of the codes, so your signature covers the register. ` +
@@ -104,15 +104,15 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
   const { fingerprint } = roll
   if (fingerprint === undefined) return
   if (record.roll === undefined) {
-    const isUnsigned = lacksMakersSignature(record) || isNewRoll(record, roll)
-    if (registrar === undefined ? isUnsigned : isNamedMaker(record, registrar)) return
+    const isUnsigned = lacksCodeMakerRollSignature(record) || isNewRoll(record, roll)
+    if (registrar === undefined ? isUnsigned : isNamedCodeMaker(record, registrar)) return
   }
   const read = async (): Promise<ElectionRecord> => (await client.election(record.draft.uuid)).record
   // The maker's signature follows its roll, and may not have reached these peers yet.
-  const now = lacksMakersSignature(record)
-    ? await pollUntil(read, (one) => !lacksMakersSignature(one))
+  const now = lacksCodeMakerRollSignature(record)
+    ? await pollUntil(read, (one) => !lacksCodeMakerRollSignature(one))
     : record
-  if (lacksMakersSignature(now)) throw await notMaker(election)
+  if (lacksCodeMakerRollSignature(now)) throw await notMaker(election)
   if (isAsMakerSigned(now, roll)) return
   throw new OfficeError(
     'register-differs',
@@ -122,7 +122,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
 }
 
 async function notMaker({ client, record }: MakersElection): Promise<OfficeError> {
-  const name = nameOf(await client.genesis(), 'registrar', namedMakerOf(record)!)
+  const name = nameOf(await client.genesis(), 'registrar', findNamedCodeMaker(record)!)
   return new OfficeError(
     'not-maker',
     `only ${name} can publish the roll of election ${record.draft.uuid}, and must sign it first. ` +
@@ -144,7 +144,9 @@ export function rollsLeft({ safeguards }: ElectionRecord): number {
 export function replacementProblems(
   all: readonly { readonly record: ElectionRecord; readonly roll?: RollFile }[],
 ): readonly Problem[] {
-  const open = all.filter(({ record }) => namedMakerOf(record) !== undefined && record.roll === undefined)
+  const open = all.filter(
+    ({ record }) => findNamedCodeMaker(record) !== undefined && record.roll === undefined,
+  )
   const replaced = open.filter(({ record, roll }) => !roll || !rollStatusOf(record, roll)?.signers.length)
   const problems: Problem[] = []
   if (replaced.some(({ record }) => record.rolls.some(({ signers }) => signers.length > 1)))

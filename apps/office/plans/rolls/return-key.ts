@@ -6,10 +6,10 @@
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { equalBytes, shell } from '../../../../core/base/index.ts'
 import {
-  draftWithSuccessors,
+  buildDraftWithCurrentOfficers,
   type ElectionRecord,
+  hasEndedWithoutResult,
   isDraft,
-  isVoid,
   lacksReturnKey,
   printerOf,
   provisionsOf,
@@ -50,7 +50,7 @@ export interface ReturnKeyPlan extends ActPlan<readonly (ReturnKeyStatus['state'
 }
 
 export function isPrinter(record: ElectionRecord, registrar: Uint8Array): boolean {
-  return equalBytes(printerOf(draftWithSuccessors(record)), registrar)
+  return equalBytes(printerOf(buildDraftWithCurrentOfficers(record)), registrar)
 }
 
 /** Whether an election cannot open until its printer sends the return key. */
@@ -154,7 +154,7 @@ async function stateOf(
   own: ReturnSecret,
 ): Promise<ReturnKeyStatus['state'] | 'due'> {
   const { returnKey, roll } = record
-  if (returnKey && !isVoid(record) && isSharedBy(own, returnKey)) return 'sent'
+  if (returnKey && !hasEndedWithoutResult(record) && isSharedBy(own, returnKey)) return 'sent'
   if (!awaitsReturnKey(record)) return 'unneeded'
   if (roll === undefined) return 'awaits-roll'
   if (!(await belongsTo(own, roll.hash))) return 'unneeded'

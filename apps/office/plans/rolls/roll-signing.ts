@@ -16,13 +16,13 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
   eligibleOf,
+  hasEndedWithoutResult,
   haveSameTexts,
-  isCopy,
-  isVoid,
+  isCorrectedElectionCopy,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { awaitsItsPoll } from '../../../../core/ledger/record/electorate.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { isElectorateOfIncompletePoll } from '../../../../core/ledger/record/electorate.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
@@ -177,7 +177,8 @@ export async function planRolls(
     ...(around && !papers ? await checkRevocations(client, record, around, register, input) : []),
   ]
   // A release trusts only a register that this registrar has published or compared.
-  const isNoted = input.notesPath && (publishes || compared === 'people') && (papers || isCopy(record))
+  const isNoted =
+    input.notesPath && (publishes || compared === 'people') && (papers || isCorrectedElectionCopy(record))
   return {
     act: 'roll',
     office: 'registrar',
@@ -210,10 +211,11 @@ async function checkRevocations(
   register: string,
   { oldRegister, ...input }: RollInput,
 ): Promise<readonly Problem[]> {
-  if (!isCopy(copy) || copy.roll !== undefined || !hasRevokedSince(copy, allRecords(papers))) return []
+  if (!isCorrectedElectionCopy(copy) || copy.roll !== undefined || !hasRevokedSince(copy, allRecords(papers)))
+    return []
 
   const files = oldRegister === undefined ? input.oldFiles : { ...input, oldRegister }
-  if (files === undefined || !(await exists(register))) {
+  if (files === undefined || !(await pathExists(register))) {
     const advice = 'To find out, add --voters FILE --register FILE --old-register FILE'
     return [{ code: 'revocations-unchecked', message: (t) => t.spares.mayRevive, advice, isAdvisory: true }]
   }
@@ -260,13 +262,17 @@ async function checkFor(
   const { registrar, publishes, id } = input
   const record = await pollUntil(
     async () => (await client.election(uuid)).record,
-    (now) => !registrar || publishes || isVoid(now) || (now.roll ?? rollStatusOf(now, given)) !== undefined,
+    (now) =>
+      !registrar ||
+      publishes ||
+      hasEndedWithoutResult(now) ||
+      (now.roll ?? rollStatusOf(now, given)) !== undefined,
   )
   const accepted = { ...given, ...asAccepted(given, record) }
   requireTakes(record, accepted, input)
   await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
-  const papers = isCopy(record) ? undefined : input.around
+  const papers = isCorrectedElectionCopy(record) ? undefined : input.around
   const made = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
   if (made) await requireMakerFirst(made, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
@@ -303,7 +309,7 @@ async function requireFitForPoll(client: Client, record: ElectionRecord): Promis
   const [origin, original] = [originals[0]?.record, originals.at(-1)?.record]
   if (origin === undefined || original === undefined) return
 
-  if (awaitsItsPoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
+  if (isElectorateOfIncompletePoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
   if (origin.ending?.electorates === undefined) return
   requireSameQuestions([origin, record])
   if (!haveSameTexts(record, original)) throw new ImpossibleError((t) => t.otherTexts)
@@ -330,9 +336,9 @@ function requireTakes(
 ): void {
   const { uuid } = record.draft
   const isKnown = rollStatusOf(record, roll) !== undefined
-  if (isRepeatable && isKnown && record.roll !== undefined && !isVoid(record)) return
+  if (isRepeatable && isKnown && record.roll !== undefined && !hasEndedWithoutResult(record)) return
   const cosigns = registrar !== undefined && !publishes
-  if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
+  if (hasEndedWithoutResult(record) && (cosigns || (publishes && record.roll === undefined)))
     throw new OfficeError(
       cosigns ? 'refused' : 'wrong-phase',
       `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
@@ -415,7 +421,7 @@ export async function signedRolls(
     const { accepted, signers = [] } = rollStatusOf(record, one.roll) ?? {}
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
     const isSigned = signers.some((signer) => equalBytes(signer, key.publicKey))
-    if (!isSigned || isKeyDue || isVoid(record)) return undefined
+    if (!isSigned || isKeyDue || hasEndedWithoutResult(record)) return undefined
     rolls.push({ ...one, record })
   }
   await noteRegisters(plan, session)

@@ -7,8 +7,8 @@ import {
   chunkCount,
   type ElectionRecord,
   provisionsOf,
+  registrarSeatOf,
   rollChunk,
-  seatOf,
   signTransaction,
   signTransactionBy,
   type Transaction,
@@ -45,7 +45,7 @@ export async function despiteCopies<T>(
     const { record } = await client.election(uuid)
     const { roll, safeguards } = record
     if (roll !== undefined) return 0
-    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== seatOf(record, publicKey))
+    const steps = (safeguards?.rollSteps ?? []).filter((_, i) => i !== registrarSeatOf(record, publicKey))
     return steps.reduce((sum, step) => sum + step, 0)
   }
   for (let before = await begunByOthers(); ; ) {

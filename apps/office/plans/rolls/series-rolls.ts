@@ -1,7 +1,7 @@
 /** Compares the rolls of several ballot papers with each other, and with the list of voters. */
 
 import { toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, usageError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { type PaperGroup, requireSameTerms } from '../../reading/chain/papers.ts'
@@ -42,7 +42,7 @@ export async function comparePapers<Roll extends PaperRoll>(
     for (const { number, read } of members) {
       const { record } = read
       const own = files.get(record.draft.uuid)
-      if (own === undefined || isVoid(record)) continue
+      if (own === undefined || hasEndedWithoutResult(record)) continue
       const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
       const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)

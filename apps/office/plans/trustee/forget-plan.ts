@@ -19,8 +19,17 @@ import {
   trusteePlace,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { type MonthKey, monthOf, monthText, trusteePublicKey } from '../../../../node/home/index.ts'
-import { deriveAttemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/index.ts'
+import {
+  deriveTrusteePublicKey,
+  formatMonth,
+  type MonthKey,
+  timeToMonthNumber,
+} from '../../../../node/home/index.ts'
+import {
+  deriveCeremonySecrets,
+  hasTrusteePublishedInCeremony,
+  type SecretHolder,
+} from '../../../../node/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -97,7 +106,7 @@ export async function planForgetting(
   wish: ForgetRequest,
 ): Promise<ForgetPlan> {
   const [all, own] = [new Map<string, WithStatus>(), [] as Own[]]
-  const publicKey = trusteePublicKey(holder.seed)
+  const publicKey = deriveTrusteePublicKey(holder.seed)
   for await (const election of view.elections()) {
     all.set(election.record.draft.uuid, { status: statusOf(election.record) })
     const index = trusteePlace(election.record.draft, publicKey)
@@ -111,7 +120,7 @@ export async function planForgetting(
   const from = holder.months.month
   const limit = own.reduce(
     (least, { month }, i) => (needs[i] === undefined ? least : Math.min(least, month)),
-    monthOf(Math.min(wish.now, view.time)),
+    timeToMonthNumber(Math.min(wish.now, view.time)),
   )
   const elsewhere = own.flatMap(({ uuid, source }, i) =>
     source === 'unknown' && needs[i] !== undefined ? keyNeeded(uuid, `${needs[i]}. ${ELSEWHERE}`) : [],
@@ -121,7 +130,7 @@ export async function planForgetting(
   const elections = own.map(({ source, serves: _, ...one }, i): PlannedElection => {
     const affected = needs[i] === undefined ? 'forgotten' : 'needed'
     const fate = source !== 'month' ? source : one.month < before ? affected : 'later'
-    return { ...one, month: monthText(one.month), fate, need: needs[i] }
+    return { ...one, month: formatMonth(one.month), fate, need: needs[i] }
   })
   const served = own.flatMap(({ serves }, i) => (elections[i]!.fate === 'forgotten' && serves) || [])
   const obstacles = [
@@ -148,7 +157,7 @@ function partIn(holder: SecretHolder, index: number, election: ElectionWithCerem
       uuid,
       name,
       status: statusOf(record),
-      month: monthOf(closesAt),
+      month: timeToMonthNumber(closesAt),
       source,
       serves: hasResult(record) ? exchangeIn(questions)?.election : undefined,
       hasReturnCodes: record.returnKey !== undefined,
@@ -162,7 +171,9 @@ function sourceOf(
   index: number,
   election: ElectionWithCeremony,
 ): Own['source'] | undefined {
-  const secrets = hasPublished(election, index) ? deriveAttemptSecrets(holder, index, election) : undefined
+  const secrets = hasTrusteePublishedInCeremony(election, index)
+    ? deriveCeremonySecrets(holder, index, election)
+    : undefined
   if (secrets?.ok === false && secrets.error.code !== 'forgotten') return 'unknown'
   // A draft can still get a new attempt at its ceremony, which takes the month key.
   if (isDraft(election.record)) return 'month'
@@ -185,11 +196,12 @@ function needOf(
 }
 
 function timeObstacles(before: number, now: number, { height, time }: ChainView): readonly ForgetObstacle[] {
-  const last = monthText(before - 1)
-  if (monthOf(now) < before) return [{ code: 'month-not-over', detail: `${last} is not over yet in UTC` }]
-  if (monthOf(time) >= before) return []
+  const last = formatMonth(before - 1)
+  if (timeToMonthNumber(now) < before)
+    return [{ code: 'month-not-over', detail: `${last} is not over yet in UTC` }]
+  if (timeToMonthNumber(time) >= before) return []
   const detail =
-    `the newest known block, ${height}, is of ${monthText(monthOf(time))}, so more elections may close in ` +
+    `the newest known block, ${height}, is of ${formatMonth(timeToMonthNumber(time))}, so more elections may close in ` +
     `${last}. Check the clock, and let the node catch up or name other peers with --peer`
   return [{ code: 'chain-behind', detail }]
 }

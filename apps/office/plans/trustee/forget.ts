@@ -13,39 +13,39 @@ import { dirname, resolve } from 'node:path'
 import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import {
-  asCaller,
-  askOnlyOnce,
-  beginForgettingRecord,
   dataPaths,
-  decodeBackup,
   decodeKeystore,
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  deleteTemporaryKeyFiles,
   deriveMonthKey,
   encodeKeyFile,
+  encodeSeedAndMonthKey,
   type ForgettingRecord,
+  formatMonth,
   type Home,
   homeKeyFiles,
-  joinTrusteeKeys,
   type KeyProtection,
+  loadHomeWithKeys,
   MAX_KEY_FILE_BYTES,
   type MonthKey,
-  monthOf,
-  monthText,
-  openBackup,
-  openHome,
+  memoizePassphraseProvider,
   type PassphraseProvider,
   readHome,
   readKeyFile,
-  settleForgettingRecords,
-  sweepKeyDrafts,
+  runAsRootIfPathNamed,
+  savePendingKeyForgetting,
+  settlePendingKeyForgettings,
   type TrusteeCard,
-  withKeyLock,
+  timeToMonthNumber,
+  withKeyFilesLock,
 } from '../../../../node/home/index.ts'
 import {
   NodeError,
-  nodeError,
-  replaceFile,
+  replaceFileAtomically,
   syncDirectory,
   systemRandom,
+  toNodeErrorWithAdvice,
 } from '../../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../../files/read-write.ts'
@@ -76,24 +76,28 @@ export async function withStoppedHome<T>(
   use: (stopped: StoppedHome) => Promise<T>,
 ): Promise<T> {
   await readHome(directory)
-  return withKeyLock(directory, async () => {
+  return withKeyFilesLock(directory, async () => {
     const database = await openLevelDatabase(dataPaths(directory).database).catch((cause: unknown) => {
-      const error = nodeError(cause)
+      const error = toNodeErrorWithAdvice(cause)
       throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
     })
     try {
-      const askOnce = askOnlyOnce(ask)
-      const home = await openHome(directory, askOnce)
+      const askOnce = memoizePassphraseProvider(ask)
+      const home = await loadHomeWithKeys(directory, askOnce)
       const seed = requireSeed(home)
       const { path, purpose } = homeKeyFiles(directory).trusteeSeed
       const keystore = decodeKeystore(await readKeyFile(path))
       const protection = keystore.ok
         ? { passphrase: await askOnce(), scryptN: keystore.value.kdf.n }
         : undefined
-      await sweepKeyDrafts(directory)
-      if (home.keys.trusteeMonths) await settleForgettingRecords(directory, home.keys.trusteeMonths.month)
+      await deleteTemporaryKeyFiles(directory)
+      if (home.keys.trusteeMonths) await settlePendingKeyForgettings(directory, home.keys.trusteeMonths.month)
       const store = async (months: MonthKey): Promise<void> =>
-        replaceFile(path, await encodeKeyFile(joinTrusteeKeys({ seed, months }), purpose, protection), 0o600)
+        replaceFileAtomically(
+          path,
+          await encodeKeyFile(encodeSeedAndMonthKey({ seed, months }), purpose, protection),
+          0o600,
+        )
       return await use({ home, database, store })
     } finally {
       await database.close()
@@ -117,11 +121,15 @@ export async function beginMonthKeys(
   if (months === undefined) {
     await requireFree(target.out)
     // Begin with the network's first month, so that a wrong clock shuts out no election.
-    months = { month: monthOf(home.genesis.time), key: systemRandom(PRIVATE_KEY_BYTES), isBackedUp: false }
+    months = {
+      month: timeToMonthNumber(home.genesis.time),
+      key: systemRandom(PRIVATE_KEY_BYTES),
+      isBackedUp: false,
+    }
     await store(months)
   }
   const backedUp = { ...months, isBackedUp: true }
-  const card = await asCaller(target.out, () => saveBackup(home, backedUp, target))
+  const card = await runAsRootIfPathNamed(target.out, () => saveBackup(home, backedUp, target))
   if (!months.isBackedUp) await store(backedUp)
   return { card, months: backedUp }
 }
@@ -137,8 +145,8 @@ export async function forget(
   const key = keys.trusteeMonths && deriveMonthKey(keys.trusteeMonths, plan.before)
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
   const months = { month: plan.before, key, isBackedUp: true }
-  const { name, publicKey } = await asCaller(target.out, () => saveBackup(home, months, target))
-  const before = monthText(plan.before)
+  const { name, publicKey } = await runAsRootIfPathNamed(target.out, () => saveBackup(home, months, target))
+  const before = formatMonth(plan.before)
   const named = (wanted: ShareOutcome): ForgettingRecord['forgotten'] =>
     plan.elections
       .filter(({ fate, month }) => fate === wanted && month < before)
@@ -147,7 +155,7 @@ export async function forget(
     version: 1,
     network: toHex(home.networkId),
     trustee: { name, publicKey },
-    from: monthText(plan.from),
+    from: formatMonth(plan.from),
     before,
     at: isoTime(now),
     height: plan.height,
@@ -156,9 +164,9 @@ export async function forget(
     keptBySeed: named('seed'),
     givenUp: plan.givenUp,
   }
-  await beginForgettingRecord(directory, record)
+  await savePendingKeyForgetting(directory, record)
   await store(months)
-  await settleForgettingRecords(directory, plan.before)
+  await settlePendingKeyForgettings(directory, plan.before)
   return record
 }
 
@@ -168,7 +176,7 @@ export async function forget(
  */
 async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): Promise<TrusteeCard> {
   const { out, protection } = target
-  const secret = joinTrusteeKeys({ seed: requireSeed(home), months })
+  const secret = encodeSeedAndMonthKey({ seed: requireSeed(home), months })
   const keys = { ...home.keys, trusteeMonths: months }
   const { file, card } = await backupTrustee({ ...home, keys }, protection)
   const found = await stat(out).catch(() => undefined)
@@ -185,7 +193,7 @@ async function saveBackup(home: Home, months: MonthKey, target: BackupTarget): P
 }
 
 async function holds({ out, protection }: BackupTarget, secret: Uint8Array): Promise<boolean> {
-  const backup = decodeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
-  const opened = backup.ok ? await openBackup(backup.value, protection.passphrase) : backup
+  const backup = decodeTrusteeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
+  const opened = backup.ok ? await decryptTrusteeBackup(backup.value, protection.passphrase) : backup
   return opened.ok && equalBytes(opened.value, secret)
 }

@@ -13,6 +13,7 @@ import { join } from 'node:path'
 import {
   type Client,
   type ClientConnection,
+  checkpointHeadOrGenesis,
   compareCheckpoints,
   connect,
   createClientTransport,
@@ -20,34 +21,38 @@ import {
   NO_CHANGES,
   PsephosError,
   type TrustRoot,
-  trustedStart,
   wrapReader,
 } from '../../../../client/index.ts'
 import { Mutex } from '../../../../core/base/index.ts'
 import { isWebSocket } from '../../../../network/multiaddrs.ts'
 import {
+  applyDefaultSettings,
   dataPaths,
+  deriveTrusteePublicKey,
   type Home,
   homeKeyFiles,
   loadTrustRoot,
-  openDecryptions,
-  trusteePublicKey,
-  withDefaults,
+  openDecryptionRecords,
 } from '../../../../node/home/index.ts'
 import { createVerifierPool } from '../../../../node/index.ts'
 import {
   createLifetime,
   type Logger,
   NodeError,
-  nodeError,
   type ServiceLifetime,
   stopOnAbort,
   systemClock,
   systemRandom,
   type Timer,
   throwNodeError,
+  toNodeErrorWithAdvice,
 } from '../../../../node/system/index.ts'
-import { createShuffleVerifier, LIGHT_SYNC_MS, mixOnThread, Trustee } from '../../../../node/trustee/index.ts'
+import {
+  createShuffleVerifier,
+  LIGHT_SYNC_MS,
+  runMixJobOnThread,
+  Trustee,
+} from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'
@@ -81,7 +86,10 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
   const trust = await loadTrustRoot(home.directory, home)
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
   // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
-  if (names.size < Math.min(2, trust.genesis.validators.length, trustedStart(trust).validators.length)) {
+  if (
+    names.size <
+    Math.min(2, trust.genesis.validators.length, checkpointHeadOrGenesis(trust).validators.length)
+  ) {
     const known = names.size === 1 ? 'only one is' : 'none is'
     throw new NodeError(
       'too-few-peers',
@@ -95,7 +103,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
     return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light')))
   } catch (error) {
     await lock.close().catch(() => undefined)
-    throw nodeError(error)
+    throw toNodeErrorWithAdvice(error)
   }
 }
 
@@ -128,7 +136,7 @@ async function run(
 ): Promise<TrusteeProcess> {
   const { reader, transport } = connection
   const clock = systemClock
-  const publicKey = trusteePublicKey(seed)
+  const publicKey = deriveTrusteePublicKey(seed)
   let closing: Promise<void> | undefined
   /**
    * Stops the components in the reverse of their start order, with one exception. The transport stops before
@@ -152,7 +160,7 @@ async function run(
   const lifetime = createLifetime('trustee', closeOnce, { logger })
   const onFailure = lifetime.fail
   const client = wrapReader(reader)
-  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = withDefaults(home.settings)
+  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = applyDefaultSettings(home.settings)
   const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
   const board = createClientBoard(publicKey, {
     client,
@@ -164,7 +172,7 @@ async function run(
       client,
       clock,
       startVerifier,
-      checkShuffle: createShuffleVerifier(mixOnThread),
+      checkShuffle: createShuffleVerifier(runMixJobOnThread),
     }),
     onPeers: (areThere, reason) => {
       if (closing !== undefined) return
@@ -172,7 +180,7 @@ async function run(
       else logger.warn('no peer answers; trying again', { reason })
     },
   })
-  const decryptions = openDecryptions(home.directory)
+  const decryptions = openDecryptionRecords(home.directory)
   const trustee = new Trustee(
     { networkId: home.networkId, seed, months: home.keys.trusteeMonths, minVoters },
     { clock, random: systemRandom, board, decryptions, logger, onFailure },

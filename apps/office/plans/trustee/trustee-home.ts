@@ -10,32 +10,32 @@ import { toHex } from '../../../../core/base/index.ts'
 import {
   cardPath,
   createHome,
-  createKeys,
   createTrusteeCard,
   decodeTrusteeCard,
-  encodeBackup,
   encodeCard,
-  exists,
+  encodeSeedAndMonthKey,
+  encodeTrusteeBackup,
+  generateNodeKeys,
   genesisPath,
   type Home,
   homeKeyFiles,
+  isHomeWithoutGenesis,
   isKeystore,
-  isOfNoNetwork,
-  joinTrusteeKeys,
   type KeyProtection,
   loadKey,
-  openDecryptions,
+  openDecryptionRecords,
   type PublicHome,
+  parseGenesisOrThrow,
+  pathExists,
   readHome,
   readKeyFile,
-  requireGenesis,
-  requirePartyName,
+  requireValidPartyName,
   saveKey,
   type TrusteeBackup,
   type TrusteeCard,
   type TrusteeKeys,
 } from '../../../../node/home/index.ts'
-import { NodeError, replaceFile, systemClock, systemRandom } from '../../../../node/system/index.ts'
+import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../../node/system/index.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
 export interface TrusteeHomeContent extends Partial<TrusteeKeys> {
@@ -56,8 +56,8 @@ export async function createTrusteeHome(
   const nameless = peers.find((peer) => !/\/p2p\/[^/]+$/.test(peer))
   if (nameless !== undefined)
     throw new NodeError('address-invalid', `${nameless}: an address of a peer ends in /p2p/PEER`)
-  requirePartyName(name)
-  const { network, trusteeSeed } = createKeys(systemRandom)
+  requireValidPartyName(name)
+  const { network, trusteeSeed } = generateNodeKeys(systemRandom)
   const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
   const settings = { name, listen: [], peers, logLevel: 'info' } as const
   const home = await createHome(directory, { genesisFile, settings, keys }, protection)
@@ -83,9 +83,15 @@ export async function backupTrustee(
   // Prefer the name on the trustee's card, because a trustee that was restored into a validator's home keeps
   // its own name.
   const path = cardPath(directory)
-  const written = (await exists(path)) ? decodeTrusteeCard(new Uint8Array(await readFile(path))) : undefined
+  const written = (await pathExists(path))
+    ? decodeTrusteeCard(new Uint8Array(await readFile(path)))
+    : undefined
   const card = createTrusteeCard(written?.name ?? settings.name, seed)
-  const file = await encodeBackup({ name: card.name, networkId, seed, months }, protection, systemRandom)
+  const file = await encodeTrusteeBackup(
+    { name: card.name, networkId, seed, months },
+    protection,
+    systemRandom,
+  )
   return { file, card }
 }
 
@@ -100,9 +106,9 @@ export async function planRestore(
   genesisFile: Uint8Array | undefined,
 ): Promise<RestoreTarget> {
   if (genesisFile !== undefined) {
-    requireNetwork(network, requireGenesis(genesisFile).networkId, 'the genesis file is')
+    requireNetwork(network, parseGenesisOrThrow(genesisFile).networkId, 'the genesis file is')
   }
-  if (!(await exists(genesisPath(directory))) && !(await isOfNoNetwork(directory))) {
+  if (!(await pathExists(genesisPath(directory))) && !(await isHomeWithoutGenesis(directory))) {
     if (genesisFile === undefined)
       throw new NodeError(
         'home-missing',
@@ -113,7 +119,7 @@ export async function planRestore(
   const { networkId }: PublicHome = await readHome(directory)
   requireNetwork(network, networkId, `${directory} is a home`)
   const { network: networkKey, trusteeSeed } = homeKeyFiles(directory)
-  if (await exists(trusteeSeed.path))
+  if (await pathExists(trusteeSeed.path))
     throw new NodeError(
       'trustee-exists',
       `${trusteeSeed.path} exists, and a trustee's seed is never overwritten: restore into another home`,
@@ -136,7 +142,7 @@ export async function restoreTrustee(
   const { directory } = target
   // Mark the trustee as restored before writing the seed, so that a restored seed never exists without the
   // mark.
-  await openDecryptions(directory).markRestored(systemClock.now())
+  await openDecryptionRecords(directory).markRestored(systemClock.now())
   if (target.kind === 'new') {
     const { genesisFile } = target
     return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
@@ -145,8 +151,8 @@ export async function restoreTrustee(
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
   // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
   // trustee or an interrupted restore.
-  await replaceFile(cardPath(directory), encodeCard(card), 0o644)
-  await saveKey(path, joinTrusteeKeys(trustee), purpose, protection)
+  await replaceFileAtomically(cardPath(directory), encodeCard(card), 0o644)
+  await saveKey(path, encodeSeedAndMonthKey(trustee), purpose, protection)
   return card
 }
 

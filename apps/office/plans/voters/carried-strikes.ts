@@ -1,7 +1,11 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
 import { type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, firstCredential, isCopy } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  firstCredential,
+  isCorrectedElectionCopy,
+} from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { singleRegister } from '../../register/codes/changes/added.ts'
@@ -29,7 +33,7 @@ async function originalRegister(
   files: OldFiles,
 ): Promise<VoterRegister> {
   const originals = (await readOriginals(client, copy)).map(({ record }) => record)
-  for (const earlier of originals.filter(isCopy).reverse()) {
+  for (const earlier of originals.filter(isCorrectedElectionCopy).reverse()) {
     const register = await ownRegister(client, earlier, files).catch((error: unknown) => {
       if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
       throw error

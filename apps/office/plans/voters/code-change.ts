@@ -13,12 +13,12 @@ import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   awaitsCount,
-  canBeCopied,
+  canElectionBeCopied,
   type ElectionRecord,
   isBeforeClosing,
   isSameChange,
   madeChanges,
-  maxRemovals,
+  maxVoterRemovals,
   provisionsOf,
   statusOf,
   type VoterChange,
@@ -166,7 +166,7 @@ async function chooseCodes(
 export function takesVoterChanges(record: ElectionRecord): boolean {
   return (
     record.roll !== undefined &&
-    maxRemovals(record) > 0 &&
+    maxVoterRemovals(record) > 0 &&
     exchangeIn(record.draft.questions) === undefined &&
     (isBeforeClosing(record) || statusOf(record) === 'closed')
   )
@@ -181,7 +181,7 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
  * over the replacements and removals that are made before its codes, but no added voters.
  */
 export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableMessage[] {
-  const ended = group.kind === 'papers' ? currentRecords(group).filter(canBeCopied) : []
+  const ended = group.kind === 'papers' ? currentRecords(group).filter(canElectionBeCopied) : []
   return ended.map(
     ({ draft }) =>
       (t) =>

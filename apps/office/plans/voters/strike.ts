@@ -18,20 +18,20 @@ import { asResult, type CertifiedElection } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import {
+  canStrikeVotersOff,
   currentCredential,
   type ElectionRecord,
   hasResult,
   isBeforeCount,
-  isCopy,
+  isCorrectedElectionCopy,
   isDraft,
   isRoster,
   type Strike as List,
   provisionsOf,
-  seatOf,
+  registrarSeatOf,
   splitIntoStrikeActs,
   statusOf,
   type Transaction,
-  takesStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
@@ -78,7 +78,7 @@ export interface StrikePlan extends ActPlan<readonly Strikes[]> {
 }
 
 export function isDraftOfCopy(record: ElectionRecord): boolean {
-  return isDraft(record) && isCopy(record)
+  return isDraft(record) && isCorrectedElectionCopy(record)
 }
 
 /** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
@@ -86,7 +86,7 @@ export function isPaperBallotFor(
   { read, credentials }: RegisterElection,
   copies?: CopyDecisions,
 ): CopyDecisions[string] | undefined {
-  if (!copies || !isCopy(read.record)) return 'yes'
+  if (!copies || !isCorrectedElectionCopy(read.record)) return 'yes'
   return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
 }
 
@@ -298,7 +298,7 @@ function requireOpen(record: ElectionRecord): void {
       'refused',
       `the draft of election ${draft.uuid} says that there are no paper ballots`,
     )
-  if (takesStrikes(record)) return
+  if (canStrikeVotersOff(record)) return
   throw new OfficeError(
     'wrong-phase',
     isDraft(record)
@@ -319,7 +319,7 @@ async function strikeOff(
   const { uuid } = planned.draft
   let read = await session.client.election(uuid)
   const before = read.record
-  const seat = seatOf(before, publicKey)
+  const seat = registrarSeatOf(before, publicKey)
   const listsIn = ({ paper, tickets }: ElectionRecord): number =>
     (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
   const keysOf = (strikes: readonly Strike[]): readonly Uint8Array[] => [

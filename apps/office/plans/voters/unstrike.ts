@@ -3,10 +3,10 @@
 import { reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
-  chooseUnstrikeAct,
+  canStrikeVotersOff,
   type ElectionRecord,
+  findOrCreateUnstrikeAct,
   firstCredential,
-  takesStrikes,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
@@ -24,7 +24,7 @@ export type UnstrikePlan = ChangePlan<Unstrike>
 
 /** Whether an election has strikes that its registrars can take back now. */
 export function takesUnstrikes(record: ElectionRecord): boolean {
-  return canUndoStrikes(record) && takesStrikes(record) && reconciliationOf(record).struckOff > 0
+  return canUndoStrikes(record) && canStrikeVotersOff(record) && reconciliationOf(record).struckOff > 0
 }
 
 /**
@@ -51,7 +51,7 @@ export async function planUnstrike(
       for (const { voter } of own) found.add(voter)
       return [...new Map(own.map(({ key }) => [toHex(key), key])).values()]
     }
-    const change = chooseUnstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
+    const change = findOrCreateUnstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
     if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
   }
   const names = voters.filter((voter) => !found.has(voter)).map(({ name }) => name)

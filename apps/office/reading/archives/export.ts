@@ -17,11 +17,11 @@ import { compareArchives, isNumbers } from '../../../../core/election/index.ts'
 import {
   countLeftOutBallots,
   type ElectionRecord,
-  isCopy,
+  isCorrectedElectionCopy,
   isRoster,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files/read-write.ts'
@@ -116,7 +116,7 @@ async function exportTo(
   reporter: Reporter,
   poll?: ElectionGroup,
 ): Promise<ExportedArchive> {
-  const isUpdate = await exists(out)
+  const isUpdate = await pathExists(out)
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, reporter)
     if (isUpdate) checkExtends(out, draft.path, exported.record)
@@ -137,7 +137,7 @@ async function notePollSize(
   poll: ElectionGroup | undefined,
 ): Promise<string | undefined> {
   const { draft } = record
-  const mayBePart = isCopy(record) || archivedElectorate(draft) !== undefined
+  const mayBePart = isCorrectedElectionCopy(record) || archivedElectorate(draft) !== undefined
   if (!draft.questions.some(isNumbers) || !mayBePart) return undefined
 
   const { id, kind, members } = poll ?? (await client.wholeGroup(draft.uuid))

@@ -23,10 +23,10 @@ import {
   companionOf,
   type ElectionRecord,
   eligibleOf,
-  isCopy,
+  hasEndedWithoutResult,
+  isCorrectedElectionCopy,
   isPollId,
   isSeriesId,
-  isVoid,
   madeChanges,
   membershipOf,
   memberUuid,
@@ -92,7 +92,7 @@ export function mayNamePoll(id: string): boolean {
 
 /** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */
 export function isFirstPaper(record: ElectionRecord): boolean {
-  return companionOf(record).series?.kind === 'papers' && !isCopy(record)
+  return companionOf(record).series?.kind === 'papers' && !isCorrectedElectionCopy(record)
 }
 
 /** Returns the member whose place an election holds or has held. */
@@ -128,7 +128,7 @@ export function papersPlan(group: PaperGroup): PapersPlan {
 export function cancelledWithSpares({ members }: ElectionGroup): readonly CertifiedElection[] {
   return members
     .flatMap(({ corrected, read }) => [...corrected, read])
-    .filter(({ record }) => isVoid(record))
+    .filter(({ record }) => hasEndedWithoutResult(record))
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
 }
 
@@ -139,7 +139,7 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
  */
 export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
   const records = members
-    .filter(({ corrected, read }) => corrected.length === 0 && !isVoid(read.record))
+    .filter(({ corrected, read }) => corrected.length === 0 && !hasEndedWithoutResult(read.record))
     .map(({ read }) => read.record)
   for (const record of records) {
     const fault = faultOfTerms(record, records[0]!) ?? faultOfName(record, records)
@@ -153,7 +153,8 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
 }
 
 function faultOfTerms(paper: ElectionRecord, first: ElectionRecord): string | undefined {
-  if (isCopy(paper)) return 'corrects another election, so its count would not wait for the other papers'
+  if (isCorrectedElectionCopy(paper))
+    return 'corrects another election, so its count would not wait for the other papers'
   return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
     ? undefined
     : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`
@@ -168,7 +169,7 @@ function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): 
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
 function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
-  const live = currentRecords(group).filter((one) => !isVoid(one))
+  const live = currentRecords(group).filter((one) => !hasEndedWithoutResult(one))
   return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
 
@@ -176,7 +177,7 @@ function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
 export function papersJson(group: PaperGroup): object {
   const { id, series, spares, returnCodes } = papersPlan(group)
   const records = currentRecords(group)
-  const live = records.filter((one) => !isVoid(one))
+  const live = records.filter((one) => !hasEndedWithoutResult(one))
   const timed = live.length > 0 ? live : records
   return {
     election: id,

@@ -12,16 +12,16 @@ import {
   countMissingSignatures,
   type ElectionRecord,
   faultOfChange,
-  findActError,
+  findRegistrarActError,
   isBeforeCount,
   isPlanChange,
-  isSameAct,
+  isSameRegistrarAct,
   type MadeAct,
   madeChanges,
+  maxWaitBeforeCountMsOf,
   type PlanChange,
   provisionsOf,
   registrarsOf,
-  releaseMsOf,
   statusOf,
   successionsOf,
   supportersOf,
@@ -76,7 +76,7 @@ export function isChange<T extends AnyRequested>(one: T): one is T & RequestedCh
 
 /** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
 export function obstacleTo(record: ElectionRecord, act: WholeAct, now: number): string | undefined {
-  return isPlanChange(act) ? faultOfChange(record, act, now) : findActError(record, act, now)
+  return isPlanChange(act) ? faultOfChange(record, act, now) : findRegistrarActError(record, act, now)
 }
 
 interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retracted'> {
@@ -107,7 +107,7 @@ export function pendingOf({ record, request, whole }: AnyRequested): Pending | u
 
 export function isSameRequested(one: AnyRequested['request'], other: AnyRequested['request']): boolean {
   const { change, reason, expiresAt } = one
-  return reason === other.reason && expiresAt === other.expiresAt && isSameAct(change, other.change)
+  return reason === other.reason && expiresAt === other.expiresAt && isSameRegistrarAct(change, other.change)
 }
 
 /** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
@@ -123,14 +123,14 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
     case 'declare': {
       const made = ending?.declaration
       const isAlike = act.acceptsDifference === record.reconciliation?.isAccepted
-      return made && isAlike && isSameAct(act, { ...act, lots: made.lots }) ? made : undefined
+      return made && isAlike && isSameRegistrarAct(act, { ...act, lots: made.lots }) ? made : undefined
     }
     case 'totals': {
       const totals = agreedTotals(record)
-      return totals && isSameAct(act, { ...act, totals }) ? ending?.totals : undefined
+      return totals && isSameRegistrarAct(act, { ...act, totals }) ? ending?.totals : undefined
     }
     case 'succeed':
-      return successionsOf(record).find((one) => isSameAct(act, { ...one, kind: act.kind }))
+      return successionsOf(record).find((one) => isSameRegistrarAct(act, { ...one, kind: act.kind }))
   }
 }
 
@@ -163,7 +163,7 @@ export function outcomeOf<A extends WholeAct>(
 /** Returns the time at which a count begins without a release; undefined if it never does. */
 export function countDeadline(record: ElectionRecord, isHeld: boolean): number | undefined {
   if (provisionsOf(record).reconcile) return undefined
-  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? releaseMsOf(record) : 0)
+  return record.course?.heldUntil ?? closingOf(record) + (isHeld ? maxWaitBeforeCountMsOf(record) : 0)
 }
 
 /** Returns the time from which a waiting request can no longer be signed. */

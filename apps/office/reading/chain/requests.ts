@@ -5,26 +5,27 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   applies,
+  buildDraftWithCurrentOfficers,
   type ChangeRequest,
+  canStrikeVotersOff,
   closingOf,
   companionOf,
-  currentOrFormerSeatOf,
-  draftWithSuccessors,
+  currentOrFormerRegistrarSeatOf,
   type ElectionRecord,
   faultOfChange,
-  findActError,
-  findStatusError,
+  findActStatusError,
+  findNamedCodeMaker,
+  findRegistrarActError,
   hasCountBegun,
   hasEnded,
   isBeforeClosing,
   isBeforeCount,
   isDraft,
-  isMotion,
-  lacksMakersSignature,
+  isMeetingMotion,
+  lacksCodeMakerRollSignature,
+  lacksRequiredPaperTotals,
   lacksReturnKey,
-  lacksTotals,
   madeChanges,
-  namedMakerOf,
   openingOf,
   type PlanChange,
   pollIdIn,
@@ -33,7 +34,6 @@ import {
   releaseFigures,
   resultFigures,
   revocationOf,
-  takesStrikes,
   undecidedStrikes,
   votersOnPaper,
   type WholeAct,
@@ -149,13 +149,13 @@ function roll(record: ElectionRecord): SignatureRequest | undefined {
   if (record.roll === undefined && !isDraft(record)) return undefined
   const { signers = [] } =
     record.roll ?? rolls.toSorted((a, b) => b.signers.length - a.signers.length)[0] ?? {}
-  const indexes = signers.map((signer) => currentOrFormerSeatOf(record, signer))
+  const indexes = signers.map((signer) => currentOrFormerRegistrarSeatOf(record, signer))
   return {
-    kind: isMotion(record) ? 'motion' : 'roll',
+    kind: isMeetingMotion(record) ? 'motion' : 'roll',
     id: `roll-${draft.uuid}`,
     record,
     ...signaturesOf(record, indexes, requestDeadline('roll', [record])),
-    ...(lacksMakersSignature(record) && { awaited: [namedMakerOf(record)!] }),
+    ...(lacksCodeMakerRollSignature(record) && { awaited: [findNamedCodeMaker(record)!] }),
     follows: companionOf(record).corrects === undefined ? undefined : 'tell-voters',
   }
 }
@@ -167,7 +167,7 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
     id: `return-key-${record.draft.uuid}`,
     record,
     signed: [],
-    awaited: [printerOf(draftWithSuccessors(record))],
+    awaited: [printerOf(buildDraftWithCurrentOfficers(record))],
     missing: 1,
     deadline: requestDeadline('return-key', [record]),
   }
@@ -175,7 +175,7 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
 
 /** The record does not say who has struck off whom. So all registrars are awaited, and at least one must act. */
 function strikes(record: ElectionRecord, now: number): SignatureRequest | undefined {
-  if (!takesStrikes(record) || undecidedStrikes(record) === 0) return undefined
+  if (!canStrikeVotersOff(record) || undecidedStrikes(record) === 0) return undefined
   const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
   const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
@@ -198,7 +198,10 @@ function statements(record: ElectionRecord, now: number): SignatureRequest | und
 
 function changes(record: ElectionRecord, now: number): readonly SignatureRequest[] {
   const requestOf = (asked: ChangeRequest, signers: readonly number[]): SignatureRequest => ({
-    kind: isMotion(record) && ['open', 'close', 'cancel'].includes(asked.change.kind) ? 'motion' : 'change',
+    kind:
+      isMeetingMotion(record) && ['open', 'close', 'cancel'].includes(asked.change.kind)
+        ? 'motion'
+        : 'change',
     id: requestId(asked),
     record,
     asked,
@@ -248,11 +251,14 @@ function endingActs(
 function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: number): readonly EndingKind[] {
   if (!applies('endings', record)) return []
   const { awaits } = record.ending!
-  const isPossible = (act: WholeAct): boolean => findActError(record, act, now) === undefined
+  const isPossible = (act: WholeAct): boolean => findRegistrarActError(record, act, now) === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
   const isPollCounted = all.every((one) => !poll || pollIdIn(one.draft.uuid) !== poll || hasEnded(one))
   const isDue = {
-    totals: lacksTotals(record) && awaits !== 'voting' && findStatusError(record, 'totals', 0) === undefined,
+    totals:
+      lacksRequiredPaperTotals(record) &&
+      awaits !== 'voting' &&
+      findActStatusError(record, 'totals', 0) === undefined,
     release:
       awaits !== undefined &&
       !['voting', 'others'].includes(awaits) &&
@@ -264,7 +270,7 @@ function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: nu
 
 function followUpOf(record: ElectionRecord, change: PlanChange): SignatureRequest['follows'] {
   // The hall follows the motions by itself, and the meeting's roster has the same changes of voters.
-  if (isMotion(record)) return undefined
+  if (isMeetingMotion(record)) return undefined
   if ('spare' in change) return 'spare-letter'
   // An election without a roll has no voters yet.
   return record.roll && ['move', 'cancel', 'withdraw'].includes(change.kind) ? 'tell-voters' : undefined

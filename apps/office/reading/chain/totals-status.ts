@@ -16,8 +16,8 @@ import {
   faultOfTotals,
   type PaperPile,
   type PaperTotals,
+  registrarSeatOf,
   registrarsOf,
-  seatOf,
   supportersOf,
   unbalancedQuestion,
   unspentStatements,
@@ -56,7 +56,7 @@ export function lastTotals(
   registrar: Uint8Array,
   time: number,
 ): StatedTotals | undefined {
-  const seat = seatOf(record, registrar)
+  const seat = registrarSeatOf(record, registrar)
   return statedTotals(record, time).find((stated) => stated.registrar === seat)
 }
 

@@ -17,17 +17,17 @@ import type {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  canBeCopied,
+  buildDraftWithCurrentOfficers,
+  canElectionBeCopied,
   closingOf,
   companionOf,
-  draftWithSuccessors,
+  doesCopyKeepOfficers,
   type ElectionRecord,
+  findNamedCodeMaker,
   type Genesis,
+  hasEndedWithoutResult,
   hasFinalTally,
   haveSameTexts,
-  isVoid,
-  keepsOfficers,
-  namedMakerOf,
   type Party,
   provisionsOf,
   type WithCompanion,
@@ -77,7 +77,7 @@ export function correctionRejection(
   draft: AccompaniedDraft,
   { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
 ): string | undefined {
-  const isSame = keepsOfficers({ administrator, draft }, record, version)
+  const isSame = doesCopyKeepOfficers({ administrator, draft }, record, version)
   const others = draftFeatures(version).copiesChangeTrustees
     ? ' or other registrars'
     : ', other registrars or other trustees'
@@ -97,7 +97,7 @@ export function correctionRejection(
 
 /** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
 export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boolean {
-  const maker = namedMakerOf(copy)
+  const maker = findNamedCodeMaker(copy)
   return roll !== undefined && maker !== undefined && !equalBytes(maker, roll.registrar)
 }
 
@@ -105,10 +105,10 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
 export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
   if (companionOf(record).series?.kind === 'meeting') return 'belongs to a meeting; word a new motion instead'
-  if (hasFinalTally(record) && !canBeCopied(record))
+  if (hasFinalTally(record) && !canElectionBeCopied(record))
     return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'
-  if (!isVoid(record)) return `is not cancelled; first give ${command}`
+  if (!hasEndedWithoutResult(record)) return `is not cancelled; first give ${command}`
   const successor = record.course?.successor
   return successor && `is corrected already by election ${successor}`
 }
@@ -169,8 +169,8 @@ function closingFields(record: ElectionRecord): Fields {
 }
 
 function officerFields(record: ElectionRecord, { registrars, trustees }: Parties): Fields {
-  const draft = draftWithSuccessors(record)
-  const maker = namedMakerOf(record)
+  const draft = buildDraftWithCurrentOfficers(record)
+  const maker = findNamedCodeMaker(record)
   const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
     parties.find(({ publicKey }) => toHex(publicKey) === toHex(key))?.name
   const trustee = ({ name, publicKey }: Party): unknown =>

@@ -11,7 +11,7 @@ import { quorum } from '../../../../consensus/index.ts'
 import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
-import { extractTrustee, type TrusteeCard } from '../../../../node/home/index.ts'
+import { extractTrusteeCard, type TrusteeCard } from '../../../../node/home/index.ts'
 
 /**
  * The name of one of the network's trustees, or an outside trustee's card. If the card is signed, its
@@ -111,7 +111,7 @@ function namedParty(field: string, name: string, { trustees }: Genesis): Result<
 }
 
 function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
-  const card = 'office' in item ? extractTrustee(item) : item
+  const card = 'office' in item ? extractTrusteeCard(item) : item
   if (card === undefined)
     return refuse(
       'draft-invalid',

@@ -28,7 +28,7 @@ import {
   type ElectionDraft,
   lacksCompanion,
 } from '../../../../core/ledger/index.ts'
-import { replaceFile } from '../../../../node/system/index.ts'
+import { replaceFileAtomically } from '../../../../node/system/index.ts'
 import type { DraftField } from './draft-field.ts'
 import { draftFeatures } from './features.ts'
 import { ELECTION } from './schema.ts'
@@ -243,6 +243,6 @@ export async function saveTranslations(json: unknown, home: string): Promise<str
   const directory = join(home, 'translations')
   await mkdir(directory, { recursive: true })
   const path = join(directory, name)
-  await replaceFile(path, file, 0o644)
+  await replaceFileAtomically(path, file, 0o644)
   return path
 }

@@ -1,7 +1,7 @@
 /** The mapping of a list of voters (`reading/tables/mapping.ts`), the options for its fields, and its file. */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import type { ReadOptions } from '../tables/read.ts'
@@ -87,5 +87,5 @@ export const MAPPING_FILE = 'mapping.json'
 /** Returns the columns of the postal address in a directory of credentials; undefined without a mapping. */
 export async function loadAddress(directory: string): Promise<AddressColumns | undefined> {
   const path = join(directory, MAPPING_FILE)
-  return (await exists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
+  return (await pathExists(path)) ? (await loadMapping(path, VOTER_MAPPING)).addressHeadings : undefined
 }

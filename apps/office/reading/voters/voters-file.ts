@@ -1,6 +1,6 @@
 /** Reads a list of voters from its file. */
 
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { ofFile } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../limits.ts'
@@ -29,7 +29,7 @@ export async function withMapping(
   { mapping, ...options }: VoterFileOptions,
 ): Promise<VoterOptions> {
   if (typeof mapping === 'object') return { ...options, mapping }
-  if (mapping === undefined && !(await exists(mappingBeside(path)))) return options
+  if (mapping === undefined && !(await pathExists(mappingBeside(path)))) return options
   return { ...options, mapping: await loadMapping(mapping ?? mappingBeside(path), VOTER_MAPPING) }
 }
 

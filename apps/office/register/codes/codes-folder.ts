@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { requireFree } from '../../files/read-write.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
@@ -14,7 +14,7 @@ const HEAD_BYTES = 4096
 export const CODE_FILES: readonly string[] = ['credentials.csv', SPARE_CODES_FILE]
 
 export function holdsSpareLetters(folder: string): Promise<boolean> {
-  return exists(join(folder, SPARE_CODES_FILE))
+  return pathExists(join(folder, SPARE_CODES_FILE))
 }
 
 /** Fails if the folder has codes already. */
@@ -29,7 +29,7 @@ export async function codesFolder(
 ): Promise<{ readonly folder: string; readonly hasCodes: boolean }> {
   for (let number = 1; ; number++) {
     const folder = number === 1 ? usual : `${usual}-${number}`
-    const found = await Promise.all((await filesIn(folder)).map((path) => exists(path)))
+    const found = await Promise.all((await filesIn(folder)).map((path) => pathExists(path)))
     if (!found.includes(true)) return { folder, hasCodes: false }
     const head = await text(createReadStream(await registerIn(folder), { end: HEAD_BYTES })).catch(() => '')
     if (head.includes(`seal:${id}:`)) return { folder, hasCodes: true }

@@ -9,7 +9,7 @@ import { basename, dirname, join } from 'node:path'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isCredential } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { readBytesAs } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { headingKey, kindOf } from '../../reading/tables/headings.ts'
@@ -146,15 +146,16 @@ export function registerIn(directory: string): Promise<string> {
 
 async function tableIn(directory: string, name: string): Promise<string> {
   const workbook = join(directory, `${name}.xlsx`)
-  return (await exists(workbook)) ? workbook : join(directory, `${name}.csv`)
+  return (await pathExists(workbook)) ? workbook : join(directory, `${name}.csv`)
 }
 
 /** Returns the private codes of the voters and the spares in a directory, or else in that of its series. */
 export async function allCodesIn(given: string): Promise<readonly string[]> {
-  const isShared = seriesIdIn(basename(given)) !== undefined && !(await exists(await credentialsIn(given)))
+  const isShared =
+    seriesIdIn(basename(given)) !== undefined && !(await pathExists(await credentialsIn(given)))
   const directory = isShared ? dirname(given) : given
   const spares = join(directory, SPARE_CODES_FILE)
-  const paths = [await credentialsIn(directory), ...((await exists(spares)) ? [spares] : [])]
+  const paths = [await credentialsIn(directory), ...((await pathExists(spares)) ? [spares] : [])]
   const lists = await Promise.all(
     paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)),
   )

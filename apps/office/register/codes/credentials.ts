@@ -23,7 +23,7 @@ import {
   type RollEntry,
   rollDigest,
 } from '../../../../core/election/index.ts'
-import { collectGarbageFor } from '../../../../node/system/index.ts'
+import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { usageError } from '../../error.ts'
@@ -234,7 +234,7 @@ export async function issueWithProgress(
   reporter: Reporter,
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
-  await collectGarbageFor(count)
+  await collectGarbageIfCountLarge(count)
   const tell = slowProgress(reporter)
   return issueOnThreads(
     { uuid, count },

@@ -14,12 +14,12 @@ import { toHex } from '../../../../core/base/index.ts'
 import { type ExchangeTerms, isReserveOf } from '../../../../core/election/internal.ts'
 import {
   type ElectionRecord,
+  hasEndedWithoutResult,
   hasResult,
   isUpcoming,
-  isVoid,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
@@ -63,7 +63,7 @@ export function fingerprintOf(register: readonly RegisterEntry[], { privateKey }
 
 async function notesOf(key: string): Promise<readonly string[]> {
   const path = `${key}.registers`
-  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
+  return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
 }
 
 /**
@@ -106,7 +106,7 @@ export async function fixRegisters(
 export function heldExchanges<T extends WithStatus>(
   exchanges: readonly (ExchangeTerms & { readonly read: { readonly record: T } })[],
 ): readonly T[] {
-  const live = exchanges.filter(({ read }) => !isVoid(read.record))
+  const live = exchanges.filter(({ read }) => !hasEndedWithoutResult(read.record))
   return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
 }
 

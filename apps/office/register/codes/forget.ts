@@ -7,7 +7,7 @@
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
 import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
@@ -48,7 +48,7 @@ to another directory; and traces of deleted files that the disk may keep.`
  * contains only such files, the result lists `voters/` itself instead of its files.
  */
 export async function codesIn(directory: string): Promise<readonly string[]> {
-  if (!(await exists(directory))) return []
+  if (!(await pathExists(directory))) return []
   const { lists, single } = await privateFilesOf(directory, true)
   const voters = join(directory, 'voters')
   const hasOthers = (await readdir(voters).catch(() => [])).length > single.length
@@ -68,7 +68,7 @@ export function registerFilesIn(directory: string): Promise<readonly string[]> {
 
 async function existingIn(directory: string, names: readonly string[]): Promise<readonly string[]> {
   const paths = names.map((name) => join(directory, name))
-  const found = await Promise.all(paths.map(exists))
+  const found = await Promise.all(paths.map(pathExists))
   return paths.filter((_, i) => found[i])
 }
 

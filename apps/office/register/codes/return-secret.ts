@@ -23,7 +23,7 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readAs, readText, replaceFile, writeNewFile } from '../../files/read-write.ts'
@@ -109,7 +109,7 @@ export async function returnSecretsIn(directory: string): Promise<readonly Retur
   const secrets: ReturnSecret[] = []
   for (const folder of await codeDirectories(directory)) {
     const file = join(folder, RETURN_SECRET_FILE)
-    if (!(await exists(file))) continue
+    if (!(await pathExists(file))) continue
     const { election, secret } = await readAs(file, RETURN_SECRET_BYTES_MAX, (text) => {
       const { data } = FILE.safeParse(jsonOf(text))
       return data ? ok(data) : refuse('credentials-invalid', DAMAGED)

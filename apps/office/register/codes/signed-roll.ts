@@ -6,8 +6,8 @@ import { toHex } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
+  hasMakerSignedRegister,
   hasSignedRoll,
-  isMakersRegister,
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
@@ -99,7 +99,7 @@ export function signedFields({ spares, fingerprint }: RollFile): Pick<RollFile, 
 
 /** Whether the maker of the codes has signed these fields. */
 export function isAsMakerSigned(record: ElectionRecord, { spares, fingerprint }: RollFile): boolean {
-  return fingerprint !== undefined && isMakersRegister(record, spares, fingerprint)
+  return fingerprint !== undefined && hasMakerSignedRegister(record, spares, fingerprint)
 }
 
 /** Whether a registrar has signed this roll with the same spares, in an election without a maker. */

@@ -5,7 +5,7 @@
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import { readVoters } from '../../reading/voters/voters-file.ts'
@@ -23,7 +23,7 @@ export async function missingBeside(registers: readonly string[]): Promise<reado
   const voters = new Map<string, ListedVoter>()
   for (const folder of new Set(folders))
     for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
-      if (!(await exists(path))) continue
+      if (!(await pathExists(path))) continue
       const list = await readVoters(path, { nameColumn: 'name', decimalSign: '.', isInUse: true })
       for (const voter of list.voters) voters.set(personKey(voter), voter)
     }
@@ -45,7 +45,7 @@ export async function enrolledBeside(registers: readonly string[]): Promise<read
   for (const parent of new Set(parents))
     for (const uuid of (await readdir(parent)).filter(isUuid))
       for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
-        if (given.includes(path) || !(await exists(path))) continue
+        if (given.includes(path) || !(await pathExists(path))) continue
         // The user did not ask for this file, so an error in it must not stop the command.
         const people = await readRegister(uuid, path).catch(() => [])
         for (const { name, id = '', email = '' } of people)

@@ -1,7 +1,7 @@
 /** Reads a list whose people are to be found in registers that exist already. */
 import { dirname, join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/index.ts'
+import { pathExists } from '../../../../node/home/index.ts'
 import { optionOf } from '../../encodings/ambiguous-list.ts'
 import { isFailure, ofFile } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
@@ -65,7 +65,7 @@ export async function readPeople(
   if (mapping !== undefined) return readVoters(path, { ...options, mapping })
   const bytes = await readInput(path, VOTERS_BYTES_MAX)
   for (const file of registers.map((register) => join(dirname(register), MAPPING_FILE))) {
-    const stored = (await exists(file)) ? await loadMapping(file, VOTER_MAPPING) : undefined
+    const stored = (await pathExists(file)) ? await loadMapping(file, VOTER_MAPPING) : undefined
     const read = stored && readVoterList(bytes, { ...options, mapping: stored })
     if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value
   }

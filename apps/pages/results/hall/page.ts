@@ -15,7 +15,13 @@ import {
   STALE_AFTER_MS,
   turnoutOf,
 } from '../../../../client/index.ts'
-import { cancellationOf, companionOf, hasEnded, isVoid, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  cancellationOf,
+  companionOf,
+  hasEnded,
+  hasEndedWithoutResult,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { type ElementChild, element, userText } from '../../parts/element.ts'
 import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import { setTranslations } from '../../parts/original.ts'
@@ -132,7 +138,7 @@ function hallScreen(locale: ObserverLocale, meeting: MeetingProceedings, isStale
   const motion = shownMotion(meeting)
   // The election that was read last may be an unsigned motion, whose translations must not appear.
   setTranslations(companionOf(motion?.record ?? record).translations ?? {})
-  const isOver = isVoid(record)
+  const isOver = hasEndedWithoutResult(record)
   const hall = element(
     'div',
     { class: 'hall' },
@@ -163,7 +169,7 @@ function motionParts(locale: ObserverLocale, { record, stage }: MeetingMotion): 
   const lines = [...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)]
   const why = lines.map((line) => element('p', {}, line))
   if (statusOf(record) === 'failed') return [wording, standing, ...why]
-  if (isVoid(record))
+  if (hasEndedWithoutResult(record))
     return [wording, standing, element('p', {}, userText(cancellationOf(record)?.request.reason ?? ''))]
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })

@@ -8,7 +8,7 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import { differenceOf, needsUrn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type AuditReport, isNotYet, isPending } from '../../../../core/election/audit/index.ts'
-import { type ElectionRecord, isUnderWay, statusOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isOpenOrAwaitingCount, statusOf } from '../../../../core/ledger/index.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, pairs, table, ways } from '../parts.ts'
@@ -116,7 +116,7 @@ function verdictOf({ texts: { recount } }: ObserverLocale, outcome: RecountOutco
   const difference = differenceOf(record, report)
   // While voting is open, a file without a result might differ from the certified board simply because the
   // file is older.
-  const isOpen = isUnderWay(record) && !isOver
+  const isOpen = isOpenOrAwaitingCount(record) && !isOver
   return panel(
     isOpen,
     recount.different,

@@ -9,7 +9,7 @@
  * - This device has a key for the election.
  */
 import type { Election } from '../../../../client/pages.ts'
-import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { VoterSession } from '../session.ts'
 import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
@@ -180,5 +180,5 @@ async function isEntryVoid({ session, election }: EnrolmentState, entry: string)
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
   const client = await clientOf(session)
   const read = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
-  return read.length > 0 && read.every(isVoid)
+  return read.length > 0 && read.every(hasEndedWithoutResult)
 }

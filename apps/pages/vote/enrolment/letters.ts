@@ -4,7 +4,7 @@
  * exchange. As a result, even the office that printed the letter cannot learn who votes.
  */
 import type { Election, PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
-import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
 import { clientOf, type EnrolmentState, keyOf, type LettersState, redrawStart } from './state.ts'
@@ -40,8 +40,8 @@ export function lettersIn(exchanges: readonly Exchange[], named?: string): Lette
   const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
   const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
   // Reserve exchanges open later, and accept the letters of an abandoned exchange.
-  const possible = firsts.some(isVoid) ? all : firsts
-  const held = possible.filter((one) => !isVoid(one))
+  const possible = firsts.some(hasEndedWithoutResult) ? all : firsts
+  const held = possible.filter((one) => !hasEndedWithoutResult(one))
   const current =
     held.find((one) => kindOf(one) === 'open') ?? held.find((one) => kindOf(one) === 'early') ?? held[0]
   if (current === undefined) return { kind: 'void' }
@@ -82,7 +82,7 @@ export async function prepareLetter(state: EnrolmentState, code: string): Promis
 export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
   const times = (fits: (exchange: Exchange) => boolean): readonly number[] =>
     exchanges.filter(fits).map(({ opensAt }) => opensAt)
-  const first = Math.min(...times(isVoid))
+  const first = Math.min(...times(hasEndedWithoutResult))
   const passed = Math.max(first, ...times(takesBallots))
   return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
 }

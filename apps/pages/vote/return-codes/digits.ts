@@ -5,7 +5,7 @@
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election } from '../../../../client/pages.ts'
-import { isVoid } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import { notice } from '../../parts/notices.ts'
 import type { OwnBallot } from '../receipts.ts'
@@ -52,7 +52,8 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
   const isDue = (election: Election): boolean => {
     const { uuid, provisions } = election
     const own = ownIn(uuid)
-    if (own?.arrived === undefined || !provisions?.returnCodes || isVoid(election)) return false
+    if (own?.arrived === undefined || !provisions?.returnCodes || hasEndedWithoutResult(election))
+      return false
     // The voter may have passed the screen in another tab, which could not show the numbers.
     return own.isPastDigits !== true || tab.of(own.arrived.tracker) !== undefined
   }

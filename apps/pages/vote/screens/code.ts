@@ -2,7 +2,7 @@
  * Two screens: one asks for the voting code, and the other tells the voter that the code has already been
  * used to vote.
  */
-import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementAttributes, type ElementChild, element, form } from '../../parts/element.ts'
 import { codeOf, ERROR_SUMMARY_ID, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -117,7 +117,8 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
     const { status, election: current } = await voter.lookUp({ election, credential: typed })
     if (isGone()) return
     const { isOnRoll, isStruckOff, tracker, whyInvalid } = status
-    if (isVoid(status) || (provisions && !takesBallots(current))) return await session.restart()
+    if (hasEndedWithoutResult(status) || (provisions && !takesBallots(current)))
+      return await session.restart()
     if (provisions) session.election = Object.assign(current, { questions, description })
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
     if (!isOnRoll) return await refuseUnknown(session, isGone)

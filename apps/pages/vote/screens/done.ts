@@ -4,7 +4,7 @@
  * counts. It is not green if a later ballot or a vote on paper has replaced the ballot, or if the voter has
  * not compared the check numbers.
  */
-import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { isOpenOrAwaitingCount, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -74,8 +74,8 @@ export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageS
         ),
       folded(
         texts.shared,
-        isUnderWay(election) && voting?.keyWarning,
-        isUnderWay(election) && paragraph(texts.linkStays),
+        isOpenOrAwaitingCount(election) && voting?.keyWarning,
+        isOpenOrAwaitingCount(election) && paragraph(texts.linkStays),
         paragraph(texts.sharedHelp),
         paragraph(button(texts.remove, () => remove(session), { class: 'secondary' })),
       ),

@@ -5,7 +5,7 @@
 
 import type { Translations } from '../../../../client/index.ts'
 import type { Standing } from '../../../../client/pages.ts'
-import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { hasEndedWithoutResult, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, form, userText } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -132,7 +132,9 @@ async function checkCode(session: VoterSession, credential: string): Promise<voi
     const { isStruckOff, tracker, whyInvalid } = found
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    session.frame.show(() => answer(session, isVoid(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind))
+    session.frame.show(() =>
+      answer(session, hasEndedWithoutResult(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind),
+    )
   } catch (error) {
     if (session.step === step) refuse(() => errorText(error, session.common()))
   }
@@ -150,7 +152,7 @@ export type ReceiptState =
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
 export function receiptStateOf(standing: Standing | undefined): ReceiptState {
-  if (isVoid(standing)) return 'cancelled'
+  if (hasEndedWithoutResult(standing)) return 'cancelled'
   if (standing?.whyInvalid !== undefined) return 'revoked'
   if (standing?.isStruckOff === true) return 'struckOffBallot'
   if (standing?.isOnBoard !== true) return 'missing'

@@ -3,7 +3,11 @@
  * reads the list of elections instead of each member, and only if the first member cannot speak for all.
  */
 import type { Election, ListedElection } from '../../../../client/pages.ts'
-import { type ElectionStatus, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
+import {
+  type ElectionStatus,
+  hasEndedWithoutResult,
+  takesBallots,
+} from '../../../../core/ledger/record/status.ts'
 import type { SeriesClient } from './state.ts'
 
 /** The statuses that can speak for a series. The first leaves voters the most to do or to wait for. */
@@ -26,11 +30,12 @@ export async function fetchLeading(
   first: Election,
 ): Promise<Election> {
   const isMeeting = first.series?.kind === 'meeting'
-  if (isMeeting ? !isVoid(first) : takesBallots(first)) return first
+  if (isMeeting ? !hasEndedWithoutResult(first) : takesBallots(first)) return first
 
   let members = leadingIn(await voter.currentElections(1), id)
   // That list leaves out a series that ended long ago.
-  if (members.length === 0 && !isMeeting && isVoid(first)) members = leadingIn(await voter.elections(), id)
+  if (members.length === 0 && !isMeeting && hasEndedWithoutResult(first))
+    members = leadingIn(await voter.elections(), id)
 
   let leading = first
   for (const { uuid } of members) {

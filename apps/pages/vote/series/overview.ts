@@ -1,7 +1,12 @@
 /** The overview of a voter's ballot papers or motions, with the one receipt for all of them. */
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
+import {
+  hasEndedWithoutResult,
+  hasResult,
+  isUpcoming,
+  takesBallots,
+} from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
@@ -194,7 +199,7 @@ function statusLines(
 ): readonly ElementChild[] {
   const [common, texts] = [context.session.texts(), context.texts()]
   const { election, status } = paper
-  if (isVoid(election)) return []
+  if (hasEndedWithoutResult(election)) return []
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
   const again = context.session.notices?.voteAgain(election)
   if (!status.isOnRoll) return [again && strong(again), strong(texts.notListed)]
@@ -218,7 +223,7 @@ function electionLines({ session, isMeeting }: SeriesContext, paper: OwnPaper): 
   const { cancelled, opensAt, closesAt } = election
   const time = (at: number): { readonly time: string } => ({ time: session.time(at) })
   if (election.status === 'failed') return [session.count?.(election), paragraph(texts.cancelledHelp)]
-  if (isVoid(election))
+  if (hasEndedWithoutResult(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),

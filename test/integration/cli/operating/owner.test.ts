@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { chownSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { readInput } from '../../../../apps/office/files/read-write.ts'
-import { asOwner } from '../../../../node/home/owner.ts'
+import { runAsHomeOwner } from '../../../../node/home/owner.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'
@@ -33,7 +33,7 @@ describe('a home of another user', () => {
   it("leaves root's rights only to the files that root has named", () =>
     withHome(async (home, directory) => {
       const [named, other] = [join(home, 'node.yaml'), join(directory, 'town/genesis.json')]
-      await asOwner({ uid: NOBODY, gid: NOBODY }, [named], async () => {
+      await runAsHomeOwner({ uid: NOBODY, gid: NOBODY }, [named], async () => {
         assert.ok(!process.getgroups!().includes(0))
         await readInput(named, 100_000)
         await assert.rejects(readInput(other, 100_000), /may not read/)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAX_ROLL_REPLACEMENTS, memberUuid, namedMakerOf } from '../../../../core/ledger/index.ts'
+import { findNamedCodeMaker, MAX_ROLL_REPLACEMENTS, memberUuid } from '../../../../core/ledger/index.ts'
 import { generated, succeeded, WARD_LIST, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
 import { aChange, changeOffices } from '../../../support/ledger/governance-builders.ts'
@@ -148,7 +148,7 @@ describe('commands for an election that names its maker', () => {
       assert.equal(file.maker, 'registrar 2')
       const other = await draft({ ...file, maker: 'registrar 3' })
       assert.match(other.stderr, /registrar 2 has the earlier codes, but only registrar 3/)
-      assert.deepEqual(namedMakerOf(b.recordOf(chain, uuidIn(other))), b.keyOf('registrar 3'))
+      assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuidIn(other))), b.keyOf('registrar 3'))
       const same = await draft(file)
       assert.doesNotMatch(same.stderr, /earlier codes/)
       const copy = uuidIn(same)
@@ -186,7 +186,7 @@ describe('commands for an election that names its maker', () => {
       b.extend(chain, [])
       changeOffices(chain, aChange('registrar', { leaving: 'registrar 2', joining: 'registrar 4' }))
       for (const by of [1, 3] as const) succeeded(await change(by, 'successor', uuid))
-      assert.deepEqual(namedMakerOf(b.recordOf(chain, uuid)), b.keyOf('registrar 4'))
+      assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, uuid)), b.keyOf('registrar 4'))
       await says(run('election', 'show', uuid), /only\s+from\s+registrar\s+2,/)
     }))
 
@@ -278,7 +278,7 @@ describe('the field "maker" of a draft file', () => {
       ] as const)
         await says(draft({ ...FILE, ...fields }), fault, 1)
       const makerIn = async (fields: object) =>
-        namedMakerOf(b.recordOf(chain, uuidIn(await draft({ ...FILE, ...fields }))))
+        findNamedCodeMaker(b.recordOf(chain, uuidIn(await draft({ ...FILE, ...fields }))))
       assert.deepEqual(await makerIn({ maker: true, printer: 'registrar 3' }), b.keyOf('registrar 3'))
       assert.equal(await makerIn({ maker: false, printer: 'registrar 3' }), undefined)
       succeeded(await draft({ ...FILE, electorates: ['North', { name: 'South', maker: 'registrar 3' }] }))
@@ -301,7 +301,7 @@ describe('the field "maker" of a draft file', () => {
       const { meeting, roster } = JSON.parse(
         succeeded(await run('meeting', 'draft', write('meeting.json', JSON.stringify(file)), ...key)),
       )
-      assert.deepEqual(namedMakerOf(b.recordOf(chain, roster)), b.keyOf('registrar 2'))
+      assert.deepEqual(findNamedCodeMaker(b.recordOf(chain, roster)), b.keyOf('registrar 2'))
       const codes = path('codes')
       succeeded(
         await runCommand(['credentials', 'generate', ...voters, '--election', roster, '--out', codes]),

@@ -8,9 +8,9 @@ import { decodePoint, GENERATOR, multiplySecret } from '../../../../core/crypto/
 import { auditArchive, type Ballot, ballotId, createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, statusOf, type TransactionOf } from '../../../../core/ledger/index.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { saveKey } from '../../../../node/keys/keys.ts'
-import { createChainBoard } from '../../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { archiveOf, viewOf } from '../../../support/client/certified-peers.ts'
 import { anExchangeDraft, ENROLLED } from '../../../support/ledger/exchange-builders.ts'
@@ -90,7 +90,7 @@ async function attempt(
   homes: readonly string[],
   ballot: Ballot,
 ): Promise<[number, boolean]> {
-  const chain = { networkId: on.networkId, transaction: createChainBoard(on).transaction }
+  const chain = { networkId: on.networkId, transaction: createLocalTrusteeBoard(on).transaction }
   const { places, key } = await recoverKey(homes.map(at), chain, electionWithCeremonyOn(on, ballot.uuid))
   const { alpha, beta } = ballot.answers[0]!.choices[0]!
   if (key === undefined) return [places.length, false]
@@ -261,7 +261,12 @@ describe('psephos trustee forget', () => {
       await reachMonth(on, '2025-02')
       const { uuid: election } = ENROLLED
       const of = { network: toHex(on.networkId), trustee: toHex(trusteeNamed('A').publicKey), election }
-      await openDecryptions(at('A')).saveCeremonyRecord(255, { ...of, draft: '00', attempt: 1, steps: {} })
+      await openDecryptionRecords(at('A')).saveCeremonyRecord(255, {
+        ...of,
+        draft: '00',
+        attempt: 1,
+        steps: {},
+      })
       assert.match(await refuses(scene, '2025-02', /key-needed: .*the network lacks it/), /No month can be/)
       await scene.stopPeer()
       await refuses(scene, '2025-02', /^error: no-peer: /m, '--give-up', election)

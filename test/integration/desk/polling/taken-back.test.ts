@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isoTime } from '../../../../core/base/index.ts'
-import { isVoided } from '../../../../core/ledger/index.ts'
+import { isCancelledAfterCount } from '../../../../core/ledger/index.ts'
 import {
   openPapers,
   type PapersScene,
@@ -235,7 +235,7 @@ describe('the release of a copy', () => {
       const reason = 'A list is lost'
       await (await scene.restart()).send('change', { election: mayor, act: 'void', reason, passphrase })
       succeeded(await scene.as('registrar 2', 'change', 'cancel', mayor, '--yes'))
-      assert.deepEqual(records().map(isVoided), [true, false, false])
+      assert.deepEqual(records().map(isCancelledAfterCount), [true, false, false])
       const copy = await aCopyOfPaper(scene, mayor)
       await strikeAtDesk(scene, id, 'Cy')
       await byCommands(scene, 'strike', copy, 'Cy', [2])

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { namedMakerOf, type Transaction } from '../../../../core/ledger/index.ts'
+import { findNamedCodeMaker, type Transaction } from '../../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { dayIn } from '../../../support/desk/desk-drafts.ts'
@@ -55,7 +55,7 @@ describe('desks with a named maker', () => {
       const review = await scene.browser.open(`publish?election=${editor.election}`)
       assert.match(review.text, /Codes from.{0,80}registrar 2/s)
       await editor.publish()
-      assert.deepEqual(namedMakerOf(recordOf(scene.chain, editor.election)), registrars[1])
+      assert.deepEqual(findNamedCodeMaker(recordOf(scene.chain, editor.election)), registrars[1])
       await bringList(scene.browser, editor.election, LIST)
       const { text } = await scene.browser.open(`election?election=${editor.election}`)
       assert.match(
@@ -145,7 +145,7 @@ describe('desks with a named maker', () => {
         const editor = editorOf({ ...scene, browser }, copy)
         await editor.press('save', { 'opens-date': dayIn(3), 'closes-date': dayIn(5) })
         await editor.publish()
-        assert.deepEqual(namedMakerOf(recordOf(chain, copy)), registrars[0])
+        assert.deepEqual(findNamedCodeMaker(recordOf(chain, copy)), registrars[0])
         await browser.send('codes', { election: copy, passphrase })
         assert.deepEqual(recordOf(chain, copy).rolls[0]?.signers, [registrars[0]])
         const [before, after] = [uuid, copy].map((one) => codesIn(codesFile(scene, one, 'credentials.csv')))

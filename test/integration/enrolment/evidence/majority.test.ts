@@ -24,7 +24,7 @@ import { ballotText } from '../../../../core/election/homomorphic/proofs.ts'
 import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { encryptNumbers } from '../../../../core/election/numbers/encrypt.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { mergeServers, sharedEnrolment, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
@@ -191,7 +191,7 @@ describe('the notes of a merge: the entries of the servers', () => {
       await town.entry('ada', [town.ticket(0)]),
       await town.entry('ada', [town.ticket(0)]),
     ]
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     for (const [at, entry] of [own, taken, taken].entries()) {
       const { book } = await EntryStore.open(database, () => 0)
       await book.enter({ entry, nonce: entry.salt, place: 0, at, isTold: false })

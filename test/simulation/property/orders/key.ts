@@ -15,8 +15,8 @@ import {
   resultFigures,
 } from '../../../../core/ledger/index.ts'
 import { unpackStrikeEntry } from '../../../../core/ledger/paper/paper.ts'
-import { findElection } from '../../../../core/ledger/state/state.ts'
-import { valueAt } from '../../../../core/ledger/trees/list-tree.ts'
+import { findElectionWithLists } from '../../../../core/ledger/state/state.ts'
+import { copyListValueAt } from '../../../../core/ledger/trees/list-tree.ts'
 import { rollIndexesOf } from '../../../support/ledger/changes.ts'
 import { countingOf, FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
 import { isBeforeCount, type OrderWorld, recordIn } from './network.ts'
@@ -79,8 +79,8 @@ export function keyOf(world: OrderWorld): StateKey {
   const { poll, state, model, pool } = world
   const records = ELECTORATES.map((electorate) => recordIn(world, electorate))
   const waiting = records.map((record) => waitingIn(world, record))
-  const harbour = findElection(state, poll.uuids.Harbour)!
-  const strike = unpackStrikeEntry(valueAt(harbour.strikes, ANNS_PLACE))
+  const harbour = findElectionWithLists(state, poll.uuids.Harbour)!
+  const strike = unpackStrikeEntry(copyListValueAt(harbour.strikes, ANNS_PLACE))
   const { paper, safeguards } = harbour.record
 
   const nameOf = ({
@@ -90,7 +90,7 @@ export function keyOf(world: OrderWorld): StateKey {
     isStale,
   }: ModelSignature): string[] => {
     const { uuid, act } = parts[0]!
-    const label = labelOf(world, findElection(state, uuid)!.record, act, expiresAt)
+    const label = labelOf(world, findElectionWithLists(state, uuid)!.record, act, expiresAt)
     return label === undefined ? [] : [`${label} ${effects} ${isRetraction} ${isStale}`]
   }
   const signedBy = (signer: number): unknown[] => [
@@ -125,7 +125,7 @@ export function keyOf(world: OrderWorld): StateKey {
       model.waited,
       model.cast.toSorted(),
       model.last.toSorted(),
-      toHex(valueAt(harbour.withdrawn, ANNS_PLACE)),
+      toHex(copyListValueAt(harbour.withdrawn, ANNS_PLACE)),
     ],
     [countingOf(model).toSorted(), model.agreed, model.isCancelled, pool !== undefined],
     ...seats.toSorted(),

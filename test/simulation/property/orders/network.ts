@@ -14,7 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { checkInContext } from '../../../../core/ledger/kinds/check.ts'
 import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
-import { createElectionFinder, nextRules } from '../../../../core/ledger/state/state.ts'
+import { createElectionFinder, nextBlockRulesOf } from '../../../../core/ledger/state/state.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aDecryption } from '../../../support/ledger/ledger-builders.ts'
 import * as account from './model.ts'
@@ -59,7 +59,7 @@ export function isAccepted({ state }: OrderWorld, { transaction }: SentTransacti
     state,
     find: createElectionFinder(state),
     time: state.head.time + 1,
-    versionRules: nextRules(state),
+    versionRules: nextBlockRulesOf(state),
   }
   return checkInContext(transaction, { ...at, isPool: true }).ok
 }

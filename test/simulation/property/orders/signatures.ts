@@ -4,8 +4,8 @@ import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type Act,
   chooseRequestToSign,
-  chooseUnstrikeAct,
   electionRecord,
+  findOrCreateUnstrikeAct,
   isPlanChange,
   type PaperTotals,
   type Request,
@@ -55,7 +55,7 @@ function actOf(
       return inHarbour({ kind: 'strike', voters: [subject === 'strike' ? ANN : SPARE], step })
     }
     case 'taking back':
-      return inHarbour(chooseUnstrikeAct(record, [ANN]))
+      return inHarbour(findOrCreateUnstrikeAct(record, [ANN]))
     case 'totals':
       return inHarbour({ kind: 'totals', totals: paperTotals(1) })
     case 'totals of Hill':

@@ -6,7 +6,7 @@ import { assert, unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
 import { derivePolynomial } from '../../../../node/keys/trustee-secrets.ts'
-import { dealingKeyContext } from '../../../../node/trustee/dkg-secrets.ts'
+import { buildDealingKeyContext } from '../../../../node/trustee/dkg-secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
 import { electionSeenBy, resigned, stolenKeys, type TrusteeAdversary, tampering } from '../tampering.ts'
@@ -24,7 +24,7 @@ export function badDealer(victim: number): TrusteeAdversary {
       const { networkId, name } = corrupted
       const polynomial = derivePolynomial(
         seedOf(name),
-        dealingKeyContext(networkId, { record, ceremony }),
+        buildDealingKeyContext(networkId, { record, ceremony }),
         attempt,
         record.draft.trusteeThreshold,
       )

@@ -7,8 +7,12 @@ import { utf8 } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { createHome, readHome } from '../../../../node/home/home.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../../../node/home/trustee-backup.ts'
-import { createKeys, openKey } from '../../../../node/keys/keys.ts'
+import {
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  encodeTrusteeBackup,
+} from '../../../../node/home/trustee-backup.ts'
+import { decodeOrDecryptKeyFile, generateNodeKeys } from '../../../../node/keys/keys.ts'
 import { decodeKeystore, encryptKey } from '../../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -28,34 +32,34 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   const seed = privateKeyOf('a trustee')
   const keystore = await encryptKey(seed, 'network', PROTECTION, random)
   const trustee = { name: 'Notary', networkId: privateKeyOf('a network'), seed }
-  const backup = await encodeBackup(trustee, PROTECTION, random)
+  const backup = await encodeTrusteeBackup(trustee, PROTECTION, random)
   const months = { month: 24_374, key: privateKeyOf('a month'), isBackedUp: true }
-  const withMonths = await encodeBackup({ ...trustee, months }, PROTECTION, random)
+  const withMonths = await encodeTrusteeBackup({ ...trustee, months }, PROTECTION, random)
   return [
     {
       name: 'keystore under its passphrase',
-      covers: ['node/keys/keys.ts openKey', 'node/keys/keystore.ts decryptKey'],
+      covers: ['node/keys/keys.ts decodeOrDecryptKeyFile', 'node/keys/keystore.ts decryptKey'],
       form: 'json',
       samples: [keystore],
       take: async (input) => {
         const decoded = decodeKeystore(input)
         if (decoded.ok && decoded.value.kdf.n !== MIN_SCRYPT_N) return COSTLY
         return declaredLater(NodeError, async () => {
-          await openKey('a.key', input, 'network', async () => PROTECTION.passphrase)
+          await decodeOrDecryptKeyFile('a.key', input, 'network', async () => PROTECTION.passphrase)
           return undefined
         })
       },
     },
     {
       name: 'backup under its passphrase',
-      covers: ['node/home/trustee-backup.ts openBackup'],
+      covers: ['node/home/trustee-backup.ts decryptTrusteeBackup'],
       form: 'json',
       samples: [backup, withMonths],
       take: async (input) => {
-        const decoded = decodeBackup(input)
+        const decoded = decodeTrusteeBackup(input)
         if (!decoded.ok) return { isTaken: false, why: decoded.error.code }
         if (decoded.value.kdf.n !== MIN_SCRYPT_N) return COSTLY
-        const opened = await openBackup(decoded.value, PROTECTION.passphrase)
+        const opened = await decryptTrusteeBackup(decoded.value, PROTECTION.passphrase)
         return opened.ok ? { isTaken: true } : { isTaken: false, why: opened.error.code }
       },
     },
@@ -71,7 +75,7 @@ async function peerIdOfHome(): Promise<FuzzTarget> {
   const { peerId } = await createHome(directory, {
     genesisFile: genesisFile(aGenesis()),
     settings: { name: 'City', listen: [], peers: [], logLevel: 'info' },
-    keys: createKeys(seededRandom('fuzz home')),
+    keys: generateNodeKeys(seededRandom('fuzz home')),
   })
   return {
     name: 'home with any peer id',

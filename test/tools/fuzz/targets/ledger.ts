@@ -348,7 +348,9 @@ export function stateDecoders(): readonly FuzzTarget[] {
 function aStartCache(): Uint8Array {
   const { genesis, networkId, state } = recordings().tallied.chain
   return ledger.encodeStartCache(
-    ledger.buildStartCache(ledger.evictEnded(ledger.genesisState(genesis, networkId), state).state),
+    ledger.buildStartCache(
+      ledger.evictEndedElectionLists(ledger.genesisState(genesis, networkId), state).state,
+    ),
   )
 }
 

@@ -1,6 +1,6 @@
 /** Decoders of the light client: its messages, and the store that it opens. */
 
-import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
+import { encodeCheckpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { openLightStore } from '../../../../client/light/trusted-store.ts'
@@ -68,7 +68,9 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
       {
         name: 'checkpoint',
         covers: 'client/light/checkpoint-file.ts parseCheckpoint',
-        samples: [checkpointFile(chain.networkId, { changes: [chain.light(4)], addresses: [['/memory/a']] })],
+        samples: [
+          encodeCheckpointFile(chain.networkId, { changes: [chain.light(4)], addresses: [['/memory/a']] }),
+        ],
       },
       (bytes) => parseCheckpoint(bytes, chain.trust),
     ),

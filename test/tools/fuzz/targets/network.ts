@@ -453,11 +453,11 @@ export function responses(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'id as the subject of a request',
-        covers: 'network/messages/queries.ts decodeIdSubject',
+        covers: 'network/messages/queries.ts decodeTransactionIdPrefix',
         form: 'text',
-        samples: [network.encodeIdSubject(hash(1))],
+        samples: [network.encodeTransactionIdPrefix(hash(1))],
       },
-      (text) => network.decodeIdSubject(text),
+      (text) => network.decodeTransactionIdPrefix(text),
     ),
   ]
 }

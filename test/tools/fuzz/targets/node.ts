@@ -30,15 +30,21 @@ import { concatAll, toHex, utf8 } from '../../../../core/base/index.ts'
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../../core/election/index.ts'
 import { encodeTransaction, genesisFile } from '../../../../core/ledger/index.ts'
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../network/index.ts'
-import { type BackupManifest, decodeManifest, encodeManifest } from '../../../../node/backup/manifest.ts'
+import { parseListenHostAndPort } from '../../../../network/peers/addresses.ts'
+import {
+  type BackupManifest,
+  decodeBackupManifest,
+  encodeBackupManifest,
+} from '../../../../node/backup/manifest.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
 import { createTrusteeCard, decodeCard, decodeTrusteeCard, encodeCard } from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
-import { decodeBackup } from '../../../../node/home/trustee-backup.ts'
-import { openKey } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, encodeFile } from '../../../../node/keys/keystore.ts'
-import { parseHttpListen } from '../../../../node/web/index.ts'
+import { decodeTrusteeBackup } from '../../../../node/home/trustee-backup.ts'
+import { decodeOrDecryptKeyFile } from '../../../../node/keys/keys.ts'
+import { decodeKeystore, encodeStrictJsonFile } from '../../../../node/keys/keystore.ts'
+import { parseMonth } from '../../../../node/keys/trustee-months.ts'
+import { parseListenAddress } from '../../../../node/web/index.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
 import {
   aBallot,
@@ -119,14 +125,14 @@ export function homeFiles(): readonly FuzzTarget[] {
   const keystores = Object.values(vectors<Readonly<Record<string, string>>>('node/keystore.json')).slice(0, 2)
   const { version, ...sealed } = JSON.parse(keystores[0]!) as { readonly version: number }
   const about = { name: 'Notary', network: 'ab'.repeat(32), publicKey: toHex(keyOf('Notary')) }
-  const backup = encodeFile({ version, backup: 'trustee', ...about, ...sealed })
+  const backup = encodeStrictJsonFile({ version, backup: 'trustee', ...about, ...sealed })
   const settings = { name: 'Bar association', listen: ['/ip4/0.0.0.0/tcp/7000'], peers: [], logLevel: 'info' }
   const card = encodeCard(createTrusteeCard('Notary', new Uint8Array(32).fill(3)))
   return [
     ofBytes(
       {
         name: 'keystore',
-        covers: ['node/keys/keystore.ts decodeKeystore', 'node/keys/keystore.ts decodeFile'],
+        covers: ['node/keys/keystore.ts decodeKeystore', 'node/keys/keystore.ts decodeStrictJsonFile'],
         form: 'json',
         samples: keystores.map((text) => withoutNewline(utf8(text))),
       },
@@ -135,20 +141,20 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: "trustee's backup",
-        covers: 'node/home/trustee-backup.ts decodeBackup',
+        covers: 'node/home/trustee-backup.ts decodeTrusteeBackup',
         form: 'json',
         samples: [withoutNewline(backup)],
       },
-      decodeBackup,
+      decodeTrusteeBackup,
     ),
     ofBytes(
       {
         name: 'manifest of a backup',
-        covers: 'node/backup/manifest.ts decodeManifest',
+        covers: 'node/backup/manifest.ts decodeBackupManifest',
         form: 'json',
-        samples: [encodeManifest(MANIFEST)],
+        samples: [encodeBackupManifest(MANIFEST)],
       },
-      decodeManifest,
+      decodeBackupManifest,
     ),
     ofBytes(
       {
@@ -197,13 +203,26 @@ export function homeFiles(): readonly FuzzTarget[] {
       (text) => declared(NodeError, () => parseSettings(text, 'node.yaml')),
     ),
     ofText(
+      { name: 'month', covers: 'node/keys/trustee-months.ts parseMonth', form: 'text', samples: ['2027-01'] },
+      parseMonth,
+    ),
+    ofText(
+      {
+        name: 'address to listen at',
+        covers: 'network/peers/addresses.ts parseListenHostAndPort',
+        form: 'text',
+        samples: ['/ip4/127.0.0.1/tcp/7000', '/ip6/::/tcp/7001/ws'],
+      },
+      parseListenHostAndPort,
+    ),
+    ofText(
       {
         name: 'host of an HTTP request',
-        covers: 'node/web/listen-address.ts parseHttpListen',
+        covers: 'node/web/listen-address.ts parseListenAddress',
         form: 'text',
         samples: ['127.0.0.1:9700', '[::1]:9700', 'localhost:80'],
       },
-      parseHttpListen,
+      parseListenAddress,
     ),
     ofText(
       {
@@ -216,12 +235,12 @@ export function homeFiles(): readonly FuzzTarget[] {
     ),
     {
       name: 'key file without a passphrase',
-      covers: ['node/keys/keys.ts openKey'],
+      covers: ['node/keys/keys.ts decodeOrDecryptKeyFile'],
       form: 'text',
       samples: [utf8(`${'0f'.repeat(32)}\n`)],
       take: (input) =>
         declaredLater(NodeError, async () => {
-          await openKey('a.key', input, 'network', undefined)
+          await decodeOrDecryptKeyFile('a.key', input, 'network', undefined)
           return undefined
         }),
     },

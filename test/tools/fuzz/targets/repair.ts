@@ -5,12 +5,22 @@ import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
 import { openStoredChain } from '../../../../node/chain/migration.ts'
-import { encodeRecord } from '../../../../node/consensus/wal-record.ts'
+import { encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { checkChain } from '../../../../node/repair/check-chain.ts'
-import { deriveLastSigned } from '../../../../node/repair/signed-slots.ts'
-import { memoryFiles, openChainStore, openGuards, StorageError } from '../../../../storage/index.ts'
-import { decodeWal, encodeFrame, encodeHeader, FRAME_HEADER_BYTES } from '../../../../storage/wal-format.ts'
+import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
+import { deriveLastSignedFromWal } from '../../../../node/repair/signed-slots.ts'
+import {
+  createMemoryFiles,
+  openChainStore,
+  openDoubleSignGuards,
+  StorageError,
+} from '../../../../storage/index.ts'
+import {
+  decodeWal,
+  encodeWalFrame,
+  encodeWalHeader,
+  FRAME_HEADER_BYTES,
+} from '../../../../storage/wal-format.ts'
 import { aGenesis, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../../support/ledger/made-chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
@@ -24,7 +34,7 @@ export async function repaired(): Promise<readonly FuzzTarget[]> {
 }
 
 const HEIGHT = 7
-const records = (): readonly Uint8Array[] => walInputs().map((input) => encodeRecord({ input }))
+const records = (): readonly Uint8Array[] => walInputs().map((input) => encodeWalRecord({ input }))
 
 /** Records as one input: each is the value of an entry without a key. */
 const packed = (all: readonly Uint8Array[]): Uint8Array =>
@@ -32,13 +42,13 @@ const packed = (all: readonly Uint8Array[]): Uint8Array =>
 
 /** The WAL of these records, all its checksums right; of none where there is none. */
 function journalOf(input: Uint8Array): Uint8Array {
-  const frames = [...unpackedEntries(input)].map(([, record]) => encodeFrame([record]))
-  return concat(encodeHeader(HEIGHT), ...frames)
+  const frames = [...unpackedEntries(input)].map(([, record]) => encodeWalFrame([record]))
+  return concat(encodeWalHeader(HEIGHT), ...frames)
 }
 
 /** What is in a frame, under checksums that are always right: mutations get past them. */
 function frameOfJournal(): FuzzTarget {
-  const bodyOf = (all: readonly Uint8Array[]): Uint8Array => encodeFrame(all).subarray(FRAME_HEADER_BYTES)
+  const bodyOf = (all: readonly Uint8Array[]): Uint8Array => encodeWalFrame(all).subarray(FRAME_HEADER_BYTES)
   return ofBytes(
     {
       name: 'frame of a journal under its checksums',
@@ -52,7 +62,7 @@ function frameOfJournal(): FuzzTarget {
       view.setUint32(4, crc32(frame.subarray(0, 4)), true)
       view.setUint32(8, crc32(body), true)
       frame.set(body, FRAME_HEADER_BYTES)
-      const content = decodeWal(concat(encodeHeader(HEIGHT), frame))
+      const content = decodeWal(concat(encodeWalHeader(HEIGHT), frame))
       return content.ok && content.records.length > 0 ? content.records : undefined
     },
     bodyOf,
@@ -64,16 +74,20 @@ function openedJournal(): FuzzTarget {
   const last = withChecksum(JSON.stringify(RECORD))
   return {
     name: 'journal beside a last-signed record',
-    covers: ['storage/wal.ts openWal', 'storage/wal.ts readWal', 'storage/double-sign-guards.ts openGuards'],
+    covers: [
+      'storage/wal.ts openWal',
+      'storage/wal.ts readWal',
+      'storage/double-sign-guards.ts openDoubleSignGuards',
+    ],
     form: 'ssz',
-    samples: [encodeHeader(HEIGHT), journalOf(packed(records()))],
+    samples: [encodeWalHeader(HEIGHT), journalOf(packed(records()))],
     take: (input) =>
       declaredLater(StorageError, async () => {
-        const files = memoryFiles()
+        const files = createMemoryFiles()
         await files.replace('journal', input)
         await files.replace('last-signed', last)
         const paths = { journal: 'journal', lastSigned: 'last-signed' }
-        const { wal, lastSigned } = await openGuards(paths, HEIGHT - 1, files)
+        const { wal, lastSigned } = await openDoubleSignGuards(paths, HEIGHT - 1, files)
         await wal.append(new Uint8Array(8))
         await wal.sync()
         await lastSigned.close()
@@ -94,12 +108,15 @@ function impliedByJournal(): FuzzTarget {
   }
   return {
     name: 'journal that a repair steps through',
-    covers: ['node/repair/signed-slots.ts deriveLastSigned', 'node/consensus/wal-record.ts decodeRecord'],
+    covers: [
+      'node/repair/signed-slots.ts deriveLastSignedFromWal',
+      'node/consensus/wal-record.ts decodeWalRecord',
+    ],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],
     take: (input) => {
       const all = [...unpackedEntries(input)].map(([, record]) => record)
-      return deriveLastSigned({ height: HEIGHT, records: all }, signatory) === undefined
+      return deriveLastSignedFromWal({ height: HEIGHT, records: all }, signatory) === undefined
         ? { isTaken: false, why: 'a record that no runner writes' }
         : { isTaken: true }
     },
@@ -121,14 +138,14 @@ async function chainUnderRepair(): Promise<FuzzTarget> {
   const samples = [packedEntries(await entriesOf(sample))]
   return {
     name: 'chain under repair',
-    covers: ['node/repair/check-chain.ts checkChain'],
+    covers: ['node/repair/check-chain.ts checkStoredChain'],
     form: 'bytes',
     samples,
     take: (input) =>
       declaredLater(NodeError, async () => {
         try {
           const stored = await openStoredChain(await databaseOf(unpackedEntries(input)), networkId)
-          const [fault] = (await checkChain(stored, { genesis, networkId })).faults
+          const [fault] = (await checkStoredChain(stored, { genesis, networkId })).faults
           if (fault !== undefined) throw new NodeError('storage-damaged', fault)
         } catch (error) {
           if (error instanceof StorageError) throw new NodeError('storage-damaged', error.message, error)

@@ -15,7 +15,7 @@ import {
 } from '../../../../consensus/index.ts'
 import { ok, refuse } from '../../../../core/base/index.ts'
 import { sign } from '../../../../core/crypto/index.ts'
-import { verifyEvidence } from '../../../../core/ledger/governance/evidence.ts'
+import { verifyEquivocationSignatures } from '../../../../core/ledger/governance/evidence.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import { decodeEquivocation, encodeEquivocation } from '../../../../core/ledger/state/evidence-ssz.ts'
 import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../../network/index.ts'
@@ -81,14 +81,14 @@ export function signedThings(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'evidence under the key of the accused',
-        covers: 'core/ledger/governance/evidence.ts verifyEvidence',
+        covers: 'core/ledger/governance/evidence.ts verifyEquivocationSignatures',
         form: 'bytes',
         samples: CONTRADICTIONS.map((pair) => encodeEquivocation(evidenceAgainst(networkId, name, pair))),
       },
       (bytes) => {
         const evidence = decodeEquivocation(bytes)
         if (!evidence.ok) return evidence
-        const verified = verifyEvidence(networkId, evidence.value)
+        const verified = verifyEquivocationSignatures(networkId, evidence.value)
         return verified.ok ? evidence : verified
       },
       encodeEquivocation,

@@ -5,20 +5,20 @@ import { crc32 } from 'node:zlib'
 import type { Input } from '../../../../consensus/index.ts'
 import { decodeMessage } from '../../../../consensus/index.ts'
 import { concat, fromUtf8, utf8 } from '../../../../core/base/index.ts'
-import { decodeRecord, encodeRecord } from '../../../../node/consensus/wal-record.ts'
-import { fromUint32, fromUint64, uint32, uint64 } from '../../../../storage/buckets.ts'
+import { decodeWalRecord, encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
+import { decodeUint32, decodeUint64, encodeUint32, encodeUint64 } from '../../../../storage/buckets.ts'
 import { StorageError } from '../../../../storage/errors.ts'
 import {
+  createMemoryFiles,
   type Database,
   MAX_KEY_BYTES,
-  memoryFiles,
   openChainStore,
-  openGuards,
+  openDoubleSignGuards,
   openLevelDatabase,
 } from '../../../../storage/index.ts'
 import { isDamagedTable } from '../../../../storage/level-tables.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
-import { decodeWal, encodeFrame, encodeHeader } from '../../../../storage/wal-format.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
+import { decodeWal, encodeWalFrame, encodeWalHeader } from '../../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { authentic } from '../../../support/consensus/builders.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
@@ -26,24 +26,24 @@ import { declaredLater, ofBytes } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
 
 export function walDecoders(): readonly FuzzTarget[] {
-  const records = walInputs().map((input) => encodeRecord({ input }))
-  const withBlock = encodeRecord({ input: walInputs()[1]!, block: new Uint8Array(100).fill(1) })
+  const records = walInputs().map((input) => encodeWalRecord({ input }))
+  const withBlock = encodeWalRecord({ input: walInputs()[1]!, block: new Uint8Array(100).fill(1) })
   const file = concat(
-    encodeHeader(7),
-    encodeFrame(records.slice(0, 2)),
-    encodeFrame([withBlock]),
-    encodeFrame([new Uint8Array(0)]),
+    encodeWalHeader(7),
+    encodeWalFrame(records.slice(0, 2)),
+    encodeWalFrame([withBlock]),
+    encodeWalFrame([new Uint8Array(0)]),
   )
-  const files = [encodeHeader(0), file, file.slice(0, -3)]
+  const files = [encodeWalHeader(0), file, file.slice(0, -3)]
   return [
     ofBytes(
       {
         name: 'journal record',
-        covers: 'node/consensus/wal-record.ts decodeRecord',
+        covers: 'node/consensus/wal-record.ts decodeWalRecord',
         samples: [...records, withBlock],
       },
-      decodeRecord,
-      encodeRecord,
+      decodeWalRecord,
+      encodeWalRecord,
     ),
     ofBytes({ name: 'journal', covers: 'storage/wal-format.ts decodeWal', samples: files }, (bytes) => {
       const content = decodeWal(bytes)
@@ -78,7 +78,7 @@ function lastSigned(): FuzzTarget {
 function lastSignedInside(): FuzzTarget {
   return {
     name: 'last-signed record under its checksum',
-    covers: ['storage/last-signed.ts openLastSigned', 'storage/double-sign-guards.ts openGuards'],
+    covers: ['storage/last-signed.ts openLastSigned', 'storage/double-sign-guards.ts openDoubleSignGuards'],
     form: 'json',
     samples: [utf8(JSON.stringify(RECORD))],
     take: (input) => openedBesideAJournal(withChecksum(fromUtf8(input) ?? '')),
@@ -93,10 +93,14 @@ export function withChecksum(content: string): Uint8Array {
 
 function openedBesideAJournal(record: Uint8Array): Promise<DecodeOutcome> {
   return declaredLater(StorageError, async () => {
-    const files = memoryFiles()
-    await files.replace('journal', encodeHeader(7))
+    const files = createMemoryFiles()
+    await files.replace('journal', encodeWalHeader(7))
     await files.replace('last-signed', record)
-    const { wal, lastSigned } = await openGuards({ journal: 'journal', lastSigned: 'last-signed' }, 6, files)
+    const { wal, lastSigned } = await openDoubleSignGuards(
+      { journal: 'journal', lastSigned: 'last-signed' },
+      6,
+      files,
+    )
     await lastSigned.close()
     await wal.close()
     // What is read is what would be written: the decoder compares them itself.
@@ -126,22 +130,22 @@ export async function databaseDecoders(): Promise<readonly FuzzTarget[]> {
     ofBytes(
       {
         name: 'number of 4 bytes',
-        covers: 'storage/buckets.ts fromUint32',
+        covers: 'storage/buckets.ts decodeUint32',
         form: 'bytes',
-        samples: [uint32(0), uint32(77)],
+        samples: [encodeUint32(0), encodeUint32(77)],
       },
-      fromUint32,
-      uint32,
+      decodeUint32,
+      encodeUint32,
     ),
     ofBytes(
       {
         name: 'number of 8 bytes',
-        covers: 'storage/buckets.ts fromUint64',
+        covers: 'storage/buckets.ts decodeUint64',
         form: 'bytes',
-        samples: [uint64(0), uint64(2 ** 40)],
+        samples: [encodeUint64(0), encodeUint64(2 ** 40)],
       },
-      fromUint64,
-      uint64,
+      decodeUint64,
+      encodeUint64,
     ),
     await chainStore(),
     ofBytes(
@@ -159,7 +163,9 @@ export async function databaseDecoders(): Promise<readonly FuzzTarget[]> {
 function aTable(): Promise<Uint8Array> {
   return inTemporaryDirectory(async (directory) => {
     const database = await openLevelDatabase(directory)
-    await database.write([1, 2, 3].map((i) => ({ type: 'put', key: uint32(i), value: new Uint8Array(99) })))
+    await database.write(
+      [1, 2, 3].map((i) => ({ type: 'put', key: encodeUint32(i), value: new Uint8Array(99) })),
+    )
     await database.compact()
     await database.close()
     return readFileSync(join(directory, readdirSync(directory).find((name) => name.endsWith('.ldb'))!))
@@ -191,7 +197,7 @@ async function chainStore(): Promise<FuzzTarget> {
       declaredLater(StorageError, async () => {
         const read = await openChainStore(await databaseOf(unpackedEntries(input)), networkId)
         await read.loadBlock(read.height())
-        await read.findLocations(id)
+        await read.findTransactionLocations(id)
         for await (const _ of read.stateEntries());
         await read.close()
         return undefined
@@ -201,7 +207,7 @@ async function chainStore(): Promise<FuzzTarget> {
 
 /** A database of these entries; those whose keys it does not take are left out. */
 export async function databaseOf(entries: Iterable<readonly [Uint8Array, Uint8Array]>): Promise<Database> {
-  const database = memoryDatabase()
+  const database = createMemoryDatabase()
   const batch = [...entries].filter(([key]) => key.length > 0 && key.length <= MAX_KEY_BYTES)
   await database.write(batch.map(([key, value]) => ({ type: 'put', key, value })))
   return database

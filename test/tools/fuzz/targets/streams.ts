@@ -2,7 +2,7 @@
 import { encode } from 'it-length-prefixed'
 import { concat } from '../../../../core/base/index.ts'
 import type { ProtocolLimits } from '../../../../network/protocol-limits.ts'
-import { encodeProtocolChoice } from '../../../../network/rpc/early-streams.ts'
+import { encodeMultistreamProposal } from '../../../../network/rpc/early-streams.ts'
 import { handleRequest, sendRequest } from '../../../../network/rpc/request-response.ts'
 import { NetworkError } from '../../../../network/types.ts'
 import { incomingStream } from '../incoming-stream.ts'
@@ -34,11 +34,11 @@ export function streams(): readonly FuzzTarget[] {
       covers: [
         'network/rpc/request-response.ts sendRequest',
         'network/rpc/response-frames.ts readResponse',
-        'network/rpc/early-streams.ts skipAgreement',
+        'network/rpc/early-streams.ts consumeMultistreamReply',
       ],
       form: 'bytes',
       samples: [[end], [chunk(20), end], [chunk(64), chunk(0), chunk(64), end]].map((frames) =>
-        framed(...encodeProtocolChoice(PROTOCOL), ...frames),
+        framed(...encodeMultistreamProposal(PROTOCOL), ...frames),
       ),
       take: (input) =>
         declaredLater(NetworkError, async () => {

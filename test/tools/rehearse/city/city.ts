@@ -13,7 +13,7 @@ import { methodExtra } from '../../../../core/election/numbers/stated-method.ts'
 import { MIN_EARLY_VOTERS } from '../../../../core/election/rules/limits.ts'
 import { electionOf, resultOf } from '../../../../core/ledger/index.ts'
 import { MAX_BLOCK_MIXED } from '../../../../core/ledger/limits.ts'
-import { hashNatively } from '../../../../node/system/process/native-hasher.ts'
+import { tryEnableNativeHasher } from '../../../../node/system/process/native-hasher.ts'
 import { beleniosTool } from '../../../support/programs/belenios-tool.ts'
 import { type BareSteps, bareMixingSeconds, measureBareSteps } from '../../bench/bare-mixing.ts'
 import { type BenchDaemons, withDaemons } from '../../bench/daemons.ts'
@@ -60,7 +60,7 @@ export async function city(options: CityOptions): Promise<void> {
   const rankings = file === undefined ? inventedRankings(ballots) : rankingsIn(file, ballots)
   const problem = problemOf(options, rankings)
   if (problem !== undefined) throw new Error(problem)
-  await hashNatively()
+  await tryEnableNativeHasher()
   const { length } = rankings.orders
   const credentials = fillingCredentials(options.roll ?? length)
   const bare = measureBareSteps(Math.min(length, BARE_BALLOTS_MAX))

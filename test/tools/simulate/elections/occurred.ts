@@ -3,7 +3,7 @@ import {
   agreedTotals,
   closingOf,
   type ElectionRecord,
-  isVoided,
+  isCancelledAfterCount,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import type { ElectionRunOutcome, ElectionRunPlan, SimulatedContest } from './types.ts'
@@ -41,7 +41,7 @@ const ENDINGS: Readonly<Record<string, Occurs>> = {
   'strikes taken back': ({ unstrikes }) => unstrikes !== undefined,
   'sealed ballots': ({ reconciliation }) => reconciliation?.sealed !== undefined,
   'accepted differences': ({ reconciliation }) => reconciliation?.isAccepted === true,
-  'voided results': isVoided,
+  'voided results': isCancelledAfterCount,
 }
 
 /** The names under the heading `endings`. */

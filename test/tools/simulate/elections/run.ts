@@ -157,7 +157,7 @@ function checkersOf(world: ElectionWorld): readonly ElectionChecker[] {
 
 async function finalise(world: ElectionWorld): Promise<Final> {
   const { site, clock, plays } = world
-  let candidates = site.node.mempool.selectCandidates(MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_BYTES)
+  let candidates = site.node.mempool.selectBlockTransactions(MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_BYTES)
   for (const play of plays) candidates = play.proposes?.(candidates) ?? candidates
   const time = clock.now()
   const followsRest = time === restsUntil(world.state)

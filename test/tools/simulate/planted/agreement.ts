@@ -209,15 +209,15 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: `  if (!admitStatement(context, signed)) return
-  fire(context, 'R2', 'R6')
+        find: `  if (!checkStatementIsFirstInSlot(context, signed)) return
+  recordFiredRules(context, 'R2', 'R6')
 `,
         replace: `  const first = votesOf(context.state, round).proposal?.statement
-  if (!admitStatement(context, signed)) {
+  if (!checkStatementIsFirstInSlot(context, signed)) {
     if (first === undefined || first.blockId === blockId) return
     context.state = { ...context.state, signedKinds: new Set() }
   }
-  fire(context, 'R2', 'R6')
+  recordFiredRules(context, 'R2', 'R6')
 `,
       },
       {

@@ -9,8 +9,8 @@ const messages = on(process, 'message')
 const [modules]: [Modules] = (await messages.next()).value
 register('../../mutate/hooks.ts', import.meta.url, { data: modules })
 const { SIMULATIONS } = await import('../simulations.ts')
-const { hashNatively } = await import('../../../../node/system/process/native-hasher.ts')
-await hashNatively()
+const { tryEnableNativeHasher } = await import('../../../../node/system/process/native-hasher.ts')
+await tryEnableNativeHasher()
 
 async function findViolation({ simulation, profile, seeds }: Trial): Promise<TrialOutcome> {
   const { run } = SIMULATIONS.find(({ name }) => name === simulation)!

@@ -38,13 +38,13 @@ export const LEDGER: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: 'boardPosition(election, id) !== undefined',
-        replace: 'boardPosition(election, id) === -1',
+        find: 'findBallotPositionOnBoard(election, id) !== undefined',
+        replace: 'findBallotPositionOnBoard(election, id) === -1',
       },
       // Without this edit, the node does not load the ballot that a duplicate replaces, and stops.
       {
         file: 'core/ledger/ballots/ballot.ts',
-        find: ' || boardPosition(election, ballotId(ballot)) !== undefined',
+        find: ' || findBallotPositionOnBoard(election, ballotId(ballot)) !== undefined',
         replace: '',
       },
       {

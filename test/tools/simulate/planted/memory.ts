@@ -39,8 +39,8 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'storage/last-signed.ts',
-        find: 'encodeRecord(next)',
-        replace: 'encodeRecord(this.#recorded ?? next)',
+        find: 'encodeLastSigned(next)',
+        replace: 'encodeLastSigned(this.#recorded ?? next)',
       },
     ],
     convictedBy: ['persist-before-speak'],
@@ -85,8 +85,8 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: 'run.replay(wal.records())',
-        replace: 'run.replay(wal.records().slice(0, 0))',
+        find: 'run.replayWal(wal.records())',
+        replace: 'run.replayWal(wal.records().slice(0, 0))',
       },
     ],
     convictedBy: ['justification', 'agreement'],

@@ -10,10 +10,10 @@ export const PROGRESS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/step-context.ts',
-        find: `    isSupported: hasSupport(context.state, round),
+        find: `    isSupported: hasQuorumReachedRound(context.state, round),
   })
   startTimer(context)`,
-        replace: `    isSupported: hasSupport(context.state, round),
+        replace: `    isSupported: hasQuorumReachedRound(context.state, round),
   })`,
       },
       {
@@ -75,8 +75,8 @@ export const PROGRESS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/step.ts',
-        find: "rememberBlock(context, blockId, isValid ? 'valid' : 'invalid')",
-        replace: "rememberBlock(context, blockId, isValid ? 'valid' : 'valid')",
+        find: "recordBlockCheckStatus(context, blockId, isValid ? 'valid' : 'invalid')",
+        replace: "recordBlockCheckStatus(context, blockId, isValid ? 'valid' : 'valid')",
       },
     ],
     convictedBy: ['liveness', 'validity'],
@@ -145,8 +145,8 @@ export const PROGRESS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: "rememberBlock(context, blockId, 'checking')",
-        replace: "rememberBlock(context, blockId, 'valid')",
+        find: "recordBlockCheckStatus(context, blockId, 'checking')",
+        replace: "recordBlockCheckStatus(context, blockId, 'valid')",
       },
     ],
     convictedBy: ['liveness', 'validity'],

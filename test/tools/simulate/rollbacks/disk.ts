@@ -1,8 +1,13 @@
 /**
  * A disk that remembers all its writes in order, so that it can be put back to the moment after any of them.
  */
-import { type Database, type DurableFiles, memoryFiles, type OpenFile } from '../../../../storage/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import {
+  createMemoryFiles,
+  type Database,
+  type DurableFiles,
+  type OpenFile,
+} from '../../../../storage/index.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 
 interface Content {
   readonly files: DurableFiles
@@ -13,7 +18,7 @@ export type Write = (content: Content) => Promise<void>
 
 /** Opens a disk with these writes, and adds all further ones to the list. Each first awaits `seek`. */
 export async function openDisk(writes: Write[], seek: () => Promise<void>): Promise<Content> {
-  const content = { files: memoryFiles(), database: memoryDatabase() }
+  const content = { files: createMemoryFiles(), database: createMemoryDatabase() }
   for (const write of writes) await write(content)
   const add = async (write: Write): Promise<void> => {
     await seek()

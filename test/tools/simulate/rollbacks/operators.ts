@@ -2,10 +2,10 @@
 import { releaseFigures, statusOf } from '../../../../core/ledger/index.ts'
 import { listOperatorTasks, type OperatorTask } from '../../../../node/health/operator-tasks.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { NodeError } from '../../../../node/index.ts'
 import { OperatorConsent } from '../../../../node/repair/consent.ts'
-import { markRestored } from '../../../../node/repair/restored-home.ts'
+import { markHomeRestored } from '../../../../node/repair/restored-home.ts'
 import { anAct } from '../../../support/ledger/ledger-builders.ts'
 import { HOME, type RollbackMachine, type RollbackWorld } from './world.ts'
 
@@ -52,8 +52,8 @@ export class Operators {
 
     const [{ files }, paths] = [await machine.atRest(), dataPaths(HOME)]
     if ((await files.read(paths.keyInUse, 1000)) !== undefined) {
-      await openDecryptions(HOME, files).markRestored(this.#world.clock.now())
-      await markRestored(paths, 'Repaired.', files)
+      await openDecryptionRecords(HOME, files).markRestored(this.#world.clock.now())
+      await markHomeRestored(paths, 'Repaired.', files)
     }
     machine.start()
   }
@@ -78,7 +78,7 @@ export class Operators {
     if (machine === undefined || machines.some(({ height }) => height > machine.height)) return
 
     const consent = new OperatorConsent(HOME, machine.files)
-    const wait = await consent.loadWait()
+    const wait = await consent.loadRequest()
     if (wait === undefined || wait.block !== blockToConfirm(machine)) return
     this.notes.add('confirm')
     this.#confirming = machine
@@ -87,8 +87,8 @@ export class Operators {
 
   /** Runs `trustee allow`, unless a count may have begun in blocks that are lost. */
   async #allow(machine: RollbackMachine): Promise<void> {
-    const decryptions = openDecryptions(HOME, machine.files)
-    const [waiting] = await decryptions.loadWaiting()
+    const decryptions = openDecryptionRecords(HOME, machine.files)
+    const [waiting] = await decryptions.loadAwaitingPermission()
     if (waiting === undefined || machine.election?.phase === 'tallied' || blockToConfirm(machine)) return
     const { hasLostCount } = this.#world.checkers
     this.notes.add(hasLostCount ? 'refused a second count' : 'trustee allow')

@@ -4,8 +4,8 @@
  */
 import { quorum } from '../../../../consensus/index.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { markRestored } from '../../../../node/repair/restored-home.ts'
+import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
+import { markHomeRestored } from '../../../../node/repair/restored-home.ts'
 import { HOME, OPEN_MS, type RollbackMachine, type RollbackWorld } from './world.ts'
 
 /** A `backup` is marked as restored, and has no guards. A `snapshot` does not know that it is old. */
@@ -89,8 +89,8 @@ function spoilClock({ clock, options: { dice } }: RollbackWorld, { machine, star
 async function markAsRestore(machine: RollbackMachine, now: number): Promise<void> {
   const [{ files }, paths] = [await machine.atRest(), dataPaths(HOME)]
   for (const path of [paths.journal, paths.lastSigned, paths.copyWait]) await files.remove(path)
-  await openDecryptions(HOME, files).markRestored(now)
-  await markRestored(paths, 'Restored.', files)
+  await openDecryptionRecords(HOME, files).markRestored(now)
+  await markHomeRestored(paths, 'Restored.', files)
 }
 
 async function findBroken(

@@ -5,7 +5,7 @@
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { choiceElectionOf } from '../../../../core/ledger/index.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'
@@ -82,7 +82,8 @@ async function judge(
   let hasMarkedDecrypted = false
   for (const [seat, { publicKey }] of genesis.trustees.entries())
     if (secondDecryptors.has(toHex(publicKey)))
-      hasMarkedDecrypted ||= (await openDecryptions(HOME, machines[seat]!.files).loadMark()) !== undefined
+      hasMarkedDecrypted ||=
+        (await openDecryptionRecords(HOME, machines[seat]!.files).loadRestoreMark()) !== undefined
   const isClockUnchecked = broken === 'a wrong clock has neither NTP nor a witness'
   const excused: Readonly<Record<string, boolean>> = {
     'one-chain': true,
@@ -171,7 +172,7 @@ async function comeBack(
 
 /** Whether a machine has new blocks, and has signed at a new height if it is a validator. */
 function hasReturned({ height, guards }: RollbackMachine, highest: number): boolean {
-  const last = guards?.lastSigned.last()
+  const last = guards?.lastSigned.lastSlot()
   const hasSigned = last !== undefined && last.height > highest + 1 && last.round < MAX_ROUND
   return height > highest + 1 && (guards === undefined || hasSigned)
 }

@@ -12,11 +12,16 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/repair/restored-home.ts'
 import type { NtpState } from '../../../../node/system/index.ts'
-import { type DurableFiles, loadLastHeight, memoryLastSigned, memoryWal } from '../../../../storage/index.ts'
+import {
+  createMemoryLastSigned,
+  createMemoryWal,
+  type DurableFiles,
+  loadLastHeight,
+} from '../../../../storage/index.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { memoizeSignatures } from '../../../support/consensus/memoized-signatures.ts'
 import {
@@ -177,10 +182,10 @@ export class RollbackMachine {
         machineTime: { fetchNtpState: async () => this.ntp, loadConfirmation: async () => undefined },
         transport,
         database,
-        wal: guards?.wal ?? memoryWal(),
-        lastSigned: guards?.lastSigned ?? memoryLastSigned(),
+        wal: guards?.wal ?? createMemoryWal(),
+        lastSigned: guards?.lastSigned ?? createMemoryLastSigned(),
         ...(guards && !options.isTrusting && { guards, peers: () => this.peers }),
-        decryptions: openDecryptions(HOME, files),
+        decryptions: openDecryptionRecords(HOME, files),
         random: seededRandom(`${name}, start ${this.#starts++}`),
         verifier: VERIFIER,
         mixer: createInlineMixer(name),

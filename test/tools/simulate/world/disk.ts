@@ -4,8 +4,8 @@
  * absent. Everything can end before and after each effect, fail, or find no room.
  */
 import { assert } from '../../../../core/base/index.ts'
-import { unpack } from '../../../../storage/block-compression.ts'
-import { BUCKET, keyIn, uint64 } from '../../../../storage/buckets.ts'
+import { decompressBlock } from '../../../../storage/block-compression.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
 import {
   type BatchOperation,
   type Database,
@@ -15,7 +15,7 @@ import {
   StorageError,
   type WriteAheadLog,
 } from '../../../../storage/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { ProcessLife } from './life.ts'
@@ -43,7 +43,7 @@ export interface OpenDiskOptions {
 
 export class SimulatedDisk {
   readonly #files = new SimulatedFiles()
-  readonly #database = memoryDatabase()
+  readonly #database = createMemoryDatabase()
 
   /**
    * A disk with a database that holds these entries, of a validator that has signed at all heights up to one,
@@ -88,9 +88,9 @@ export class SimulatedDisk {
 
   /** A block that the database has. */
   async block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array }> {
-    const packed = await this.#database.get(keyIn(BUCKET.block, uint64(height)))
-    const block = packed && unpack(packed)
-    const certificate = await this.#database.get(keyIn(BUCKET.certificate, uint64(height)))
+    const packed = await this.#database.get(buildBucketKey(BUCKET.block, encodeUint64(height)))
+    const block = packed && decompressBlock(packed)
+    const certificate = await this.#database.get(buildBucketKey(BUCKET.certificate, encodeUint64(height)))
     assert(block !== undefined && certificate !== undefined, 'the database has the block')
     return { block, certificate }
   }
@@ -130,7 +130,7 @@ export class SimulatedDisk {
       },
       lastSigned: {
         sign: (slot, bytes) => lastSigned.sign(slot, bytes, options.onSign),
-        last: () => lastSigned.last(),
+        lastSlot: () => lastSigned.lastSlot(),
         mayHaveSigned: (slot, bytes) => lastSigned.mayHaveSigned(slot, bytes),
         close: () => lastSigned.close(),
       },

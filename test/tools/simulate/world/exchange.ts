@@ -20,8 +20,8 @@ import {
   splitTicketStrikes,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { deriveTrusteeSigningKey, trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { dutyOf } from '../../../../node/trustee/duty.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
 import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {
   aDraft,
@@ -112,8 +112,8 @@ async function nextWork(ground: Ground, uuid: string, count: number): Promise<re
   const [record, ceremony] = [electionRecord(state, uuid)!, electionCeremony(state, uuid)!]
   for (let index = 0; index < count; index++) {
     const actor = actorOf(ground, state.networkId, index, 'the exchange')
-    const key = trusteePublicKey(actor.seed)
-    const duty = dutyOf({ record, ceremony }, key)
+    const key = deriveTrusteePublicKey(actor.seed)
+    const duty = findDueTrusteeDuty({ record, ceremony }, key)
     if (duty === undefined) continue
     const job = await createMixJob(actor, duty, { record, ceremony }, flatRows(rowsToShuffle(state, uuid)!))
     assert.ok(job.ok)

@@ -16,9 +16,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type BallotArchive, createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
-import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { dutyOf } from '../../../../node/trustee/duty.ts'
-import { performDuty, type TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
+import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
+import { createDutyTransaction, type TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
 import { type Database, openChainStore } from '../../../../storage/index.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { GENESIS_TIME, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -63,7 +63,7 @@ export async function openGround(
     chain,
     ballots,
     extend: async (transactions, time = Math.max(GENESIS_TIME, chain.state().head.time) + 1000) => {
-      const { block, rejected } = await chain.build(transactions.map(encodeWithId), time)
+      const { block, rejected } = await chain.buildBlock(transactions.map(encodeWithId), time)
       assert.equal(rejected.size, 0)
       const forBlock = { header: block.header, transactions: transactions.map(encodeTransaction) }
       await chain.commit(block, aCertificate(networkId, forBlock, [...genesis.validators.keys()]))
@@ -84,9 +84,9 @@ export async function ceremonyActs(
   const acts: Transaction[] = []
   for (let index = 0; index < trustees; index++) {
     const seed = trusteeSeedAt(index)
-    const duty = dutyOf({ record, ceremony }, trusteePublicKey(seed))
+    const duty = findDueTrusteeDuty({ record, ceremony }, deriveTrusteePublicKey(seed))
     if (duty === undefined) continue
-    const acted = await performDuty(actorOf({ ballots }, networkId, index, duty.kind), duty, {
+    const acted = await createDutyTransaction(actorOf({ ballots }, networkId, index, duty.kind), duty, {
       record,
       ceremony,
     })

@@ -15,7 +15,7 @@ export async function headOf(
   credentials: readonly Uint8Array[],
 ): Promise<EndedHead | undefined> {
   if (node === undefined) return undefined
-  const state = (await node.chain.loadSnapshot(uuid)).state()
+  const state = (await node.chain.loadStateWithElection(uuid)).state()
   const record = electionRecord(state, uuid)
   const counting = credentials.flatMap((credential) => {
     const id = proveCounting(state, uuid, credential)?.ballotId

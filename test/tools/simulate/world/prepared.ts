@@ -24,7 +24,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import type { BatchOperation, Database } from '../../../../storage/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { aMotion, anApproval } from '../../../support/ledger/governance-builders.ts'
 import {
   aDraft,
@@ -132,7 +132,7 @@ async function prepare(n: number, prospect: Prospect): Promise<PreparedWorld> {
     opensAt,
     closesAt: opensAt + OPEN_FOR_MS,
   })
-  const database = memoryDatabase()
+  const database = createMemoryDatabase()
   const roll = aRoll(VOTERS)
   const ground = await openGround(genesis, networkId, database)
   if (prospect === 'paper') await holdExchange(ground, draft, trustees)

@@ -3,16 +3,19 @@ import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
 import { AncestryVerifier } from '../../../../client/light/ancestry.ts'
 import { compareCheckpoints, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
-import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
+import { encodeCheckpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { type Checkpoint, encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
 import { createPeerSet } from '../../../../client/rpc/peer-set.ts'
-import { knownValidators, validatorAddresses } from '../../../../client/rpc/validator-addresses.ts'
+import {
+  checkpointOrGenesisValidators,
+  interleaveValidatorAddresses,
+} from '../../../../client/rpc/validator-addresses.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
 import { concat, unwrap } from '../../../../core/base/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { createClient } from '../../../support/client/client.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -29,20 +32,20 @@ function checkpointOf(own: LightChain, heights = own.ends(1, own.height)): Check
 const pinned: TrustRoot = { ...chain.trust, checkpoint: checkpointOf(chain) }
 
 function faultOf(checkpoint: Checkpoint, { trust }: LightChain = chain): string {
-  const parsed = parseCheckpoint(checkpointFile(trust.networkId, checkpoint), trust)
+  const parsed = parseCheckpoint(encodeCheckpointFile(trust.networkId, checkpoint), trust)
   return parsed.ok ? 'none' : parsed.error.detail
 }
 
 describe("a checkpoint's file", () => {
   it('has the changes and the addresses, without those that no client can dial', () => {
     const addresses = [['/dns4/a.example/tcp/7000/p2p/A', 'two\nlines'], [], ['/ip6/::1/tcp/7000/p2p/B']]
-    const file = checkpointFile(chain.networkId, { ...checkpointOf(chain), addresses })
+    const file = encodeCheckpointFile(chain.networkId, { ...checkpointOf(chain), addresses })
     const checkpoint = unwrap(parseCheckpoint(file, chain.trust))
     assert.deepEqual(checkpoint.changes, checkpointOf(chain).changes)
-    assert.deepEqual(validatorAddresses(knownValidators({ ...chain.trust, checkpoint })), [
-      addresses[0]![0],
-      addresses[2]![0],
-    ])
+    assert.deepEqual(
+      interleaveValidatorAddresses(checkpointOrGenesisValidators({ ...chain.trust, checkpoint })),
+      [addresses[0]![0], addresses[2]![0]],
+    )
     assert.equal(faultOf(NO_CHANGES), 'none')
   })
 
@@ -60,7 +63,7 @@ describe("a checkpoint's file", () => {
     })
     assert.match(faultOf(checkpointOf(own, [4])), /is not the next change/)
     const other = aLightChain({ length: 1, sets: SETS, network: 'other' })
-    assert.ok(!parseCheckpoint(checkpointFile(other.networkId, NO_CHANGES), chain.trust).ok)
+    assert.ok(!parseCheckpoint(encodeCheckpointFile(other.networkId, NO_CHANGES), chain.trust).ok)
   })
 
   it('has at most one list of addresses for each validator', () => {
@@ -71,7 +74,7 @@ describe("a checkpoint's file", () => {
   })
 
   it('has at most 16 MiB', () => {
-    const file = checkpointFile(chain.networkId, NO_CHANGES)
+    const file = encodeCheckpointFile(chain.networkId, NO_CHANGES)
     const padded = (bytes: number): Uint8Array => concat(file, new Uint8Array(bytes - file.length).fill(10))
     assert.ok(parseCheckpoint(padded(CHECKPOINT_BYTES_MAX), chain.trust).ok)
     assert.ok(!parseCheckpoint(padded(CHECKPOINT_BYTES_MAX + 1), chain.trust).ok)
@@ -127,7 +130,7 @@ describe('the keys of founders that have all left', () => {
 
 describe('a store that is opened with a checkpoint', () => {
   it('keeps the heads that follow from the floor, and does not warn of old true ones', async () => {
-    const disk = memoryDatabase()
+    const disk = createMemoryDatabase()
     await orThrow(await openLightStore(chain.trust, disk)).add([5, 10, 45, 50].map((at) => chain.light(at)))
     const store = orThrow(await openLightStore(pinned, disk, assert.fail))
     assert.deepEqual(
@@ -137,14 +140,14 @@ describe('a store that is opened with a checkpoint', () => {
   })
 
   it('stays locked by a fork of the present validators', async () => {
-    const disk = memoryDatabase()
+    const disk = createMemoryDatabase()
     const fork = { first: chain.light(45), second: forkOf(chain, 43).light(45) }
     await orThrow(await openLightStore(chain.trust, disk)).addFork(fork)
     assert.equal(orThrow(await openLightStore(pinned, disk)).fork()?.second.id, fork.second.id)
   })
 
   it('stays locked by a fork that it has found from the same floor, whoever signed the sides', async () => {
-    const disk = memoryDatabase()
+    const disk = createMemoryDatabase()
     const sets = [...SETS, { from: 43, names: validatorNames(4, 100) }]
     const second = aLightChain({ length: 50, sets, forkOf: { chain, height: 42 } }).light(45)
     await orThrow(await openLightStore(pinned, disk)).addFork({ first: chain.light(45), second })
@@ -154,12 +157,15 @@ describe('a store that is opened with a checkpoint', () => {
 
 describe('a light client', () => {
   it('believes no old state if its store has a later head but not the change between', async () => {
-    const store = orThrow(await openLightStore(chain.trust, memoryDatabase()))
+    const store = orThrow(await openLightStore(chain.trust, createMemoryDatabase()))
     await store.add([chain.light(15)])
     const { transport } = aLightTransport({ peer: honest(chain) })
     const light = new HeaderClient({ trust: chain.trust, peers: ['peer'] }, { transport, store })
     const old = encodeSignedHead(chain.light(5))
-    const [state, past] = [await light.verify(old, 'peer'), await light.verifyPast(old, 'peer')]
+    const [state, past] = [
+      await light.verifyCurrentHead(old, 'peer'),
+      await light.verifyPastHead(old, 'peer'),
+    ]
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
   })
 
@@ -168,7 +174,7 @@ describe('a light client', () => {
     const grown = aLightChain({ length: 30, sets })
     const relies = (heights: readonly number[]): boolean => {
       const trust = { ...grown.trust, checkpoint: checkpointOf(grown, heights) }
-      return new HeaderClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).hasOwnNode
+      return new HeaderClient({ trust, peers: [], ownNode: 'own' }, aLightTransport({})).canTrustServingNode
     }
     assert.deepEqual([[], [10], [10, 20]].map(relies), [false, false, true])
   })

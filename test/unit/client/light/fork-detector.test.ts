@@ -18,12 +18,12 @@ function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: s
     store,
     createPeerSet([], createMemoryHub().transport('client'), undefined),
     {
-      fetchHeaderLike: async (peer, { header }) => {
+      fetchHeaderAtSameHeight: async (peer, { header }) => {
         asked.push(`${peer} ${header.height}`)
         return ok(chain.light(header.height))
       },
       verifyDescent: () => assert.fail('the validators never change'),
-      retractBlocks: () => assert.fail('no peer lies'),
+      removeUnlinkedPeerBlocks: () => assert.fail('no peer lies'),
     },
     () => true,
   )

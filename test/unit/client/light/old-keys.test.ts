@@ -6,11 +6,11 @@ import { orThrow } from '../../../../client/error.ts'
 import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { encodeSignedHead, type SignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
-import { queryCurrent } from '../../../../client/light/reached-heights.ts'
+import { queryUpToDatePeers } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { createLightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
   aLightTransport,
@@ -49,11 +49,11 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
     let turn: Promise<unknown> = Promise.resolve()
     const check: PeerQuery<SignedHead>['check'] = (_, peer) => {
       const own = sources[Number(peer)]!.chain
-      const verified = turn.then(() => light.verify(encodeSignedHead(own.light(own.height)), peer))
+      const verified = turn.then(() => light.verifyCurrentHead(encodeSignedHead(own.light(own.height)), peer))
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await queryCurrent(
+    const { answers } = await queryUpToDatePeers(
       { peers, light, now: () => 0, sleep: async () => {} },
       { ...createLightBlockQuery({ from: 0, to: 1 }), check },
       wanted,
@@ -134,7 +134,7 @@ describe('a forger who shows the true blocks up to the height of the honest peer
 
   for (const order of ['FH', 'HF', 'FFH', 'FHF', 'HFF', 'FFFH'])
     it(`leaves neither an answer nor a stored block in the order ${order}`, async () => {
-      const database = memoryDatabase()
+      const database = createMemoryDatabase()
       const opened = async (): Promise<LightStore> => orThrow(await openLightStore(chain.trust, database))
       const sources = [...order].map((letter) => (letter === 'F' ? forger : HONEST))
       assert.equal(await aRead(sources, await opened(), order.length)(), 'true')

@@ -118,8 +118,8 @@ describe('the way to a head: a peer that withholds the way to its head', () => {
       { trust: chain, peers: [address], overlap: 'third' },
       { transport, timeOfDay: () => chain.state.head.time },
     )
-    const verifiedWay = reader.light.verifiedHeaderProof.bind(reader.light)
-    reader.light.verifiedHeaderProof = (head) => {
+    const verifiedWay = reader.light.fetchCompleteHeaderProof.bind(reader.light)
+    reader.light.fetchCompleteHeaderProof = (head) => {
       isWithholding = true
       return verifiedWay(head)
     }

@@ -8,7 +8,7 @@ import {
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 
@@ -69,7 +69,7 @@ describe('the store of a light client', () => {
       names: validatorNames(1, 1 + (i % 2)),
     }))
     const restless = aLightChain({ length: STORED_ENDS_MAX + 50, sets })
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const store = unwrap(await openLightStore(restless.trust, database))
     for (let height = 1; height <= restless.height; height++) await store.add([restless.light(height)])
     assert.equal(store.blocks().length, STORED_ENDS_MAX + STORED_HEADS_MAX)
@@ -100,7 +100,7 @@ describe('the store of a light client', () => {
     }))
 
   it('refuses the store of another network, another version, and of something else', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     unwrap(await openLightStore(chain.trust, database))
     const other: LightChain = aLightChain({
       length: 1,
@@ -113,13 +113,13 @@ describe('the store of a light client', () => {
       await refusalOf(database),
       /^store-damaged: .*another version.*begins again from the genesis/,
     )
-    const foreign = memoryDatabase()
+    const foreign = createMemoryDatabase()
     await foreign.write([{ type: 'put', key: Uint8Array.of(7), value: Uint8Array.of(1) }])
     assert.match(await refusalOf(foreign), /^store-damaged: .*no store of a light client/)
   })
 
   it('refuses a store any byte of which has changed', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const store = unwrap(await openLightStore(chain.trust, database))
     await store.add([chain.light(5)])
     let length = 0
@@ -136,7 +136,7 @@ describe('the store of a light client', () => {
   })
 
   it('keeps the first proof of a fork, and refuses half of one', async () => {
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const store = unwrap(await openLightStore(chain.trust, database))
     const fork = aLightChain({
       length: 20,

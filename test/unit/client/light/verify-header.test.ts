@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import {
   decodeSentLightBlock,
+  genesisToTrustedHead,
   toSentLightBlock,
   toTrustedHead,
-  trustedGenesis,
 } from '../../../../client/light/light-block.ts'
 import {
   type LightRejection,
@@ -30,7 +30,7 @@ function verdict(
   signers?: readonly string[],
   timing?: TrustTiming,
 ): string {
-  const trusted = from === 0 ? trustedGenesis(chain.trust) : toTrustedHead(chain.light(from))
+  const trusted = from === 0 ? genesisToTrustedHead(chain.trust) : toTrustedHead(chain.light(from))
   return refusal(verifyHeader(trusted, chain.light(to, signers), timing))
 }
 
@@ -62,13 +62,16 @@ describe('a step from one header to another', () => {
     const [one, ...others] = block.certificate.signatures
     const forged = { ...one!, signature: others[0]!.signature }
     const certificate = { ...block.certificate, signatures: [forged, ...others] }
-    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), { ...block, certificate })), 'no-quorum')
+    assert.equal(
+      refusal(verifyHeader(genesisToTrustedHead(chain.trust), { ...block, certificate })),
+      'no-quorum',
+    )
   })
 
   it('wants the certificate of that very block', () => {
     const block = chain.light(3)
     const { certificate } = chain.light(4)
-    const trusted = trustedGenesis(chain.trust)
+    const trusted = genesisToTrustedHead(chain.trust)
     assert.equal(refusal(verifyHeader(trusted, { ...block, certificate })), 'no-quorum')
     const moved = { ...block.certificate, height: 4 }
     assert.equal(refusal(verifyHeader(trusted, { ...block, certificate: moved })), 'no-quorum')
@@ -90,12 +93,12 @@ describe('a step from one header to another', () => {
       strangers,
       strangers,
     )
-    assert.equal(refusal(verifyHeader(trustedGenesis(upgraded.trust), pretended)), 'not-enough-trust')
+    assert.equal(refusal(verifyHeader(genesisToTrustedHead(upgraded.trust), pretended)), 'not-enough-trust')
   })
 
   it('T15 takes nothing of another network', () => {
     const other = aLightChain({ length: 3, sets: [{ from: 1, names: FOUR }], network: 'another' })
-    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), other.light(2))), 'wrong-network')
+    assert.equal(refusal(verifyHeader(genesisToTrustedHead(chain.trust), other.light(2))), 'wrong-network')
   })
 
   it('to the next height needs the trusted block as parent', () => {
@@ -123,13 +126,13 @@ describe('a step from one header to another', () => {
     const block = chain.light(6)
     const swapped = [...block.validators].reverse()
     assert.equal(
-      refusal(verifyHeader(trustedGenesis(chain.trust), { ...block, validators: swapped })),
+      refusal(verifyHeader(genesisToTrustedHead(chain.trust), { ...block, validators: swapped })),
       'wrong-validators',
     )
     const twice = ['validator 1', 'validator 1', 'validator 1', 'validator 9']
     const root = aLightChain({ length: 1, sets: [{ from: 1, names: twice }] }).header(1).validatorsRoot
     const repeated = aSignedHeader({ ...chain.header(6), validatorsRoot: root }, twice, FOUR, twice)
-    assert.equal(refusal(verifyHeader(trustedGenesis(chain.trust), repeated)), 'wrong-validators')
+    assert.equal(refusal(verifyHeader(genesisToTrustedHead(chain.trust), repeated)), 'wrong-validators')
   })
 })
 
@@ -198,7 +201,7 @@ describe('a step at a time', () => {
 
   it('names times that no calendar has', () => {
     const block = aSignedHeader({ ...chain.header(9), time: Number.MAX_SAFE_INTEGER }, FOUR, FOUR)
-    const refused = verifyHeader(trustedGenesis(chain.trust), block, { now: at(9) })
+    const refused = verifyHeader(genesisToTrustedHead(chain.trust), block, { now: at(9) })
     assert.ok(!refused.ok)
     assert.match(refused.error.detail, /9007199254740991 ms/)
   })

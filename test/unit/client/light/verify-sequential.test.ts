@@ -4,8 +4,8 @@ import { type LightBlock, toSentHeader } from '../../../../client/light/light-bl
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import {
   buildStoredHeaderProof,
+  encodeHeadTrimmedToQuorum,
   type HeaderProof,
-  trimToQuorum,
   verifySequential,
 } from '../../../../client/light/verify-sequential.ts'
 import type { PeerSet } from '../../../../client/rpc/peer-set.ts'
@@ -93,7 +93,7 @@ describe('the header proof from a genesis to a head', () => {
   it('needs a quorum of signatures of the head, the first ones; of a skipped set all of them', async () => {
     const count = (to: HeaderProof, height: number): number => {
       const all = chain.light(height, chain.validators(height))
-      const head = trimToQuorum(all, to, chain.trust)
+      const head = encodeHeadTrimmedToQuorum(all, to, chain.trust)
       assert.ok(verifySequential(to, head, chain.trust).ok)
       return unwrap(decodeCertificate(head.certificate)).signatures.length
     }

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { toSentLightBlock, trustedGenesis } from '../../../../client/light/light-block.ts'
+import { genesisToTrustedHead, toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { decodeLightTrace, verifySkipping } from '../../../../client/light/verify-skipping.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
 import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
@@ -28,7 +28,7 @@ async function withoutHints(
     requests++
     return [encodeLightBlock(toSentLightBlock(chain.light(to)))]
   }
-  const path = await verifySkipping(trustedGenesis(chain.trust), [chain.light(chain.height)], ask)
+  const path = await verifySkipping(genesisToTrustedHead(chain.trust), [chain.light(chain.height)], ask)
   return { code: path.ok ? 'ok' : path.error.code, requests }
 }
 
@@ -44,16 +44,16 @@ describe('the way to a head', () => {
     const chain = aRestlessChain(LIGHT_BLOCKS_MAX + 1, 2)
     const all = Array.from({ length: chain.height }, (_, i) => chain.light(1 + i))
     const ask = () => assert.fail('nobody is asked')
-    const most = await verifySkipping(trustedGenesis(chain.trust), all.slice(0, -1), ask)
+    const most = await verifySkipping(genesisToTrustedHead(chain.trust), all.slice(0, -1), ask)
     assert.ok(most.ok && most.value.length === LIGHT_BLOCKS_MAX)
-    const oneMore = await verifySkipping(trustedGenesis(chain.trust), all, ask)
+    const oneMore = await verifySkipping(genesisToTrustedHead(chain.trust), all, ask)
     assert.ok(!oneMore.ok && oneMore.error.code === 'not-enough-trust')
     assert.match(oneMore.error.detail, /more than 1024 light blocks/)
   })
 
   it('rejects where the peer does not answer, and ends where it lies', async () => {
     const chain = aRestlessChain(9)
-    const trusted = trustedGenesis(chain.trust)
+    const trusted = genesisToTrustedHead(chain.trust)
     const silent = verifySkipping(trusted, [chain.light(9)], async () => {
       throw new Error('nobody there')
     })

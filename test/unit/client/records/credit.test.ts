@@ -4,7 +4,7 @@ import { strict as assert } from 'node:assert'
 import { missingNames, waitingText } from '../../../../client/index.ts'
 import type { RecordedAct } from '../../../../client/records/types.ts'
 import { electionCeremony, splitProvedDecryption, splitRoll } from '../../../../core/ledger/index.ts'
-import { listWaitingElections } from '../../../../node/health/diagnostics.ts'
+import { listElectionsAwaitingTrustees } from '../../../../node/health/diagnostics.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { createClient } from '../../../support/client/client.ts'
@@ -133,7 +133,7 @@ describe('awaited trustees: a trustee that ignores a batch of tickets', () => {
       name: string,
     ): unknown => {
       extend(chain, [work(chain, name)])
-      return listWaitingElections(chain.state)[0]?.missing
+      return listElectionsAwaitingTrustees(chain.state)[0]?.missing
     }
     assert.deepEqual(awaitedAfter(t.aTicketShuffle, 'trustee 2'), ['Mallory', 'trustee 1', 'trustee 3'])
     assert.deepEqual(awaitedAfter(t.aTicketShuffle, 'trustee 3'), ['Mallory'])

@@ -14,7 +14,7 @@ import {
 } from '../../../../client/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
-import { listWaitingElections } from '../../../../node/health/diagnostics.ts'
+import { listElectionsAwaitingTrustees } from '../../../../node/health/diagnostics.ts'
 import { MAX_WAITING_ELECTIONS } from '../../../../node/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import {
@@ -172,7 +172,7 @@ describe('what an election waits for, in words', () => {
       rows(read).map(([, , part]) => part),
       ['key published', 'key share published', 'key share published', 'key share published'],
     )
-    assert.deepEqual(listWaitingElections(chain.state), [])
+    assert.deepEqual(listElectionsAwaitingTrustees(chain.state), [])
   })
 
   it('says how many of whom are missing while it is decrypted, mandatory trustees first', () => {
@@ -199,7 +199,7 @@ describe('what an election waits for, in words', () => {
     const text = 'waits for 1 more partial decryption of: trustee 1, trustee 3'
     assert.equal(waitingText(readOf(other)), text)
     assert.equal(whyNoResult(readOf(other)), `election ${uuid} is closed and ${text}`)
-    assert.deepEqual(listWaitingElections(other.state), [
+    assert.deepEqual(listElectionsAwaitingTrustees(other.state), [
       {
         uuid,
         name: 'The bridge',
@@ -243,12 +243,12 @@ describe('what an election waits for, in words', () => {
       extend(chain, [aPreparation(chain.networkId, draftOf(i), aRoll(1)).draft])
     for (let i = 1; i < MAX_WAITING_ELECTIONS; i++) add(i)
     const uuid = anOpenElection(chain, { draft: TRUSTEES, voters: 1 })
-    assert.equal(listWaitingElections(chain.state).length, MAX_WAITING_ELECTIONS - 1)
+    assert.equal(listElectionsAwaitingTrustees(chain.state).length, MAX_WAITING_ELECTIONS - 1)
     closeElection(chain, uuid)
-    const all = listWaitingElections(chain.state)
+    const all = listElectionsAwaitingTrustees(chain.state)
     assert.equal(all.length, MAX_WAITING_ELECTIONS)
     assert.equal(all[0]?.uuid, uuid)
     add(MAX_WAITING_ELECTIONS)
-    assert.deepEqual(listWaitingElections(chain.state), all)
+    assert.deepEqual(listElectionsAwaitingTrustees(chain.state), all)
   })
 })

@@ -10,7 +10,7 @@ import { resultRows } from '../../../../client/records/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { describeResult } from '../../../../node/web/api/views.ts'
+import { buildElectionResultJson } from '../../../../node/web/api/views.ts'
 import { observersHtml } from '../../../support/client/observers-html.ts'
 import { aGroup } from '../../../support/groups.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
@@ -210,7 +210,7 @@ for (const one of CASES)
       const answers = rows.map(({ name }, i) => ({ answer: name, ...amounts[i] }))
       const group = aGroup([record])
       const members = [{ ...group.members[0]!, read: { record, height: 1, time: 0 }, result: ELECTRONIC }]
-      const view = describeResult({ value: { ...group, members }, answerTo: () => [] } as never)
+      const view = buildElectionResultJson({ value: { ...group, members }, answerTo: () => [] } as never)
       assert.ok('voted' in view)
       assert.deepEqual(view.questions, [
         { question: 'Build it?', answers: answers.slice(0, 2), blank: amounts[2] },

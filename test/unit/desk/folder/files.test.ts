@@ -8,7 +8,7 @@ import * as z from 'zod'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
 import { JsonFile } from '../../../../apps/desk/store/json-file.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { pathExists } from '../../../../node/home/home.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('a JSON file of the desk', () => {
@@ -35,7 +35,7 @@ describe('the folder of an election: a draft of another administrator', () => {
       const foreign = new ElectionFolder(desk, 'Abcdefghjkmnpq')
       await mkdir(own.path, { recursive: true })
       // Where names have case, a link stands for the file systems on which they have none.
-      if (!(await exists(foreign.path))) await symlink(own.path, foreign.path)
+      if (!(await pathExists(foreign.path))) await symlink(own.path, foreign.path)
       assert.throws(() => new ElectionFolder(desk, foreign.uuid), { code: 'unknown-election' })
       assert.equal(new ElectionFolder(desk, own.uuid).path, own.path)
     } finally {

@@ -6,7 +6,7 @@ import { PERSON_BURST, REPLACED_NONCES_MAX } from '../../../../apps/enrolment/li
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, utf8 } from '../../../../core/base/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
@@ -33,7 +33,7 @@ describe('the entries in a store', () => {
       [0, 1],
       [1, 0],
     ]) {
-      const database = memoryDatabase()
+      const database = createMemoryDatabase()
       const placeOf = ({ token }: Entry): number => (token === 'ada' ? 0 : 1)
       const { book } = await EntryStore.open(database, placeOf)
       for (const place of order)
@@ -47,7 +47,7 @@ describe('the entries in a store', () => {
 
   it('never count again with a renewed token once they are replaced, also after a restart', async () => {
     const entry = await town.entry('ada', [town.ticket(0)])
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     let at = 0
     const enter = async (number: number): Promise<string> => {
       const { book } = await EntryStore.open(database, () => 0)
@@ -62,7 +62,7 @@ describe('the entries in a store', () => {
   it('are still read and replaced if an earlier release stored them by their nonce alone', async () => {
     const entry = await town.entry('ada', [town.ticket(0)])
     const [old, next] = [systemRandom(32), toHex(systemRandom(32))]
-    const database = memoryDatabase()
+    const database = createMemoryDatabase()
     const value = utf8(JSON.stringify({ entry, at: 1 }))
     await database.write([{ type: 'put', key: Uint8Array.of(1, ...old), value }])
     const { book } = await EntryStore.open(database, () => 0)
@@ -78,7 +78,7 @@ describe('a ticket in two entries: one enrolment server', () => {
   it('cannot keep a voter out of another server by bringing a copy of the ticket first', async () => {
     const town = sharedEnrolment()
     const ticket = town.ticket(0)
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     const enter = async (name: string, place: number, one: TestTicket): Promise<string> => {
       const entry = await town.entry(name, [one])
       return book.enter({ entry, at: 2000, nonce: entry.salt, place, isTold: false })

@@ -14,7 +14,7 @@ import type { Entry } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { payloadHash } from '../../../../core/election/index.ts'
 import { MAX_MIXED } from '../../../../core/ledger/index.ts'
-import { memoryDatabase } from '../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import {
@@ -230,7 +230,7 @@ describe('a ballot for an exchange that one server alone holds', () => {
     const data = join(directory, 'data')
     await mkdir(data)
     await writeFile(join(data, 'ballots.json'), ballots)
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     await book.enter({ entry: max, at: 1, nonce: max.salt, place: 1, isTold: false })
     return new Promise((done) => {
       const client = {

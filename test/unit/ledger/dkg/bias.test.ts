@@ -17,7 +17,11 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { coefficientBytes, coefficientPoints } from '../../../../core/election/index.ts'
-import { enforceStepDeadline, newCeremony, recordCeremonyPart } from '../../../../core/ledger/dkg/ceremony.ts'
+import {
+  enforceStepDeadline,
+  newCeremony,
+  recordCeremonyContribution,
+} from '../../../../core/ledger/dkg/ceremony.ts'
 import {
   allTrustees,
   type Ceremony,
@@ -79,7 +83,7 @@ function anAttempt(
 ): { readonly ceremony: Ceremony; readonly coefficients?: readonly Point[] } {
   let ceremony = before
   const publish = (place: number, part: Omit<CeremonyMember, 'place'>): void => {
-    ceremony = recordCeremonyPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
+    ceremony = recordCeremonyContribution(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
   }
   const places = ceremony.members.map(({ place }) => place)
   const own = new Map(places.map((place) => [place, coefficientPoints([randomScalar(random)])[0]!]))
@@ -191,7 +195,7 @@ function lastMandatory(hasCommitments: boolean, random: Random): boolean {
   const draft = aDraft(thresholdTrustees(HONEST, 1, ['court']))
   let ceremony = newCeremony(draft, { time: GENESIS_TIME })
   const publish = (place: number, part: Omit<CeremonyMember, 'place'>): void => {
-    ceremony = recordCeremonyPart(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
+    ceremony = recordCeremonyContribution(draft, ceremony, place, part, { time: ceremony.deadline - 1 })
   }
   const [court = 0, ...members] = allTrustees(draft).map((_, place) => place)
   const own = allTrustees(draft).map(() => coefficientPoints([randomScalar(random)])[0]!)

@@ -8,7 +8,7 @@ import {
   awaitedPlaces,
   enforceStepDeadline,
   newCeremony,
-  recordCeremonyPart,
+  recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
 import { leastStepMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import type { Ceremony, CeremonyMember, Transaction } from '../../../../core/ledger/index.ts'
@@ -184,7 +184,8 @@ describe('members who delay each step to its last millisecond and fall silent on
           begun = silent === undefined ? deadline - 1 : deadline
           const moment = { time: deadline - 1, bounds: parameters }
           for (const place of awaitedPlaces(ceremony))
-            if (place !== silent) ceremony = recordCeremonyPart(draft, ceremony, place, PART[step]!, moment)
+            if (place !== silent)
+              ceremony = recordCeremonyContribution(draft, ceremony, place, PART[step]!, moment)
           outcome =
             silent === undefined
               ? { ceremony }

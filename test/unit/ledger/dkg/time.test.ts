@@ -7,9 +7,9 @@ import {
   awaitedPlaces,
   enforceStepDeadline,
   newCeremony,
-  recordCeremonyPart,
+  recordCeremonyContribution,
 } from '../../../../core/ledger/dkg/ceremony.ts'
-import { maxCountedGapMs } from '../../../../core/ledger/dkg/deadlines.ts'
+import { maxBlockGapBeforeStallMs } from '../../../../core/ledger/dkg/deadlines.ts'
 import type { Ceremony, CeremonyMember, CeremonyStep, ElectionDraft } from '../../../../core/ledger/index.ts'
 import {
   aStage,
@@ -49,7 +49,7 @@ function erosion(draft: ElectionDraft, silentIn: Step): readonly number[] {
     const last = mayFall ? ceremony.members.at(-1)!.place : undefined
     for (const place of awaitedPlaces(ceremony))
       if (place !== last)
-        ceremony = recordCeremonyPart(draft, ceremony, place, PART[step], { time: deadline - 1 })
+        ceremony = recordCeremonyContribution(draft, ceremony, place, PART[step], { time: deadline - 1 })
     begun = deadline - 1
     if (last === undefined) continue
     const outcome = enforceStepDeadline(draft, ceremony, { time: deadline, stalledMs: 0 })
@@ -96,7 +96,7 @@ describe('a network that stands still', () => {
     playStep(stage, ['trustee 2'])
     return stage
   }
-  const counted = ({ chain }: CeremonyStage): number => maxCountedGapMs(chain.genesis.parameters)
+  const counted = ({ chain }: CeremonyStage): number => maxBlockGapBeforeStallMs(chain.genesis.parameters)
 
   it('past a deadline leaves nobody out: the deadline moves by all but a heartbeat and a round of the time', () => {
     const stage = stand()

@@ -5,12 +5,12 @@ import {
   type Cause,
   decodeRecord,
   type ElectionRecord,
+  earliestTimeToGiveUpCount,
   encodeRecord,
-  giveUpTimeOf,
   restsUntil,
 } from '../../../../core/ledger/index.ts'
 import { MAX_CAUSE_PARTS, MAX_NAME_BYTES } from '../../../../core/ledger/limits.ts'
-import { causeOf, truncateCause } from '../../../../core/ledger/reasons.ts'
+import { createFailureCause, truncateCause } from '../../../../core/ledger/reasons.ts'
 import { atSecond, frozenWith, published } from '../../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
@@ -88,7 +88,7 @@ describe('a count that a trustee never finishes', () => {
   it('can be given up by the registrars after a day in which the network ran', async () => {
     const chain = opened()
     reach(chain, 20)
-    assert.equal(giveUpTimeOf(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
+    assert.equal(earliestTimeToGiveUpCount(recordOf(chain, UUID)), atSecond(20) + DAY_MS)
     reach(chain, 1624)
     const from = atSecond(1020) + DAY_MS
     runUntil(chain, from - 2)
@@ -151,7 +151,7 @@ describe('the cause of an end without a result', () => {
   })
 
   it('has one encoding, with a known code and all its values', () => {
-    const stored = Buffer.from(withCause(causeOf('sameKey', { first: 'A', second: 'BCDEFG' })))
+    const stored = Buffer.from(withCause(createFailureCause('sameKey', { first: 'A', second: 'BCDEFG' })))
     const good = '["sameKey","A","BCDEFG"]'
     const isRead = (text: string): boolean => {
       const bytes = Buffer.from(stored)
@@ -173,7 +173,9 @@ describe('the cause of an end without a result', () => {
 
   it('has at most four levels', () => {
     const nested = (levels: number): Cause =>
-      levels === 1 ? causeOf('noRoll', {}) : causeOf('notReady', { parts: [nested(levels - 1)] })
+      levels === 1
+        ? createFailureCause('noRoll', {})
+        : createFailureCause('notReady', { parts: [nested(levels - 1)] })
     assert.deepEqual(
       [4, 5].map((levels) => decodeRecord(withCause(nested(levels))).ok),
       [true, false],
@@ -182,9 +184,11 @@ describe('the cause of an end without a result', () => {
 
   it('lists eight faults, and fits a record even with the longest names', () => {
     const name = '"'.repeat(MAX_NAME_BYTES)
-    const faults = new Array<Cause>(9).fill(causeOf('false-complaint', { trustee: name, other: name }))
+    const faults = new Array<Cause>(9).fill(
+      createFailureCause('false-complaint', { trustee: name, other: name }),
+    )
     const cause = truncateCause(
-      causeOf('tooFewTrustees', { threshold: 256, trustees: 256, members: 255, faults }),
+      createFailureCause('tooFewTrustees', { threshold: 256, trustees: 256, members: 255, faults }),
     )
     assert.equal(unwrap(decodeRecord(withCause(cause))).ending?.cause?.values[3]?.length, MAX_CAUSE_PARTS)
   })

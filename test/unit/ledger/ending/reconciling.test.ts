@@ -64,7 +64,7 @@ describe('an election that reconciles its paper', () => {
     const chain = closed([0, 1, 2, 3])
     assertImpossible(chain, UUID, end.RELEASE, /first agree on the paper totals/)
     end.agreeOn(chain, UUID, end.noOnPaper(2))
-    assert.equal(ledger.uncertainBallots(recordOf(chain, UUID)).surplus, 2)
+    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).surplus, 2)
   })
 
   it('waits for a late list beyond any deadline, and lets the network rest meanwhile', () => {
@@ -72,7 +72,7 @@ describe('an election that reconciles its paper', () => {
     end.agreeOn(chain, UUID, end.noOnPaper(2))
     runUntil(chain, atSecond(3600))
     assert.equal(end.statusTextOf(chain, UUID), 'closed: release')
-    assert.equal(ledger.countDeadlineOf(recordOf(chain, UUID)), undefined)
+    assert.equal(ledger.latestCountStartOf(recordOf(chain, UUID)), undefined)
     assert.equal(ledger.restsUntil(chain.state), atSecond(4200))
     end.strikeOff(chain, UUID, 0, 1)
     end.releaseAndCount(chain, UUID)
@@ -107,7 +107,7 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0)
     reach(chain, 20)
     end.agreeOn(chain, UUID, end.noOnPaper(1, 5n))
-    const { surplus, missing, weightDifference } = ledger.uncertainBallots(recordOf(chain, UUID))
+    const { surplus, missing, weightDifference } = ledger.countUncertainBallots(recordOf(chain, UUID))
     assert.deepEqual([surplus, missing, weightDifference], [0, 0, 3n])
     assert.ok(ledger.hasUncertainBallots(recordOf(chain, UUID)))
   })
@@ -124,7 +124,7 @@ describe('taking back a strike', () => {
     assertNeedsReason(chain, end.unstriking(0, 3))
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 1'])
-    assert.equal(ledger.uncertainBallots(recordOf(chain, UUID)).missing, 2)
+    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).missing, 2)
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 3'])
     restart(chain)
     end.releaseAndCount(chain, UUID)
@@ -154,7 +154,7 @@ describe('taking back a strike', () => {
     assertImpossible(
       chain,
       UUID,
-      (one) => ledger.chooseUnstrikeAct(one, [], [credentialOf(0)]),
+      (one) => ledger.findOrCreateUnstrikeAct(one, [], [credentialOf(0)]),
       /not struck off/,
     )
   })
@@ -167,7 +167,11 @@ describe('taking back a strike', () => {
         unstrikes: Array(length).fill({ id: credentialOf(0), time: 0, signers: [] }),
       }
       const keys = Array.from({ length: voters }, (_, i) => new Uint8Array(32).fill(i))
-      return ledger.findActError(later, ledger.chooseUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)), 0)
+      return ledger.findRegistrarActError(
+        later,
+        ledger.findOrCreateUnstrikeAct(later, keys.slice(0, 64), keys.slice(64)),
+        0,
+      )
     }
     assert.equal(faultWith(128, 1023), undefined)
     assert.match(faultWith(129, 0)!, /129 voters/)
@@ -202,7 +206,12 @@ describe('taking back a strike', () => {
     tickets.nameTickets(chain, all)
     extend(chain, [])
     const [ticket] = tickets.openBatches(chain)[0]!.tickets
-    assertImpossible(chain, UUID, (one) => ledger.chooseUnstrikeAct(one, [], [ticket!]), /strike is final/)
+    assertImpossible(
+      chain,
+      UUID,
+      (one) => ledger.findOrCreateUnstrikeAct(one, [], [ticket!]),
+      /strike is final/,
+    )
     const voter = tickets.credentialNumber(
       all.find((one) => tickets.ticketOf(one).join() === ticket!.join())!,
     )
@@ -292,7 +301,7 @@ describe('a result with uncertain ballots', () => {
     frozenWith(chain, aDraftWith({ corrects: UUID }, copy))
     const record = recordOf(chain, UUID)
     assert.deepEqual(
-      [ledger.isVoided(record), record.result, record.course?.successor],
+      [ledger.isCancelledAfterCount(record), record.result, record.course?.successor],
       [true, [[3n, 0n]], copy.uuid],
     )
     await assertSurvivesRestart(chain)
@@ -325,7 +334,7 @@ describe('a result with uncertain ballots', () => {
     })
     assertImpossible(chain, both, inOne, /same in all electorates/)
     end.agreeOn(chain, both, end.CANCEL)
-    assert.ok(both.every((uuid) => ledger.isVoided(recordOf(chain, uuid))))
+    assert.ok(both.every((uuid) => ledger.isCancelledAfterCount(recordOf(chain, uuid))))
   })
 })
 

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { type ElectionDraft, undecidedStrikes, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { MAX_STRIKE_RETRACTIONS } from '../../../../core/ledger/limits.ts'
-import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
-import { withRequests } from '../../../../core/ledger/state/update.ts'
+import { findElectionWithLists, withElection } from '../../../../core/ledger/state/state.ts'
+import { withRegistrarRequests } from '../../../../core/ledger/state/update.ts'
 import { aCopy } from '../../../support/client/certified-peers.ts'
 import { atSecond, aVote, credentialOf, frozenWith, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
@@ -199,11 +199,11 @@ describe('a half-signed strike', () => {
 
   it('T45 is retracted only so often by one registrar', () => {
     const chain = opened()
-    const election = findElection(chain.state, UUID)!
+    const election = findElectionWithLists(chain.state, UUID)!
     const strikeSteps = [MAX_STRIKE_RETRACTIONS - 1, 0, 0]
     chain.state = withElection(
       chain.state,
-      withRequests(election, () => ({ strikeSteps })),
+      withRegistrarRequests(election, () => ({ strikeSteps })),
     )
     extend(chain, [aStrike(chain, UUID, 'registrar 1', [0, 1])])
     extend(chain, [aStrike(chain, UUID, 'registrar 1', [0], true)])

@@ -5,7 +5,7 @@ import {
   type Act,
   draftBody,
   type ElectionDraft,
-  findActError,
+  findRegistrarActError,
   registrarsOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -195,7 +195,11 @@ describe("a registrar's successor", () => {
     const faults = [MAX_SUCCESSIONS - 1, MAX_SUCCESSIONS].map((length) => {
       const successions = new Array(length).fill(record.requests!.successions[0])
       const next = end.succeeding('registrar', 'registrar 4', 'registrar 5')
-      return findActError({ ...record, requests: { ...record.requests!, successions } }, next, atSecond(11))
+      return findRegistrarActError(
+        { ...record, requests: { ...record.requests!, successions } },
+        next,
+        atSecond(11),
+      )
     })
     assert.deepEqual(faults, [undefined, '64 seats have got successors already'])
   })

@@ -1,20 +1,20 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { requireRoom, syncAndHashFiles } from '../../../../node/backup/manifest.ts'
-import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
+import { requireDiskSpace, syncAndHashFiles } from '../../../../node/backup/manifest.ts'
+import { createDirectoryAtomically } from '../../../../node/system/files/durable-writes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 describe('a directory that is made whole or not at all', () => {
   it('has its name once it is filled, and leaves nothing where that fails', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'new', 'copy')
-      const seen = await createDirectory(path, 'file-exists', async (draft) => {
+      const seen = await createDirectoryAtomically(path, 'file-exists', async (draft) => {
         writeFileSync(join(draft, 'file'), 'content')
         return readdirSync(join(directory, 'new')).includes('copy')
       })
       assert.deepEqual([seen, readdirSync(path)], [false, ['file']])
-      const failing = createDirectory(join(directory, 'other'), 'file-exists', async () => {
+      const failing = createDirectoryAtomically(join(directory, 'other'), 'file-exists', async () => {
         throw new Error('half way')
       })
       await assert.rejects(failing, /half way/)
@@ -23,8 +23,8 @@ describe('a directory that is made whole or not at all', () => {
 
   it('is not begun where the disk has no room for it', () =>
     inTemporaryDirectory(async (directory) => {
-      await requireRoom(directory, 1)
-      await assert.rejects(requireRoom(directory, 2 ** 60), {
+      await requireDiskSpace(directory, 1)
+      await assert.rejects(requireDiskSpace(directory, 2 ** 60), {
         code: 'disk-full',
         message: /are needed: make room/,
       })

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../../core/base/index.ts'
 import type { VerifiedHistory } from '../../../../node/home/notes.ts'
-import { checkChain } from '../../../../node/repair/check-chain.ts'
-import { compareHistory } from '../../../../node/repair/verified-history.ts'
-import { BUCKET, rangeOf } from '../../../../storage/buckets.ts'
+import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
+import { hashAndCompareChainHistory } from '../../../../node/repair/verified-history.ts'
+import { BUCKET, bucketKeyRangeOf } from '../../../../storage/buckets.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
@@ -20,11 +20,11 @@ async function aScene(directory: string) {
     storeBlocks(store, genesis, chain.networkId, chain.blocks.slice(store.height(), height))
   const check = async (earlier?: VerifiedHistory) => {
     const heights: number[] = []
-    const { count, history } = await checkChain(
+    const { count, history } = await checkStoredChain(
       store,
       chain,
       (height) => heights.push(height),
-      (state) => compareHistory(database, state, earlier),
+      (state) => hashAndCompareChainHistory(database, state, earlier),
     )
     return { heights, count, verified: history?.present }
   }
@@ -75,7 +75,7 @@ describe('the verified history of a backup', () => {
         BUCKET.state,
         BUCKET.subject,
       ])
-        for await (const [key, value] of database.entries({ ...rangeOf(bucket), limit: 8 })) {
+        for await (const [key, value] of database.entries({ ...bucketKeyRangeOf(bucket), limit: 8 })) {
           const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
           const damages = [
             { type: 'remove', key },

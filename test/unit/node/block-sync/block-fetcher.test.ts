@@ -134,7 +134,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     })
     await faulty.start()
     const hasSignedAbove = (height: number) => (): boolean =>
-      (network.disks[2]!.lastSigned.last()?.height ?? 0) > height
+      (network.disks[2]!.lastSigned.lastSlot()?.height ?? 0) > height
     return { from, head, hasSignedAbove }
   }
 
@@ -174,7 +174,9 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await startKeepingAll(2)
     const { mempool } = network.running.get(2)!.node
     const hasAnswered = (): boolean =>
-      mempool.selectCandidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
+      mempool
+        .selectBlockTransactions(10, FAR)
+        .some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
     await network.runUntil(hasAnswered, 2 * BLOCKS_TIMEOUT_MS, 'its certificate')
   })
 })

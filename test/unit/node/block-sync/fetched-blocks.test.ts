@@ -54,7 +54,7 @@ describe('fetched empty blocks', () => {
 
   it('stop the node if another block of their height was committed meanwhile', async () => {
     const { node, blocks, parts } = await aScene()
-    const { block } = await node.chain.build([], node.clock.now() + 7)
+    const { block } = await node.chain.buildBlock([], node.clock.now() + 7)
     const other = node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
     await assert.rejects(commitFetchedBlocks(blocks, parts), { code: 'fork' })
     await other

@@ -16,25 +16,25 @@ describe('since when a peer answers', () => {
 
   it('is its first answer, as long as it gives each', async () => {
     const { clock, peerHeights, answer } = scene()
-    assert.equal(peerHeights.answersSince('peer'), undefined)
+    assert.equal(peerHeights.peerResponsiveSince('peer'), undefined)
     await clock.advance(1000)
     answer()
     await clock.advance(STATUS_SILENCE_MS)
     answer()
-    assert.equal(peerHeights.answersSince('peer'), 1000)
+    assert.equal(peerHeights.peerResponsiveSince('peer'), 1000)
   })
 
   it('begins anew after a question without an answer, and after a long time without questions', async () => {
     const { clock, peerHeights, answer } = scene()
     answer()
-    peerHeights.noteSilence('peer')
-    assert.equal(peerHeights.answersSince('peer'), undefined)
+    peerHeights.noteUnansweredPoll('peer')
+    assert.equal(peerHeights.peerResponsiveSince('peer'), undefined)
     await clock.advance(2000)
     answer()
-    assert.equal(peerHeights.answersSince('peer'), 2000)
+    assert.equal(peerHeights.peerResponsiveSince('peer'), 2000)
     await clock.advance(STATUS_SILENCE_MS + 1)
     answer()
-    assert.equal(peerHeights.answersSince('peer'), 2000 + STATUS_SILENCE_MS + 1)
+    assert.equal(peerHeights.peerResponsiveSince('peer'), 2000 + STATUS_SILENCE_MS + 1)
   })
 })
 
@@ -50,7 +50,7 @@ describe('T32 the peers that are asked for final blocks', () => {
       clock,
       transport: instrumentTransport(transport, new Instruments()),
     })
-    peerHeights.noteClaimOfAll(1)
+    peerHeights.assumeAllPeersReached(1)
     const first = peerHeights.listPeersAbove(0).slice(0, 2)
     assert.deepEqual(
       first.map(({ peer }) => isPersistent(peer)),

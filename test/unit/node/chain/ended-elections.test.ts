@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { concat, equalBytes, unwrap } from '../../../../core/base/index.ts'
 import { ballotId } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
-import { boardKey, chunkKey } from '../../../../core/ledger/state/image.ts'
+import { encodeBoardDbKey, encodeRollChunkDbKey } from '../../../../core/ledger/state/image.ts'
 import * as network from '../../../../network/index.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import * as limits from '../../../../node/chain/limits.ts'
@@ -10,7 +10,7 @@ import { ListCache } from '../../../../node/chain/list-cache.ts'
 import type { ListDamage } from '../../../../node/chain/list-loader.ts'
 import { Mempool } from '../../../../node/mempool/mempool.ts'
 import { NO_METER } from '../../../../node/metrics/meter.ts'
-import { checkChain } from '../../../../node/repair/check-chain.ts'
+import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
 import { type RpcDependencies, registerRpcHandlers } from '../../../../node/rpc/handlers.ts'
 import type { ChainStore } from '../../../../storage/index.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
@@ -125,12 +125,12 @@ describe('a node with ended elections', () => {
     const { on, uuid, cast } = await anOldChain()
     const { chain, stall } = await restarted(on)
     const resume = stall()
-    const loading = chain.loadSnapshot(uuid)
+    const loading = chain.loadStateWithElection(uuid)
     const figures = ledger.resultFigures(ledger.electionRecord(chain.state(), uuid)!)
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
       anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
     )
-    const { block } = await chain.build(acts.map(ledger.encodeWithId), chain.state().head.time + 1)
+    const { block } = await chain.buildBlock(acts.map(ledger.encodeWithId), chain.state().head.time + 1)
     await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))
     resume()
     const snapshot = await loading
@@ -152,32 +152,36 @@ describe('a node with ended elections', () => {
   })
 
   for (const [list, key] of [
-    ['roll', chunkKey(0, keyOf('registrar 1'), 0)],
-    ['board', boardKey(0, 0)],
+    ['roll', encodeRollChunkDbKey(0, keyOf('registrar 1'), 0)],
+    ['board', encodeBoardDbKey(0, 0)],
   ] as const)
     it(`serves nothing from a ${list} with a flipped bit, reports it once, and a check finds it`, async () => {
       const { on, uuids, cast } = await anOldChain(2)
       const node = await restarted(on, key)
       for (const one of requestsAbout(cast))
         await assert.rejects(node.request(...one), /damaged; ask another node/)
-      await node.chain.loadSnapshot(uuids[1]!)
+      await node.chain.loadStateWithElection(uuids[1]!)
       assert.deepEqual([node.loads, node.damages.map(({ uuid }) => uuid)], [[0, 1], [uuids[0]]])
-      assert.match((await checkChain(node.store, on)).faults.join(), /the stored state: election 0/)
+      assert.match((await checkStoredChain(node.store, on)).faults.join(), /the stored state: election 0/)
     })
 
   it('does not start with an entry that belongs to no election', async () => {
     const { on } = await anOldChain()
     for (const stray of [
-      boardKey(1, 0),
-      boardKey(0, 0).slice(0, 2),
+      encodeBoardDbKey(1, 0),
+      encodeBoardDbKey(0, 0).slice(0, 2),
       Uint8Array.of(0),
       concat(Uint8Array.of(255), keyOf('x')),
     ]) {
-      const loaded = await ledger.loadLiveState(on.genesis, on.networkId, async function* (range) {
-        yield* on.store.stateEntries(range)
-        if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
-          yield [stray, new Uint8Array(36)]
-      })
+      const loaded = await ledger.loadStateWithoutEndedLists(
+        on.genesis,
+        on.networkId,
+        async function* (range) {
+          yield* on.store.stateEntries(range)
+          if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
+            yield [stray, new Uint8Array(36)]
+        },
+      )
       assert.equal(loaded.ok, false)
     }
   })
@@ -185,7 +189,9 @@ describe('a node with ended elections', () => {
   it('lets hosts take turns', async () => {
     const { on, uuids } = await anOldChain(4)
     const { chain, loads } = await restarted(on)
-    await Promise.all(uuids.map((uuid, i) => chain.loadSnapshot(uuid, i < 3 ? 'a collector' : 'a voter')))
+    await Promise.all(
+      uuids.map((uuid, i) => chain.loadStateWithElection(uuid, i < 3 ? 'a collector' : 'a voter')),
+    )
     assert.deepEqual(loads, [0, 3, 1, 2])
   })
 
@@ -196,7 +202,7 @@ describe('a node with ended elections', () => {
     let busy = 0
     const ask = async (hosts: readonly string[]): Promise<number> => {
       for (const host of hosts)
-        chain.loadSnapshot(uuid, host).catch(({ message }) => /^busy/.test(message) && busy++)
+        chain.loadStateWithElection(uuid, host).catch(({ message }) => /^busy/.test(message) && busy++)
       await on.clock.advance(0)
       return busy
     }
@@ -206,7 +212,7 @@ describe('a node with ended elections', () => {
     await on.clock.advance(limits.LIST_WAIT_MS)
     assert.equal(busy, 2 + limits.MAX_LIST_WAITERS)
     resume()
-    await chain.loadSnapshot(uuid)
+    await chain.loadStateWithElection(uuid)
     assert.deepEqual(loads, [0])
   })
 })
@@ -216,7 +222,7 @@ describe('the cache of lists', () => {
     ({
       record: { draft: { uuid, closesAt, questions: [] }, roll: { voters }, ballots: 0 },
     }) as unknown as ledger.ElectionState
-  const bytesOf = (voters: number): number => ledger.estimateListBytes(sized('', 0, voters).record)
+  const bytesOf = (voters: number): number => ledger.estimateElectionListsMemory(sized('', 0, voters).record)
   /** The voters of an election that fills half of the cache. */
   const half = (limits.MAX_CACHED_LIST_BYTES / 2 - bytesOf(0)) / (bytesOf(1) - bytesOf(0))
   const among = (cache: ListCache, uuids: string): string =>

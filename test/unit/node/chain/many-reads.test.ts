@@ -23,17 +23,17 @@ describe('the checked reads of stored blocks', () => {
     const disk = new Map<number, CertifiedBlock>([[height, sound[height - 1]!]])
     const store = {
       loadBlock: async (at: number) => disk.get(at),
-      replace: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
+      replaceBlock: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
     }
     const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain
     const blocks = new StoredBlocks({ store, chain, logger: SILENT, clock: systemClock })
     const rules = { networkId: made.networkId, validatorSets: new ValidatorSets(undefined, chain) }
 
     await assert.rejects(blocks.loadBlock(1))
-    for (let steps = 0; steps < 2 * height && blocks.listDamaged().length > 0; steps++) {
-      const top = blocks.listDamaged().at(-1)!
-      if ((await blocks.readId(top)) !== undefined)
-        await blocks.replace(unwrap(verifyCertifiedBlock(sound[top - 1]!, rules)))
+    for (let steps = 0; steps < 2 * height && blocks.listDamagedHeights().length > 0; steps++) {
+      const top = blocks.listDamagedHeights().at(-1)!
+      if ((await blocks.readExpectedBlockId(top)) !== undefined)
+        await blocks.replaceDamagedBlock(unwrap(verifyCertifiedBlock(sound[top - 1]!, rules)))
     }
     assert.equal(disk.size, height)
   })
@@ -47,7 +47,7 @@ describe('the checked reads of stored blocks', () => {
       return { block: encodeBlock(made.blocks[0]!), certificate: new Uint8Array() }
     }
     const archive = createBallotArchive(
-      { loadBlock, findLocations: async () => [{ height: 1, index: 0 }] },
+      { loadBlock, findTransactionLocations: async () => [{ height: 1, index: 0 }] },
       { loadBlock },
     )
     for (let byte = 0; byte < 20; byte++) await archive.loadTransaction(new Uint8Array(32).fill(byte))

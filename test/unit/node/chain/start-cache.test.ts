@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { equalBytes, unwrap } from '../../../../core/base/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
-import { ceremonyKey, recordKey } from '../../../../core/ledger/state/image.ts'
+import { encodeCeremonyDbKey, encodeElectionRecordDbKey } from '../../../../core/ledger/state/image.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import { MIN_UNCACHED_ELECTIONS } from '../../../../node/chain/limits.ts'
 import { createStartCacheFile } from '../../../../node/chain/start-cache-file.ts'
@@ -22,7 +22,7 @@ async function aStoppedNode(count = MIN_UNCACHED_ELECTIONS) {
   }
   const start = () => Chain.open(on, { ...on, startCache: createStartCacheFile('cache', files) })
   const chain = await start()
-  const { block } = await chain.build([], drafts[0]!.opensAt)
+  const { block } = await chain.buildBlock([], drafts[0]!.opensAt)
   await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))
   await chain.stop()
   return { on, written, start, state: chain.state() }
@@ -58,12 +58,15 @@ describe('the start cache', () => {
   it('hides no flipped bit in a record or a ceremony', async () => {
     const { on, written } = await aStoppedNode()
     const cache = unwrap(ledger.decodeStartCache(written[0]!))
-    for (const flipped of [recordKey(7), ceremonyKey(7)]) {
+    for (const flipped of [encodeElectionRecordDbKey(7), encodeCeremonyDbKey(7)]) {
       const read: ledger.ReadImage = async function* (range) {
         for await (const [key, value] of on.store.stateEntries(range))
           yield [key, equalBytes(key, flipped) ? value.with(5, value[5]! ^ 1) : value]
       }
-      assert.equal((await ledger.loadLiveState(on.genesis, on.networkId, read, undefined, cache)).ok, false)
+      assert.equal(
+        (await ledger.loadStateWithoutEndedLists(on.genesis, on.networkId, read, undefined, cache)).ok,
+        false,
+      )
     }
   })
 })

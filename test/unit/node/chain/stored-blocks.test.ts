@@ -9,9 +9,9 @@ import {
   type Protocol,
 } from '../../../../network/index.ts'
 import { openApiReader } from '../../../../node/web/api/chain-reader.ts'
-import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
-import { pack, unpack } from '../../../../storage/block-compression.ts'
-import { BUCKET, keyIn, uint64 } from '../../../../storage/buckets.ts'
+import { type ApiResponse, createPublicApiHandler } from '../../../../node/web/api/routes.ts'
+import { compressBlock, decompressBlock } from '../../../../storage/block-compression.ts'
+import { BUCKET, buildBucketKey, encodeUint64 } from '../../../../storage/buckets.ts'
 import { type BatchOperation, type Database, openChainStore } from '../../../../storage/index.ts'
 import { memoize } from '../../../support/basics/memoize.ts'
 import { aCertificate, certified } from '../../../support/ledger/forged-blocks.ts'
@@ -58,13 +58,14 @@ function changed(
   change: (value: Uint8Array) => Uint8Array | undefined,
 ): Damage {
   return async (database, height) => {
-    const key = keyIn(bucket, uint64(height))
+    const key = buildBucketKey(bucket, encodeUint64(height))
     const value = change((await database.get(key))!)
     await database.write([value === undefined ? { type: 'remove', key } : { type: 'put', key, value }])
   }
 }
 const flip = (bytes: Uint8Array, at: number): Uint8Array => bytes.with(at, bytes.at(at)! ^ 1)
-const inBlock = (at: number): Damage => changed(BUCKET.block, (value) => pack(flip(unpack(value)!, at)))
+const inBlock = (at: number): Damage =>
+  changed(BUCKET.block, (value) => compressBlock(flip(decompressBlock(value)!, at)))
 
 const DAMAGES = {
   'a flipped bit in its header': inBlock(120),
@@ -75,7 +76,7 @@ const DAMAGES = {
   'an entry that cannot be unpacked': changed(BUCKET.block, () => Uint8Array.of(9)),
   'the entries of another height': async (database, height) => {
     for (const bucket of [BUCKET.block, BUCKET.certificate]) {
-      const other = await database.get(keyIn(bucket, uint64(1)))
+      const other = await database.get(buildBucketKey(bucket, encodeUint64(1)))
       await changed(bucket, () => other)(database, height)
     }
   },
@@ -143,7 +144,7 @@ describe('a damaged block', () => {
     await DAMAGES['a flipped bit in a ballot'](databases[VALIDATOR]!, height)
     await start(VALIDATOR)
     const options = { genesis: genesisFile(network.genesis), networkId: network.networkId }
-    const api = createApi(
+    const api = createPublicApiHandler(
       await openApiReader(options, (protocol, _, request, signal) =>
         stranger.request(nameOf(VALIDATOR), protocol, request, signal),
       ),
@@ -241,8 +242,8 @@ describe('a damaged block', () => {
 
   it('holds up the check of its proofs until it is mended', async () => {
     const { network, databases, height, head, noted, start } = await aScene()
-    const key = keyIn(BUCKET.proofsVerified)
-    await databases[OBSERVER]!.write([{ type: 'put', key, value: uint64(height - 1) }])
+    const key = buildBucketKey(BUCKET.proofsVerified)
+    await databases[OBSERVER]!.write([{ type: 'put', key, value: encodeUint64(height - 1) }])
     await DAMAGES['a flipped bit in a ballot'](databases[OBSERVER]!, height)
     const { node, failures } = await start(OBSERVER)
     await network.run(60_000)

@@ -1,7 +1,12 @@
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
-import { electionRecord, encodeRecord, loadLiveState, stateRoot } from '../../../../core/ledger/index.ts'
-import { recordKey, turnoutKey } from '../../../../core/ledger/state/image.ts'
+import {
+  electionRecord,
+  encodeRecord,
+  loadStateWithoutEndedLists,
+  stateRoot,
+} from '../../../../core/ledger/index.ts'
+import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { mergeStoredTurnouts } from '../../../../node/chain/migration.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
 
@@ -21,8 +26,8 @@ describe('the stored state of elections that get ballots', () => {
     const entries = await entriesOf(on)
     for (const [index, uuid] of uuids.entries()) {
       const record = electionRecord(on.chain.state(), uuid) ?? assert.fail()
-      assert.equal(entries.get(toHex(recordKey(index))), toHex(encodeRecord(record)))
-      assert.equal(entries.has(toHex(turnoutKey(index))), false)
+      assert.equal(entries.get(toHex(encodeElectionRecordDbKey(index))), toHex(encodeRecord(record)))
+      assert.equal(entries.has(toHex(encodeTurnoutDbKey(index))), false)
     }
     await on.extend(uuids.map((uuid) => ballotOn(on, uuid, 1).transaction))
     await assertLoads(on)
@@ -30,7 +35,7 @@ describe('the stored state of elections that get ballots', () => {
 
   it('keeps a damaged turnout through a merge, so that loading reports it', async () => {
     const { on } = await afterBallots()
-    await on.store.rewriteState([{ key: turnoutKey(0), value: Uint8Array.of(1) }])
+    await on.store.rewriteState([{ key: encodeTurnoutDbKey(0), value: Uint8Array.of(1) }])
     await mergeStoredTurnouts(on.store)
     await assert.rejects(assertLoads(on), /election 0: turnout/)
   })
@@ -52,6 +57,8 @@ async function entriesOf({ store }: NodeChain): Promise<ReadonlyMap<string, stri
 }
 
 async function assertLoads({ genesis, networkId, store, chain }: NodeChain): Promise<void> {
-  const state = unwrap(await loadLiveState(genesis, networkId, (range) => store.stateEntries(range)))
+  const state = unwrap(
+    await loadStateWithoutEndedLists(genesis, networkId, (range) => store.stateEntries(range)),
+  )
   assert.equal(toHex(stateRoot(state)), toHex(stateRoot(chain.state())))
 }

@@ -92,7 +92,7 @@ describe('the assembly of blocks', () => {
   it('asks nobody when everything is here', async () => {
     const { assembly, peer } = await aStage(find)
     const asked = await peer('bearer', honest)
-    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)
     assert.equal(asked.length, 0)
   })
 
@@ -100,7 +100,7 @@ describe('the assembly of blocks', () => {
     const { assembly, peer } = await aStage(without(first!, second!))
     const asked = await peer('bearer', honest)
     const others = await peer('other', honest)
-    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)
     assert.deepEqual(
       asked.map((ids) => [...ids].sort()),
       [[first!.id, second!.id].sort()],
@@ -120,7 +120,7 @@ describe('the assembly of blocks', () => {
         },
       )
     const asked = await peer('bearer', offer, 'offered')
-    const block = await assembly.complete(referring, 'bearer')
+    const block = await assembly.fillInTransactions(referring, 'bearer')
     assert.ok(block)
     const found = [first, second].map((one) => block.transactions.find(({ id }) => id === one!.id)!)
     assert.deepEqual(
@@ -138,7 +138,7 @@ describe('the assembly of blocks', () => {
     const asked = await peer('bearer', async function* (ids) {
       yield* honest(ids.slice(0, 1))
     })
-    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     const junk = encodeWithId(aPreparation(new Uint8Array(32), aDraft(), aRoll(1)).draft)
     await peer('cheat', async function* () {
       yield junk.bytes
@@ -146,8 +146,8 @@ describe('the assembly of blocks', () => {
     const askedBefore = asked.length
     const items = [junk.id, '09'.repeat(32)]
     for (const id of [referring.id, 'a', 'b', 'c', 'd'])
-      await assembly.complete({ ...referring, id, items }, 'cheat')
-    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+      await assembly.fillInTransactions({ ...referring, id, items }, 'cheat')
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)
     assert.deepEqual([askedBefore, asked.at(-1)!.length], [1, 1])
   })
 
@@ -155,13 +155,16 @@ describe('the assembly of blocks', () => {
     const { assembly, peer } = await aStage(without(first!))
     const asked = await peer('bearer', honest)
     const hung = await peer('other', hanging)
-    const both = [assembly.complete(referring, 'bearer'), assembly.complete(referring, 'other')]
+    const both = [
+      assembly.fillInTransactions(referring, 'bearer'),
+      assembly.fillInTransactions(referring, 'other'),
+    ]
     assert.deepEqual(await Promise.all(both), [whole, whole])
-    assert.deepEqual(await assembly.complete(referring, 'other'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'other'), whole)
     assert.deepEqual([asked.length, hung.length], [1, 0])
     // The same header with other references is somebody else's word.
     const falsified = { ...referring, items: [...referring.items].reverse() }
-    assert.equal(await assembly.complete(falsified, 'other'), false)
+    assert.equal(await assembly.fillInTransactions(falsified, 'other'), false)
     assert.equal(hung.length, 0)
   })
 
@@ -170,7 +173,7 @@ describe('the assembly of blocks', () => {
       const { assembly, clock, peer } = await aStage(without(first!))
       await peer('bearer', bearer)
       await peer('other', honest)
-      const completing = assembly.complete(referring, 'bearer')
+      const completing = assembly.fillInTransactions(referring, 'bearer')
       await clock.advance(ASSEMBLY_HEDGE_MS)
       assert.deepEqual(await completing, whole)
     }
@@ -186,7 +189,7 @@ describe('the assembly of blocks', () => {
     const others = await peer('other', honest)
     // The first time, nobody knows how far away the bearer is.
     for (const id of ['a', 'b', 'c']) {
-      const completing = assembly.complete({ ...referring, id }, 'bearer')
+      const completing = assembly.fillInTransactions({ ...referring, id }, 'bearer')
       await clock.advance(farMs)
       assert.deepEqual(await completing, whole)
       assert.equal(others.length, 1)
@@ -199,11 +202,11 @@ describe('the assembly of blocks', () => {
       await new Promise<void>((resolve) => clock.setTimer(ASSEMBLY_TIMEOUT_MS - 1, resolve))
       yield* honest(ids)
     })
-    const slow = assembly.complete({ ...referring, id: 'a' }, 'bearer')
+    const slow = assembly.fillInTransactions({ ...referring, id: 'a' }, 'bearer')
     await clock.advance(ASSEMBLY_TIMEOUT_MS - 1)
     await slow
     const others = await peer('other', honest)
-    const completing = assembly.complete({ ...referring, id: 'b' }, 'bearer')
+    const completing = assembly.fillInTransactions({ ...referring, id: 'b' }, 'bearer')
     await clock.advance(ASSEMBLY_TIMEOUT_MS / 2)
     assert.equal(others.length, 1)
     assert.deepEqual(await completing, whole)
@@ -214,9 +217,9 @@ describe('the assembly of blocks', () => {
     await peer('bearer', async function* () {
       yield first!.bytes
     })
-    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     const asked = await peer('other', honest)
-    assert.deepEqual(await assembly.complete(referring, 'other'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'other'), whole)
     assert.deepEqual(asked, [[second!.id]])
   })
 
@@ -226,10 +229,10 @@ describe('the assembly of blocks', () => {
     await peer('bearer', async function* () {
       yield first!.bytes
     })
-    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     here = without(second!)
     await peer('other', honest)
-    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)
   })
 
   it('keeps nothing of a block whose transactions are larger than a block', async () => {
@@ -243,7 +246,7 @@ describe('the assembly of blocks', () => {
       yield large.find(({ id }) => id === ids[0])!.bytes
     })
     const block = { ...referring, items: large.map(({ id }) => id) }
-    for (const _ of large) await assembly.complete(block, 'bearer')
+    for (const _ of large) await assembly.fillInTransactions(block, 'bearer')
     assert.deepEqual(
       asked.map(({ length }) => length),
       [10, 9, 8, 7, 6, 5, 4, 3, 2, 10],
@@ -255,9 +258,9 @@ describe('the assembly of blocks', () => {
       const { assembly, clock, peer } = await aStage(without(first!))
       for (const name of ['bearer', 'a', 'b', 'c']) await peer(name, hanging)
       await peer('later', honest)
-      const completing = assembly.complete(referring, 'bearer')
+      const completing = assembly.fillInTransactions(referring, 'bearer')
       await clock.advance(afterMs)
-      const joined = assembly.complete(referring, 'later')
+      const joined = assembly.fillInTransactions(referring, 'later')
       await clock.advance(ASSEMBLY_TIMEOUT_MS)
       assert.deepEqual(await Promise.all([completing, joined]), [whole, whole])
     })
@@ -265,7 +268,7 @@ describe('the assembly of blocks', () => {
   it('gives up in time when nobody answers, and keeps nothing', async () => {
     const { assembly, clock, peer } = await aStage(without(first!))
     for (const name of ['bearer', 'a', 'b']) await peer(name, hanging)
-    const completing = assembly.complete(referring, 'bearer')
+    const completing = assembly.fillInTransactions(referring, 'bearer')
     await clock.advance(ASSEMBLY_TIMEOUT_MS)
     assert.equal(await completing, undefined)
     assert.deepEqual(
@@ -283,14 +286,14 @@ describe('the assembly of blocks', () => {
     await peer('a', async function* () {
       yield Uint8Array.of(1, 2, 3)
     })
-    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     assert.deepEqual(failures, [])
   })
 
   it("says who is wrong where all that was named is here and is not the header's", async () => {
     const { assembly } = await aStage(find)
     const turned: ReferringBlock = { ...referring, items: [...referring.items].reverse() }
-    assert.equal(await assembly.complete(turned, 'bearer'), false)
+    assert.equal(await assembly.fillInTransactions(turned, 'bearer'), false)
   })
 
   it('T10 fetches few blocks at a time, and of one peer fewer', async () => {
@@ -300,10 +303,10 @@ describe('the assembly of blocks', () => {
     let blocks = 0
     const another = (): ReferringBlock => ({ ...referring, id: `${blocks++}` })
     const one = Array.from({ length: MAX_ASSEMBLIES_PER_PEER }, () =>
-      assembly.complete(another(), 'bearer 0'),
+      assembly.fillInTransactions(another(), 'bearer 0'),
     )
-    assert.equal(await assembly.complete(another(), 'bearer 0'), undefined)
-    const rest = bearers.slice(1).map((name) => assembly.complete(another(), name))
+    assert.equal(await assembly.fillInTransactions(another(), 'bearer 0'), undefined)
+    const rest = bearers.slice(1).map((name) => assembly.fillInTransactions(another(), name))
     await clock.settle()
     assert.equal(assembly.queues()[0]?.length, MAX_ASSEMBLIES)
     await clock.advance(ASSEMBLY_TIMEOUT_MS)
@@ -319,13 +322,13 @@ describe('the assembly of blocks', () => {
       for (const cheat of ['cheat 0', 'cheat 1', 'cheat 2']) {
         await peer(cheat, hanging)
         for (let i = 1; i < MAX_ASSEMBLIES_PER_PEER; i++)
-          void assembly.complete({ ...referring, id: `${cheat} ${i}`, items: [invented] }, cheat)
+          void assembly.fillInTransactions({ ...referring, id: `${cheat} ${i}`, items: [invented] }, cheat)
       }
       await clock.advance(ASSEMBLY_HEDGE_MS)
       const askedForCheats = asked.length
-      void assembly.complete(referring, sentFirstBy)
+      void assembly.fillInTransactions(referring, sentFirstBy)
       await clock.advance(ASSEMBLY_HEDGE_MS)
-      const completing = assembly.complete(referring, 'bearer')
+      const completing = assembly.fillInTransactions(referring, 'bearer')
       await clock.advance(ASSEMBLY_TIMEOUT_MS)
       assert.deepEqual(await completing, whole)
       assert.equal(askedForCheats, 2)
@@ -337,8 +340,8 @@ describe('the assembly of blocks', () => {
     await peer('other', (ids) => (ids.includes(invented) ? hanging() : honest(ids)))
     for (const name of ['bearer', 'cheat']) await peer(name, hanging)
     for (let i = 0; i < MAX_ASSEMBLIES_PER_PEER; i++)
-      void assembly.complete({ ...referring, id: `${i}`, items: [invented] }, 'cheat')
-    const completing = assembly.complete(referring, 'bearer')
+      void assembly.fillInTransactions({ ...referring, id: `${i}`, items: [invented] }, 'cheat')
+    const completing = assembly.fillInTransactions(referring, 'bearer')
     await clock.advance(ASSEMBLY_TIMEOUT_MS)
     assert.deepEqual(await completing, whole)
   })
@@ -351,15 +354,15 @@ describe('the assembly of blocks', () => {
       yield* streamTransactionBatches([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
     }
     await peer('bearer', offer, 'offered')
-    assert.equal(await assembly.complete(referring, 'bearer'), undefined)
+    assert.equal(await assembly.fillInTransactions(referring, 'bearer'), undefined)
     isBusy = false
-    assert.deepEqual(await assembly.complete(referring, 'bearer'), whole)
+    assert.deepEqual(await assembly.fillInTransactions(referring, 'bearer'), whole)
   })
 
   it('ends with the node', async () => {
     const { assembly, clock, peer } = await aStage(without(first!))
     await peer('bearer', hanging)
-    const completing = assembly.complete(referring, 'bearer')
+    const completing = assembly.fillInTransactions(referring, 'bearer')
     await clock.settle()
     assembly.stop()
     assert.equal(await completing, undefined)
@@ -381,7 +384,8 @@ describe('T32 the assembly of blocks whose senders never send their transactions
   it('waits for only a few copies of one peer', async () => {
     const { clock, assembly } = await aSilentStage()
     let waiting = 64
-    for (let i = 0; i < 64; i++) void assembly.complete(invented, 'stranger 0').then(() => waiting--)
+    for (let i = 0; i < 64; i++)
+      void assembly.fillInTransactions(invented, 'stranger 0').then(() => waiting--)
     await clock.settle()
     assert.equal(waiting, MAX_ASSEMBLIES_PER_PEER)
   })
@@ -390,18 +394,18 @@ describe('T32 the assembly of blocks whose senders never send their transactions
     it(`completes a validator's block beside ${kind} references of other peers`, async () => {
       const { clock, assembly } = await aSilentStage()
       for (const [i, from] of ['faulty validator', ...STRANGERS].entries()) {
-        void assembly.complete(bait, from)
-        void assembly.complete({ ...bait, id: `${i}` }, from)
+        void assembly.fillInTransactions(bait, from)
+        void assembly.fillInTransactions({ ...bait, id: `${i}` }, from)
       }
-      const completing = assembly.complete(referring, 'honest validator')
+      const completing = assembly.fillInTransactions(referring, 'honest validator')
       await clock.advance(ASSEMBLY_TIMEOUT_MS)
       assert.deepEqual(await completing, whole)
     })
 
   it('refuses other references at once if the block is whole already', async () => {
     const { clock, assembly } = await aSilentStage()
-    await assembly.complete(referring, 'honest validator')
-    const completing = assembly.complete(invented, 'stranger 0')
+    await assembly.fillInTransactions(referring, 'honest validator')
+    const completing = assembly.fillInTransactions(invented, 'stranger 0')
     await clock.advance(ASSEMBLY_TIMEOUT_MS)
     assert.equal(await completing, false)
   })

@@ -35,7 +35,7 @@ async function aPace(): Promise<Paced> {
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
     idleMs: () => on.genesis.parameters.heartbeatMs,
-    onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.committedAt()]),
+    onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
   return { on, pace, works, waiting }
@@ -62,7 +62,7 @@ describe('the pace of blocks', () => {
     pace.setAwaitedHeight(1)
     await on.clock.advance(50)
     waiting.isThere = true
-    pace.scheduleHeight()
+    pace.beginHeightWhenDue()
     await on.clock.advance(49)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -115,7 +115,7 @@ describe('the pace of blocks', () => {
       pace.setAwaitedHeight(1)
       on.clock.jump(jumpMs)
       waiting.isThere = true
-      pace.scheduleHeight()
+      pace.beginHeightWhenDue()
       await on.clock.advance(99)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
@@ -155,7 +155,7 @@ describe('the pace of blocks', () => {
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
       pace.setAwaitedHeight(4)
-      assert.equal(pace.slackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
+      assert.equal(pace.computeBallotSlackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[4, waitMs]])
     }

@@ -1,6 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { electionCeremony } from '../../../../core/ledger/index.ts'
-import { BlockTimes, isDueWithin, maxDelayMs } from '../../../../node/consensus/block-times.ts'
+import {
+  BlockTimes,
+  hasElectionDeadlineBetween,
+  maxProposalAgeMs,
+} from '../../../../node/consensus/block-times.ts'
 import { MAX_BLOCK_DELAY_MS, MAX_CLOCK_LEAD_MS } from '../../../../node/consensus/limits.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { LATE_OPENING } from '../../../support/ledger/ceremony-stage.ts'
@@ -36,7 +40,11 @@ function aJudge(): Judge {
 }
 
 /** A block on the head, as far as its time is concerned. */
-function dated({ chain }: Pick<Judge, 'chain'>, time: number, id = 'a'): Parameters<BlockTimes['isLate']>[0] {
+function dated(
+  { chain }: Pick<Judge, 'chain'>,
+  time: number,
+  id = 'a',
+): Parameters<BlockTimes['isProposalTooOld']>[0] {
   return { id: id.repeat(64), header: { ...chain.blocks.at(-1)!.header, time }, transactions: [] }
 }
 
@@ -50,7 +58,7 @@ async function waitOf(
   let endedAt: number | undefined
   const signal = new AbortController().signal
   void times
-    .waitUntilTimely(block, () => false, signal)
+    .waitForClockToReachBlock(block, () => false, signal)
     .then(() => {
       endedAt = clock.monotonic()
     })
@@ -88,31 +96,31 @@ describe('[T1] a block that is dated ahead', () => {
   it('is waited for no longer when it became exempt, or when the height is over', async () => {
     const judge = aJudge()
     const far = dated(judge, CLOSES_AT + HOUR_MS)
-    await judge.times.waitUntilTimely(far, () => true, new AbortController().signal)
-    await judge.times.waitUntilTimely(far, () => false, AbortSignal.abort())
+    await judge.times.waitForClockToReachBlock(far, () => true, new AbortController().signal)
+    await judge.times.waitForClockToReachBlock(far, () => false, AbortSignal.abort())
   })
 })
 
 describe('[T2] a new block that comes late', () => {
   it('may be 2 s old when an election was due since its time, four times as much in each later round', () => {
-    assert.deepEqual([0, 1, 2, 6].map(maxDelayMs), [2000, 8000, 32_000, 8_192_000])
+    assert.deepEqual([0, 1, 2, 6].map(maxProposalAgeMs), [2000, 8000, 32_000, 8_192_000])
     for (const round of [0, 1, 2]) {
       const judge = aJudge()
-      judge.clock.jump(maxDelayMs(round) - 1)
+      judge.clock.jump(maxProposalAgeMs(round) - 1)
       const block = dated(judge, CLOSES_AT - 1)
-      assert.equal(judge.times.isLate(block, round), false)
+      assert.equal(judge.times.isProposalTooOld(block, round), false)
       judge.clock.jump(1)
-      assert.equal(judge.times.isLate(block, round), true)
-      assert.equal(judge.times.isLate(block, round + 1), false)
+      assert.equal(judge.times.isProposalTooOld(block, round), true)
+      assert.equal(judge.times.isProposalTooOld(block, round + 1), false)
     }
-    assert.equal(maxDelayMs(2 ** 32 - 1), Number.POSITIVE_INFINITY)
+    assert.equal(maxProposalAgeMs(2 ** 32 - 1), Number.POSITIVE_INFINITY)
   })
 
   it('[T3] may be any age when no election was due since its time', () => {
     const judge = aJudge()
     judge.clock.jump(HOUR_MS)
-    assert.equal(judge.times.isLate(dated(judge, CLOSES_AT), 0), false)
-    assert.equal(judge.times.isLate(dated(judge, CLOSES_AT - 1), 0), true)
+    assert.equal(judge.times.isProposalTooOld(dated(judge, CLOSES_AT), 0), false)
+    assert.equal(judge.times.isProposalTooOld(dated(judge, CLOSES_AT - 1), 0), true)
   })
 
   it('[T3] an election is due at its opening, its closing, and the deadlines of its key ceremony', () => {
@@ -131,11 +139,11 @@ describe('[T2] a new block that comes late', () => {
       [drafted, draft.opensAt],
       [drafted, deadline],
     ] as const) {
-      assert.equal(isDueWithin(chain.state, time - 1, time), true)
-      assert.equal(isDueWithin(chain.state, time - 1, time - 1), false)
-      assert.equal(isDueWithin(chain.state, time, time), false)
+      assert.equal(hasElectionDeadlineBetween(chain.state, time - 1, time), true)
+      assert.equal(hasElectionDeadlineBetween(chain.state, time - 1, time - 1), false)
+      assert.equal(hasElectionDeadlineBetween(chain.state, time, time), false)
     }
-    assert.equal(isDueWithin(open.state, 0, OPENS_AT), false, 'it is open already')
+    assert.equal(hasElectionDeadlineBetween(open.state, 0, OPENS_AT), false, 'it is open already')
   })
 })
 
@@ -145,13 +153,13 @@ describe('[T4] a validator whose clock is ahead', () => {
     const judge = aJudge()
     for (const [index, ageMs] of ages.entries()) {
       const block = dated(judge, judge.clock.now() - ageMs, `${index}`)
-      judge.times.isLate(block, 0)
+      judge.times.isProposalTooOld(block, 0)
       judge.times.noteFinalised(block.id, n)
     }
     judge.clock.jump(60_000)
     return judge
   }
-  const isLate = (judge: Judge): boolean => judge.times.isLate(dated(judge, CLOSES_AT - 1), 0)
+  const isLate = (judge: Judge): boolean => judge.times.isProposalTooOld(dated(judge, CLOSES_AT - 1), 0)
 
   it('finds out when the last f + 1 final blocks were all late, and allows as much', () => {
     assert.equal(isLate(afterAges(4, 60_000, 60_000)), false)

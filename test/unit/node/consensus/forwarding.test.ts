@@ -83,7 +83,7 @@ describe('a validator that has forwarded more than its rate limit', () => {
     }))
     const budgets = new PeerRateLimits(
       {
-        genesis: () => ({ ...founded, validators }),
+        currentAmendedGenesis: () => ({ ...founded, validators }),
         signerKeyOf: ({ validator }) => toHex(validators[validator]!.publicKey),
       },
       { monotonic: () => 0 },
@@ -95,9 +95,10 @@ describe('a validator that has forwarded more than its rate limit', () => {
     }
     const foreign = voteOf(3)
     for (const peer of [peers[0]!, 'stranger']) {
-      for (let count = 0; count < PEER_MESSAGES_BURST; count++) assert.ok(budgets.admit(peer, foreign))
-      assert.equal(budgets.admit(peer, foreign), false)
-      assert.equal(budgets.admit(peer, voteOf(0)), peer === peers[0])
+      for (let count = 0; count < PEER_MESSAGES_BURST; count++)
+        assert.ok(budgets.tryChargeMessage(peer, foreign))
+      assert.equal(budgets.tryChargeMessage(peer, foreign), false)
+      assert.equal(budgets.tryChargeMessage(peer, voteOf(0)), peer === peers[0])
     }
   })
 })

@@ -35,20 +35,20 @@ describe('the inbox of later heights', () => {
     const inbox = new FutureMessages()
     for (const height of [5, 6, 7]) inbox.put(aMessage(0, height), undefined, 5)
     assert.deepEqual(
-      inbox.take(6).map(({ message }) => message.signed.statement.height),
+      inbox.takeForHeight(6).map(({ message }) => message.signed.statement.height),
       [6],
     )
-    assert.deepEqual(inbox.take(6), [])
-    assert.deepEqual(inbox.take(5), [])
-    assert.equal(inbox.take(7).length, 1)
+    assert.deepEqual(inbox.takeForHeight(6), [])
+    assert.deepEqual(inbox.takeForHeight(5), [])
+    assert.equal(inbox.takeForHeight(7).length, 1)
   })
 
   it('keeps heights up to its limit and none beyond', () => {
     const inbox = new FutureMessages()
     inbox.put(aMessage(0, 5 + MAX_HEIGHTS_AHEAD), undefined, 5)
     inbox.put(aMessage(0, 6 + MAX_HEIGHTS_AHEAD), undefined, 5)
-    assert.equal(inbox.take(5 + MAX_HEIGHTS_AHEAD).length, 1)
-    assert.equal(inbox.take(6 + MAX_HEIGHTS_AHEAD).length, 0)
+    assert.equal(inbox.takeForHeight(5 + MAX_HEIGHTS_AHEAD).length, 1)
+    assert.equal(inbox.takeForHeight(6 + MAX_HEIGHTS_AHEAD).length, 0)
   })
 
   it('gives no validator more room than its own', () => {
@@ -57,7 +57,7 @@ describe('the inbox of later heights', () => {
       inbox.put(aMessage(0, 6, round), undefined, 5)
     }
     inbox.put(aMessage(1, 6), undefined, 5)
-    const kept = inbox.take(6)
+    const kept = inbox.takeForHeight(6)
     assert.equal(kept.filter(({ message }) => message.signed.validator === 0).length, MAX_INBOX_PER_VALIDATOR)
     assert.equal(kept.filter(({ message }) => message.signed.validator === 1).length, 1)
   })
@@ -66,7 +66,7 @@ describe('the inbox of later heights', () => {
     const inbox = new FutureMessages()
     for (let copy = 0; copy < MAX_INBOX_PER_VALIDATOR; copy++) inbox.put(aMessage(0, 6), undefined, 5)
     inbox.put(aMessage(0, 6, 1), undefined, 5)
-    assert.equal(inbox.take(6).length, 2)
+    assert.equal(inbox.takeForHeight(6).length, 2)
   })
 
   it('keeps blocks up to a number of bytes a validator', () => {
@@ -75,6 +75,6 @@ describe('the inbox of later heights', () => {
     inbox.put(aMessage(0, 6, 0), half, 5)
     inbox.put(aMessage(0, 6, 1), half, 5)
     inbox.put(aMessage(0, 6, 2), aBlock(1), 5)
-    assert.equal(inbox.take(6).length, 2)
+    assert.equal(inbox.takeForHeight(6).length, 2)
   })
 })

@@ -15,7 +15,7 @@ describe('a validator', () => {
     await network.runUntil(() => minHeight(network) >= 2, 60_000, 'two blocks')
     await network.stopAll()
 
-    assert.notEqual(disk.lastSigned.last(), undefined)
+    assert.notEqual(disk.lastSigned.lastSlot(), undefined)
     assert.deepEqual(spokeTooEarly, [])
   })
 })

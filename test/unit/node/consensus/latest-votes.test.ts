@@ -21,13 +21,13 @@ function said(
 describe('the latest votes of validators', () => {
   it('are those of the highest slot, in whatever order they are heard', () => {
     const votes = new LatestVotes(fixedValidatorSets(aGenesis({ validators: 4 })), CLOCK, () => {})
-    assert.equal(votes.highestOf(keyOf('validator 1')), undefined)
+    assert.equal(votes.highestVoteOf(keyOf('validator 1')), undefined)
     const highest = said(0, 7, 0, 'commit')
     for (const one of [said(0, 6, 9), said(0, 7, 0), highest, said(0, 5, 3), said(1, 9, 9), said(0, 7, 0)])
       votes.note(one)
-    assert.equal(votes.highestOf(keyOf('validator 1')), highest)
-    assert.equal(votes.highestOf(keyOf('validator 2'))?.statement.height, 9)
-    assert.equal(votes.highestOf(keyOf('validator 3')), undefined)
+    assert.equal(votes.highestVoteOf(keyOf('validator 1')), highest)
+    assert.equal(votes.highestVoteOf(keyOf('validator 2'))?.statement.height, 9)
+    assert.equal(votes.highestVoteOf(keyOf('validator 3')), undefined)
   })
 
   it('T32 are one a validator, however much is heard', () => {
@@ -35,7 +35,7 @@ describe('the latest votes of validators', () => {
     const votes = new LatestVotes(fixedValidatorSets(aGenesis({ validators: 4 })), CLOCK, () => heard++)
     for (let height = 1; height <= 1000; height++) votes.note(said(0, height, 0))
     assert.equal(heard, 1000)
-    assert.equal(votes.highestOf(keyOf('validator 1'))?.statement.height, 1000)
+    assert.equal(votes.highestVoteOf(keyOf('validator 1'))?.statement.height, 1000)
   })
 
   it('come out of certificates, too', () => {
@@ -45,10 +45,10 @@ describe('the latest votes of validators', () => {
       signature: new Uint8Array(64).fill(validator),
     }))
     votes.noteCertificate(encodeCertificate({ height: 4, round: 1, blockId: BLOCK, signatures }))
-    assert.deepEqual(votes.highestOf(keyOf('validator 3')), {
+    assert.deepEqual(votes.highestVoteOf(keyOf('validator 3')), {
       statement: { kind: 'commit', height: 4, round: 1, blockId: BLOCK },
       ...signatures[1],
     })
-    assert.equal(votes.highestOf(keyOf('validator 2')), undefined)
+    assert.equal(votes.highestVoteOf(keyOf('validator 2')), undefined)
   })
 })

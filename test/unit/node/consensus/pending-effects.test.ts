@@ -57,20 +57,20 @@ describe('what the core is owed', () => {
 
   it('is a signature until our own message with that statement has come back', () => {
     const requests = pending({ type: 'sign', draft: prepare })
-    requests.removeAnswered({ type: 'message', message: prepareOf(2) })
-    requests.removeAnswered({ type: 'message', message: prepareOf(SELF, OTHER) })
+    requests.removeAnsweredBy({ type: 'message', message: prepareOf(2) })
+    requests.removeAnsweredBy({ type: 'message', message: prepareOf(SELF, OTHER) })
     assert.deepEqual(types(requests), ['sign'])
-    requests.removeAnswered({ type: 'message', message: prepareOf(SELF) })
+    requests.removeAnsweredBy({ type: 'message', message: prepareOf(SELF) })
     assert.deepEqual(types(requests), [])
   })
 
   it('is a block until the answer for that round or id', () => {
     const requests = pending({ type: 'buildBlock', round: 1 }, { type: 'checkBlock', blockId: ID })
-    requests.removeAnswered({ type: 'blockBuilt', round: 0, blockId: ID })
-    requests.removeAnswered({ type: 'blockChecked', blockId: OTHER, isValid: true })
+    requests.removeAnsweredBy({ type: 'blockBuilt', round: 0, blockId: ID })
+    requests.removeAnsweredBy({ type: 'blockChecked', blockId: OTHER, isValid: true })
     assert.deepEqual(types(requests), ['buildBlock', 'checkBlock'])
-    requests.removeAnswered({ type: 'blockBuilt', round: 1, blockId: OTHER })
-    requests.removeAnswered({ type: 'blockChecked', blockId: ID, isValid: false })
+    requests.removeAnsweredBy({ type: 'blockBuilt', round: 1, blockId: OTHER })
+    requests.removeAnsweredBy({ type: 'blockChecked', blockId: ID, isValid: false })
     assert.deepEqual(types(requests), [])
   })
 
@@ -80,9 +80,9 @@ describe('what the core is owed', () => {
       { type: 'setTimer', round: 1, afterMs: 10 },
     )
     assert.deepEqual(types(requests), ['setTimer'])
-    requests.removeAnswered({ type: 'timeout', round: 0 })
+    requests.removeAnsweredBy({ type: 'timeout', round: 0 })
     assert.deepEqual(types(requests), ['setTimer'])
-    requests.removeAnswered({ type: 'timeout', round: 1 })
+    requests.removeAnsweredBy({ type: 'timeout', round: 1 })
     assert.deepEqual(types(requests), [])
   })
 
@@ -101,7 +101,7 @@ describe('what the core is owed', () => {
     const requests = pending({ type: 'checkBlock', blockId: ID }, { type: 'sign', draft: prepare })
     assert.equal(requests.needsBlock(ID), true)
     assert.equal(requests.needsBlock(OTHER), false)
-    requests.removeAnswered({ type: 'blockChecked', blockId: ID, isValid: true })
+    requests.removeAnsweredBy({ type: 'blockChecked', blockId: ID, isValid: true })
     assert.equal(requests.needsBlock(ID), false)
     requests.add({ type: 'finalise', certificate })
     assert.equal(requests.needsBlock(ID), true)

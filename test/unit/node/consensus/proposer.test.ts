@@ -12,7 +12,7 @@ describe('a proposer', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, voters)
     const all = Array.from({ length: voters }, (_, voter) => ballotOn(on, uuid, voter))
-    for (const { id } of all) on.chain.rememberVerified(id)
+    for (const { id } of all) on.chain.markTransactionVerified(id)
     await on.mempool.addMany(
       all.map(({ bytes }) => ({ bytes })),
       undefined,
@@ -33,7 +33,7 @@ describe('a proposer', () => {
     const proposer = new Proposer(() => TIMES, {
       ...on,
       clock,
-      ownTransactions: { flush: () => {} },
+      ownTransactions: { gossipPendingBatch: () => {} },
     })
     const size = async (): Promise<number> => (await proposer.buildBlock()).transactions.length
     assert.equal(await size(), voters)
@@ -50,13 +50,13 @@ describe('a proposer', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, voters)
     const all = Array.from({ length: voters }, (_, voter) => ballotOn(on, uuid, voter))
-    for (const { id } of all) on.chain.rememberVerified(id)
+    for (const { id } of all) on.chain.markTransactionVerified(id)
     await on.mempool.addMany(
       all.map(({ bytes }) => ({ bytes })),
       undefined,
       true,
     )
-    const proposer = new Proposer(() => TIMES, { ...on, ownTransactions: { flush: () => {} } })
+    const proposer = new Proposer(() => TIMES, { ...on, ownTransactions: { gossipPendingBatch: () => {} } })
     const block = await proposer.buildBlock()
     assert.equal(block.transactions.length, voters)
     const sizeAfter = async (tookMs: number, round: number): Promise<number> => {

@@ -10,7 +10,7 @@ import { publicKeyOf, sha256, sign } from '../../../../core/crypto/index.ts'
 import type { Transport } from '../../../../network/index.ts'
 import { TwinDetector } from '../../../../node/consensus/twin-detection.ts'
 import { type NodeError, SILENT } from '../../../../node/index.ts'
-import { type LastSigned, memoryLastSigned } from '../../../../storage/index.ts'
+import { createMemoryLastSigned, type LastSigned } from '../../../../storage/index.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
@@ -35,7 +35,7 @@ function signed(statement: Statement, validator = SELF, key = validator): Signed
 
 /** A record whose last statement is a prepare at height 5, round 1. */
 async function aRecord(): Promise<LastSigned> {
-  const record = memoryLastSigned()
+  const record = createMemoryLastSigned()
   await record.sign(
     { height: 5, round: 1, step: 2 },
     statementBytes(NETWORK, prepare(5, 1)),
@@ -81,7 +81,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
 
 /** Asks one after the other. */
 async function ask(ownKey: TwinDetector, peers: readonly string[]): Promise<void> {
-  for (const peer of peers) await ownKey.askPeer(peer, new AbortController().signal)
+  for (const peer of peers) await ownKey.fetchOwnLastVoteFromPeer(peer, new AbortController().signal)
 }
 
 describe('T31 the watch over our own key', () => {
@@ -118,14 +118,14 @@ describe('T31 the watch over our own key', () => {
   }
 
   it('T31 stops for anything of ours where nothing is recorded', async () => {
-    const { ownKey, failures } = await aWatch(memoryLastSigned())
+    const { ownKey, failures } = await aWatch(createMemoryLastSigned())
     ownKey.checkStatement(signed(prepare(1, 0)))
     assert.equal(failures[0]?.code, 'key-in-use')
     assert.match(failures[0]?.message ?? '', /this home signed is nothing/)
   })
 
   it('an observer has no key to watch', async () => {
-    const { ownKey, failures, peer } = await aWatch(memoryLastSigned(), 'observer')
+    const { ownKey, failures, peer } = await aWatch(createMemoryLastSigned(), 'observer')
     for (const validator of [0, 1, 2]) ownKey.checkStatement(signed(prepare(1, 0), validator))
     await ask(ownKey, [await peer('a', () => answers(encodeSigned(signed(prepare(9, 0)))))])
     assert.equal(failures.length, 0)
@@ -134,19 +134,22 @@ describe('T31 the watch over our own key', () => {
   it('T31 stops for evidence against itself, below the record too, unless a barrier covers it', async () => {
     const evidence = { first: signed(prepare(5, 0)), second: signed(prepare(5, 0, ANOTHER)) }
     const { ownKey, failures } = await aWatch(await aRecord())
-    ownKey.checkEvidence({
+    ownKey.stopIfEvidenceAgainstUs({
       first: signed(prepare(5, 0), OTHER),
       second: signed(prepare(5, 0, ANOTHER), OTHER),
     })
     assert.equal(failures.length, 0)
-    ownKey.checkEvidence(evidence)
+    ownKey.stopIfEvidenceAgainstUs(evidence)
     assert.equal(failures[0]?.code, 'key-in-use')
-    const barrier = memoryLastSigned()
+    const barrier = createMemoryLastSigned()
     await barrier.sign({ height: 5, round: MAX_ROUND, step: 3 }, new Uint8Array(1), (bytes) => bytes)
     const behind = await aWatch(barrier)
-    behind.ownKey.checkEvidence(evidence)
+    behind.ownKey.stopIfEvidenceAgainstUs(evidence)
     assert.equal(behind.failures.length, 0)
-    behind.ownKey.checkEvidence({ first: signed(prepare(6, 0)), second: signed(prepare(6, 0, ANOTHER)) })
+    behind.ownKey.stopIfEvidenceAgainstUs({
+      first: signed(prepare(6, 0)),
+      second: signed(prepare(6, 0, ANOTHER)),
+    })
     assert.equal(behind.failures.length, 1)
   })
 })
@@ -196,7 +199,7 @@ describe('T31 a validator that asks for its latest vote', () => {
       yield new Uint8Array(0)
     })
     const patience = new AbortController()
-    const asking = ownKey.askPeer(silent, patience.signal)
+    const asking = ownKey.fetchOwnLastVoteFromPeer(silent, patience.signal)
     patience.abort()
     await asking
     let asked = 0

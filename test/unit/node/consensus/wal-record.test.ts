@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { type AuthenticMessage, encodeMessage, type Input } from '../../../../consensus/index.ts'
-import { decodeRecord, encodeRecord } from '../../../../node/consensus/wal-record.ts'
+import { decodeWalRecord, encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
 
 const ID = 'ab'.repeat(32)
 const message = {
@@ -28,30 +28,33 @@ describe('a record of the WAL', () => {
     const name = 'isLate' in input ? 'late message' : input.type
     it(`gives back the input ${name}, with and without a block`, () => {
       const block = Uint8Array.of(1, 2, 3)
-      assert.deepEqual(decodeRecord(encodeRecord({ input })), { ok: true, value: { input } })
-      assert.deepEqual(decodeRecord(encodeRecord({ input, block })), { ok: true, value: { input, block } })
+      assert.deepEqual(decodeWalRecord(encodeWalRecord({ input })), { ok: true, value: { input } })
+      assert.deepEqual(decodeWalRecord(encodeWalRecord({ input, block })), {
+        ok: true,
+        value: { input, block },
+      })
     })
   }
 
   it('begins with the number of its input: 0 to 4 are those of the first release', () => {
     assert.deepEqual(
-      INPUTS.map((input) => encodeRecord({ input })[0]),
+      INPUTS.map((input) => encodeWalRecord({ input })[0]),
       [0, 4, 2, 3, 3, 1, 5],
     )
   })
 
   it('is refused, never thrown at, when its bytes are anything else', () => {
-    const records = INPUTS.map((input) => encodeRecord({ input }))
+    const records = INPUTS.map((input) => encodeWalRecord({ input }))
     fc.assert(
       fc.property(fc.nat(), fc.nat(), fc.integer({ min: 1, max: 255 }), (which, at, flip) => {
         const bytes = records[which % records.length]!.slice()
         bytes[at % bytes.length]! ^= flip
-        const decoded = decodeRecord(bytes)
-        if (decoded.ok) assert.deepEqual(encodeRecord(decoded.value), bytes)
+        const decoded = decodeWalRecord(bytes)
+        if (decoded.ok) assert.deepEqual(encodeWalRecord(decoded.value), bytes)
       }),
       { numRuns: 300 },
     )
-    assert.equal(decodeRecord(new Uint8Array(0)).ok, false)
-    assert.equal(decodeRecord(encodeMessage(message)).ok, false)
+    assert.equal(decodeWalRecord(new Uint8Array(0)).ok, false)
+    assert.equal(decodeWalRecord(encodeMessage(message)).ok, false)
   })
 })

@@ -5,7 +5,7 @@ import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts
 import { encodeTransaction, encodeWithId, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, derivePeerName, encodeTransactionBatch } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
-import { awaitOutcomes, type HeldTransaction } from '../../../../node/mempool/held-transaction.ts'
+import { awaitMempoolOutcomes, type HeldTransaction } from '../../../../node/mempool/held-transaction.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
 import { aBallot, anElection, aQuestion } from '../../../support/election/builders.ts'
 import {
@@ -111,8 +111,8 @@ describe('a ballot that comes with a wrong accelerator, and from an honest node 
   it('is held only against the sender of the wrong accelerator', async () => {
     const outcome = { code: 'busy', detail: 'the slot is full', hasWrongAccelerator: true }
     const held = { entry: {}, outcome } as HeldTransaction
-    const [first, repeated] = await awaitOutcomes([held, { duplicateOf: held }], {
-      isFinal: async () => false,
+    const [first, repeated] = await awaitMempoolOutcomes([held, { duplicateOf: held }], {
+      isTransactionFinal: async () => false,
     })
     assert.equal(first?.hasWrongAccelerator, true)
     assert.deepEqual(repeated, { code: 'busy', detail: 'the slot is full' })

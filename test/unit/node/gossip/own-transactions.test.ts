@@ -37,7 +37,7 @@ function anOutlet(): Outlet {
     onAdded: (listener) => {
       add = listener
     },
-    onAdopted: () => {},
+    onAdoptedForGossip: () => {},
   }
   const ours = new OwnTransactions({
     clock,

@@ -3,7 +3,7 @@ import { MAX_CLOCK_LEAD_MS } from '../../../../node/consensus/limits.ts'
 import {
   type HealthCheck,
   type HealthCheckName,
-  isReady,
+  isEveryCheckPassing,
   runHealthChecks,
 } from '../../../../node/health/checks.ts'
 import {
@@ -24,7 +24,7 @@ const stateOf = (name: HealthCheckName, vitals: VitalsOverrides): HealthCheck['s
 describe('the checks of a node', () => {
   it('find nothing in a network that is idle and beats', () => {
     const checks = runHealthChecks(someVitals())
-    assert.ok(isReady(checks))
+    assert.ok(isEveryCheckPassing(checks))
     assert.deepEqual(new Set(checks.map(({ state }) => state)), new Set(['ok']))
     assert.ok(checks.every(({ advice }) => advice === undefined))
   })
@@ -86,7 +86,7 @@ describe('the checks of a node', () => {
   it('take what could not be measured for no failure', () => {
     const unknown = { diskFreeBytes: undefined, eventLoopLagMs: undefined, clockOffsetMs: undefined }
     const checks = runHealthChecks(someVitals({ ...unknown, othersHeight: undefined }))
-    assert.ok(isReady(checks))
+    assert.ok(isEveryCheckPassing(checks))
     assert.equal(checks.find(({ name }) => name === 'disk')?.value, undefined)
   })
 

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import type { HeightReport } from '../../../../consensus/index.ts'
 import {
   type ConditionInputs,
-  listConditions,
+  listNodeProblems,
   type NodeCondition,
 } from '../../../../node/health/conditions.ts'
 import { findLateValidators } from '../../../../node/health/heights.ts'
@@ -25,7 +25,7 @@ function situations(
   ailments: VitalsOverrides,
   scene: Partial<ConditionInputs> = {},
 ): readonly NodeCondition[] {
-  return listConditions({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
+  return listNodeProblems({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
 }
 
 const texts = (found: readonly NodeCondition[]): readonly string[] => found.map(({ text }) => text)
@@ -63,8 +63,9 @@ describe('why a node waits, in words', () => {
         one.index === 3 ? { ...one, standsAt: 7, ...(answersForMs && { answersForMs }) } : one,
       )
       return (
-        texts(listConditions({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }))[0] ??
-        ''
+        texts(
+          listNodeProblems({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }),
+        )[0] ?? ''
       )
     }
 
@@ -90,7 +91,7 @@ describe('why a node waits, in words', () => {
   it('without a vote of its own says whom it waits for, and not that the network goes on', () => {
     const restored = 'this home was restored from a backup'
     const vitals = someVitals({ silent: [3] })
-    assert.deepEqual(texts(listConditions({ timing: TIMING, vitals, report: aReport(), restored })), [
+    assert.deepEqual(texts(listNodeProblems({ timing: TIMING, vitals, report: aReport(), restored })), [
       restored,
     ])
   })

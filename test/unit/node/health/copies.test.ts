@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { assessCopy } from '../../../../node/health/copies.ts'
+import { assessLiveCopySync } from '../../../../node/health/copies.ts'
 import { COPY_DELAY_MS, MAX_BLOCKS_BEHIND } from '../../../../node/health/limits.ts'
 
 const COPY = { address: '', peer: 'copy', height: 100, silentMs: 0, isAhead: false, hasOtherChain: false }
@@ -15,6 +15,6 @@ describe('a live copy', () => {
       ['following', {}, COPY_DELAY_MS + 1],
       ['other-chain', { hasOtherChain: true }, 0],
     ] as const)
-      assert.equal(assessCopy({ ...COPY, ...changes }, { height: 100, progressAgeMs }).state, state)
+      assert.equal(assessLiveCopySync({ ...COPY, ...changes }, { height: 100, progressAgeMs }).state, state)
   })
 })

@@ -7,8 +7,8 @@ import { loadHomeFacts } from '../../../../node/health/home-facts.ts'
 import { MAX_TASKS_OF_A_KIND } from '../../../../node/health/limits.ts'
 import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
 import { createHome, type Home, homeKeyFiles, type PublicHome } from '../../../../node/home/home.ts'
-import { createDamageNote, type DamageNote, NOTE_FILES, saveNote } from '../../../../node/home/notes.ts'
-import { openDecryptions, type WaitingDecryption } from '../../../../node/home/trustee-decryptions.ts'
+import { type DamageNote, NOTE_FILES, openDamageRecorder, saveHomeNote } from '../../../../node/home/notes.ts'
+import { openDecryptionRecords, type WaitingDecryption } from '../../../../node/home/trustee-decryptions.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -40,7 +40,7 @@ describe('the files of a home', () => {
       assert.deepEqual(await codesOf({ ...home, genesis: { ...genesis, practice: true } }), [])
       // A shifted clock does not shift the times of files.
       const at = Math.max(Date.now(), statSync(directory).mtime.getTime()) + 60_000
-      await saveNote(directory, 'backup', { good: { at, height: 1, place: '/mnt/one' } })
+      await saveHomeNote(directory, 'backup', { good: { at, height: 1, place: '/mnt/one' } })
       assert.deepEqual(await codesOf(home), [])
       const later = new Date(at + 5000)
       utimesSync(homeKeyFiles(directory).validator.path, later, later)
@@ -49,9 +49,9 @@ describe('the files of a home', () => {
 
   it('give a limited number of decryptions, none that is allowed, and nothing if they are damaged', () =>
     withHome(false, async (home) => {
-      const decryptions = openDecryptions(home.directory)
+      const decryptions = openDecryptionRecords(home.directory)
       const all = Array.from({ length: MAX_TASKS_OF_A_KIND + 2 }, (_, i) => aWaitingTally(`election${i}`))
-      await decryptions.saveWaiting(all)
+      await decryptions.saveAwaitingPermission(all)
       await decryptions.allow(all[0]!, all[0]!.hash)
       assert.deepEqual((await loadHomeFacts(home)).waiting, all.slice(1, -1))
       for (const file of ['trustee/waiting.json', NOTE_FILES.backup])
@@ -63,20 +63,20 @@ describe('the files of a home', () => {
     withHome(false, async (home) => {
       const { directory } = home
       const tasksAfter = async (change: (note: DamageNote) => void): Promise<string> => {
-        const note = await createDamageNote(directory, Date)
+        const note = await openDamageRecorder(directory, Date)
         change(note)
         await note.close()
         const tasks = listOperatorTasks(undefined, await loadHomeFacts(home), Date.now())
         return tasks.map(({ text, command }) => `${text} ${command}`).join()
       }
-      await saveNote(directory, 'backup', { good: { at: 0, height: 9, place: '/mnt/one' } })
+      await saveHomeNote(directory, 'backup', { good: { at: 0, height: 9, place: '/mnt/one' } })
       const most = Array.from({ length: MAX_DAMAGED_BLOCKS }, (_, i) => 1e12 + i)
       assert.match(await tasksAfter((note) => note.onDamagedBlocks(most)), /and 1023 more/)
       assert.match(
         await tasksAfter((note) => note.onDamagedBlocks([7])),
         /block 7\. .*repair --home \S+ --backup \/mnt\/one$/,
       )
-      assert.deepEqual((await createDamageNote(directory, Date)).damagedBlocks, [7])
+      assert.deepEqual((await openDamageRecorder(directory, Date)).damagedBlocks, [7])
       assert.equal(await tasksAfter((note) => note.onDamagedBlocks([])), '')
       await tasksAfter((note) => note.onDamage({ uuid: 'TheBridgeVote27', name: 'The bridge' }))
       assert.match(await tasksAfter((note) => note.onDamagedBlocks([])), /The bridge.*repair --home \S+$/)
@@ -84,7 +84,7 @@ describe('the files of a home', () => {
 
   it('tell of a certificate only while the pages have one', () =>
     withHome(false, async (home) => {
-      await saveNote(home.directory, 'certificate', { served: { beginsAt: 0, expiresAt: 1000 } })
+      await saveHomeNote(home.directory, 'certificate', { served: { beginsAt: 0, expiresAt: 1000 } })
       assert.deepEqual(await codesOf(home), [])
       const pages = { listen: '127.0.0.1:0', certificate: 'chain.pem', key: 'key.pem' }
       assert.deepEqual(await codesOf({ ...home, settings: { ...home.settings, pages } }), ['certificate'])

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { watchReadiness } from '../../../../node/health/checks.ts'
+import { startLoggingReadiness } from '../../../../node/health/checks.ts'
 import { HEALTH_INTERVAL_MS, RESTING_HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
@@ -10,7 +10,7 @@ describe('the watch over readiness', () => {
     const clock = createManualClock(0)
     const { logger, lines } = aCollectedLog()
     let ailments: VitalsOverrides = {}
-    const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
+    const stop = startLoggingReadiness({ clock, logger }, () => someVitals(ailments))
     await clock.advance(5 * HEALTH_INTERVAL_MS)
     ailments = { progressAgeMs: 60_000, silent: [2, 3] }
     await clock.advance(5 * HEALTH_INTERVAL_MS)
@@ -39,7 +39,7 @@ describe('the watch over readiness', () => {
       const clock = createManualClock(0)
       const { logger, lines } = aCollectedLog()
       let ailments: VitalsOverrides = alone
-      const stop = watchReadiness({ clock, logger }, () => someVitals(ailments))
+      const stop = startLoggingReadiness({ clock, logger }, () => someVitals(ailments))
       await clock.advance(5 * HEALTH_INTERVAL_MS)
       ailments = { peers: 0 }
       await clock.advance(HEALTH_INTERVAL_MS)
@@ -57,7 +57,7 @@ describe('the watch over readiness', () => {
   it('looks less often during a rest', async () => {
     const clock = createManualClock(0)
     const { logger } = aCollectedLog()
-    const stop = watchReadiness({ clock, logger }, () => ({ ...someVitals({}), isResting: true }))
+    const stop = startLoggingReadiness({ clock, logger }, () => ({ ...someVitals({}), isResting: true }))
     await clock.advance(HEALTH_INTERVAL_MS)
     assert.equal(clock.nextTimer(), clock.now() + RESTING_HEALTH_INTERVAL_MS)
     stop()

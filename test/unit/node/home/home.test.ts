@@ -4,9 +4,15 @@ import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../../network/index.ts'
-import { createHome, createKeys, type NodeSettings, openHome, readHome } from '../../../../node/index.ts'
+import {
+  createHome,
+  generateNodeKeys,
+  loadHomeWithKeys,
+  type NodeSettings,
+  readHome,
+} from '../../../../node/index.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
-import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -24,7 +30,7 @@ function aHome(): Parameters<typeof createHome>[1] {
   return {
     genesisFile: genesisFile(aGenesis()),
     settings: SETTINGS,
-    keys: createKeys(seededRandom('home')),
+    keys: generateNodeKeys(seededRandom('home')),
   }
 }
 
@@ -33,7 +39,7 @@ describe('a home directory', () => {
     await inTemporaryDirectory(async (path) => {
       const content = aHome()
       await createHome(path, content)
-      const home = await openHome(path)
+      const home = await loadHomeWithKeys(path)
       assert.deepEqual(home.settings, SETTINGS)
       assert.deepEqual(home.keys, content.keys)
       assert.deepEqual(home.networkId, networkIdOf(content.genesisFile))
@@ -46,9 +52,9 @@ describe('a home directory', () => {
       await createHome(path, content)
       // A key that nobody may read is not read.
       await chmod(join(path, 'keys', 'validator.key'), 0o644)
-      const { keys } = await openHome(path, undefined, 'network key')
+      const { keys } = await loadHomeWithKeys(path, undefined, 'network key')
       assert.deepEqual(keys, { network: content.keys.network })
-      await failsWith('key-exposed', () => openHome(path))
+      await failsWith('key-exposed', () => loadHomeWithKeys(path))
     })
   })
 
@@ -70,16 +76,16 @@ describe('a home directory', () => {
     await inTemporaryDirectory(async (path) => {
       const content = aHome()
       await createHome(path, { ...content, keys: { network: content.keys.network } })
-      assert.deepEqual((await openHome(path)).keys, { network: content.keys.network })
+      assert.deepEqual((await loadHomeWithKeys(path)).keys, { network: content.keys.network })
     })
   })
 
   it('is never written over', async () => {
     await inTemporaryDirectory(async (path) => {
       await createHome(path, aHome())
-      const other = { ...aHome(), keys: createKeys(seededRandom('another home')) }
+      const other = { ...aHome(), keys: generateNodeKeys(seededRandom('another home')) }
       await failsWith('home-exists', () => createHome(path, other))
-      assert.deepEqual((await openHome(path)).keys, aHome().keys)
+      assert.deepEqual((await loadHomeWithKeys(path)).keys, aHome().keys)
     })
   })
 
@@ -98,16 +104,16 @@ describe('a home directory', () => {
 
   it('names what is missing or wrong', async () => {
     await inTemporaryDirectory(async (path) => {
-      await failsWith('home-missing', () => openHome(join(path, 'nowhere')))
+      await failsWith('home-missing', () => loadHomeWithKeys(join(path, 'nowhere')))
       const empty = join(path, 'empty')
       await mkdir(empty)
-      await failsWith('home-missing', () => openHome(empty))
+      await failsWith('home-missing', () => loadHomeWithKeys(empty))
       const home = join(path, 'home')
       await createHome(home, aHome())
       await writeFile(join(home, 'keys', 'validator.key'), 'not a key\n')
-      await failsWith('key-invalid', () => openHome(home))
+      await failsWith('key-invalid', () => loadHomeWithKeys(home))
       await writeFile(join(home, 'genesis.json'), '{}')
-      await failsWith('genesis-invalid', () => openHome(home))
+      await failsWith('genesis-invalid', () => loadHomeWithKeys(home))
     })
   })
 
@@ -116,7 +122,7 @@ describe('a home directory', () => {
       const content = aHome()
       const made = await createHome(path, content, PROTECTION)
       let asked = 0
-      const opened = await openHome(path, async () => {
+      const opened = await loadHomeWithKeys(path, async () => {
         asked++
         return PROTECTION.passphrase
       })
@@ -128,15 +134,15 @@ describe('a home directory', () => {
         assert.match(text, /^\{"version":1,/)
         for (const key of Object.values(content.keys)) assert.ok(!text.includes(toHex(key)))
       }
-      await failsWith('passphrase-missing', () => openHome(path))
-      await failsWith('passphrase-wrong', () => openHome(path, async () => 'another'), /network\.key/)
+      await failsWith('passphrase-missing', () => loadHomeWithKeys(path))
+      await failsWith('passphrase-wrong', () => loadHomeWithKeys(path, async () => 'another'), /network\.key/)
     })
   })
 
   it('asks for no passphrase where no key is encrypted', async () => {
     await inTemporaryDirectory(async (path) => {
       await createHome(path, aHome())
-      await openHome(path, () => assert.fail('asked'))
+      await loadHomeWithKeys(path, () => assert.fail('asked'))
     })
   })
 
@@ -149,7 +155,7 @@ describe('a home directory', () => {
       await rename(`${seed}.other`, seed)
       await failsWith(
         'passphrase-wrong',
-        () => openHome(path, async () => PROTECTION.passphrase),
+        () => loadHomeWithKeys(path, async () => PROTECTION.passphrase),
         /validator/,
       )
     })
@@ -161,7 +167,7 @@ describe('a home directory', () => {
       await createHome(path, content, PROTECTION)
       assert.equal((await readHome(path)).peerId, derivePeerName(content.keys.network))
       const card = JSON.parse(await readFile(join(path, 'card.json'), 'utf8'))
-      const publicKey = toHex(trusteePublicKey(content.keys.trusteeSeed ?? new Uint8Array(0)))
+      const publicKey = toHex(deriveTrusteePublicKey(content.keys.trusteeSeed ?? new Uint8Array(0)))
       assert.deepEqual(card, { name: SETTINGS.name, publicKey })
       const observer = join(path, 'observer')
       await createHome(observer, { ...content, keys: { network: content.keys.network } })
@@ -174,9 +180,9 @@ describe('a home directory', () => {
       const { peerId } = await createHome(path, aHome())
       await rm(join(path, 'peer-id'))
       assert.equal((await readHome(path)).peerId, undefined)
-      assert.equal((await openHome(path)).peerId, peerId)
+      assert.equal((await loadHomeWithKeys(path)).peerId, peerId)
       await writeFile(join(path, 'peer-id'), `${derivePeerName(privateKeyOf('another'))}\n`)
-      await failsWith('settings-invalid', () => openHome(path), new RegExp(peerId))
+      await failsWith('settings-invalid', () => loadHomeWithKeys(path), new RegExp(peerId))
       await writeFile(join(path, 'peer-id'), 'somebody\n')
       await failsWith(
         'settings-invalid',

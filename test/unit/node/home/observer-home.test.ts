@@ -3,7 +3,7 @@ import { mkdir, readdir, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../../network/index.ts'
-import { createObserverHome, type NodeSettings, openHome } from '../../../../node/index.ts'
+import { createObserverHome, loadHomeWithKeys, type NodeSettings } from '../../../../node/index.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -25,7 +25,7 @@ describe("an observer's home", () => {
     inTemporaryDirectory(async (directory) => {
       const home = join(directory, 'deep', 'observer')
       await createObserverHome(home, content(), seededRandom('observer'))
-      const { keys, settings, genesis } = await openHome(home)
+      const { keys, settings, genesis } = await loadHomeWithKeys(home)
       assert.deepEqual(Object.keys(keys), ['network'])
       assert.deepEqual([settings.name, settings.peers], ['observer', [PEER]])
       assert.deepEqual(genesis, aGenesis())

@@ -2,15 +2,22 @@ import { strict as assert } from 'node:assert'
 import { chmod, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { protectHome, protectKey } from '../../../../node/home/protect-keys.ts'
-import { createHome, createKeys, type NodeKeys, openHome, readHome, saveKey } from '../../../../node/index.ts'
+import { setHomeKeysPassphrase, setKeyFilePassphrase } from '../../../../node/home/protect-keys.ts'
+import {
+  createHome,
+  generateNodeKeys,
+  loadHomeWithKeys,
+  type NodeKeys,
+  readHome,
+  saveKey,
+} from '../../../../node/index.ts'
 import type { KeyProtection } from '../../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
-const KEYS: Required<NodeKeys> = createKeys(seededRandom('home'))
+const KEYS: Required<NodeKeys> = generateNodeKeys(seededRandom('home'))
 const NAMES = ['network.key', 'validator.key', 'trustee.seed'] as const
 const FIRST: KeyProtection = { passphrase: 'the first passphrase', scryptN: MIN_SCRYPT_N }
 const SECOND: KeyProtection = { passphrase: 'the second passphrase', scryptN: MIN_SCRYPT_N }
@@ -29,7 +36,7 @@ async function withHome(
     const settings = { name: 'a', listen: [], peers: [], logLevel: 'info' } as const
     await createHome(home, { genesisFile: genesisFile(aGenesis()), settings, keys: KEYS }, protection)
     const after = await use(home)
-    const opened = await openHome(home, after && asked(after))
+    const opened = await loadHomeWithKeys(home, after && asked(after))
     assert.deepEqual(opened.keys, KEYS)
     assert.deepEqual((await readdir(join(home, 'keys'))).sort(), [...NAMES].sort(), 'nothing beside the keys')
   })
@@ -43,10 +50,10 @@ const namesOf = (paths: readonly string[]): readonly string[] =>
 describe('protecting the keys of a home', () => {
   it('encrypts plain ones, and finds nothing to do the second time', () =>
     withHome(undefined, async (home) => {
-      const first = await protectHome(home, FIRST)
+      const first = await setHomeKeysPassphrase(home, FIRST)
       assert.deepEqual(namesOf(first.changed), NAMES)
       const before = await contents(home)
-      const second = await protectHome(home, FIRST)
+      const second = await setHomeKeysPassphrase(home, FIRST)
       assert.deepEqual([second.changed.length, namesOf(second.unchanged)], [0, NAMES])
       assert.deepEqual(await contents(home), before)
       return FIRST
@@ -55,38 +62,38 @@ describe('protecting the keys of a home', () => {
   it('changes the passphrase, given the present one', () =>
     withHome(FIRST, async (home) => {
       const before = await contents(home)
-      await failsWith('passphrase-missing', () => protectHome(home, SECOND))
-      await failsWith('passphrase-wrong', () => protectHome(home, SECOND, async () => 'neither'))
+      await failsWith('passphrase-missing', () => setHomeKeysPassphrase(home, SECOND))
+      await failsWith('passphrase-wrong', () => setHomeKeysPassphrase(home, SECOND, async () => 'neither'))
       assert.deepEqual(await contents(home), before, 'nothing was changed')
-      assert.equal((await protectHome(home, SECOND, asked(FIRST))).changed.length, 3)
-      await failsWith('passphrase-wrong', () => openHome(home, asked(FIRST)))
+      assert.equal((await setHomeKeysPassphrase(home, SECOND, asked(FIRST))).changed.length, 3)
+      await failsWith('passphrase-wrong', () => loadHomeWithKeys(home, asked(FIRST)))
       return SECOND
     }))
 
   it('makes them plain again, given the passphrase', () =>
     withHome(FIRST, async (home) => {
-      await failsWith('passphrase-missing', () => protectHome(home, undefined))
-      assert.equal((await protectHome(home, undefined, asked(FIRST))).changed.length, 3)
-      assert.equal((await protectHome(home, undefined)).unchanged.length, 3)
+      await failsWith('passphrase-missing', () => setHomeKeysPassphrase(home, undefined))
+      assert.equal((await setHomeKeysPassphrase(home, undefined, asked(FIRST))).changed.length, 3)
+      assert.equal((await setHomeKeysPassphrase(home, undefined)).unchanged.length, 3)
       return undefined
     }))
 
   it('finishes what a kill broke off, from plain to a passphrase', () =>
     withHome(undefined, async (home) => {
-      await protectKey(join(home, 'keys', 'network.key'), 'network', FIRST)
-      await failsWith('passphrase-missing', () => openHome(home))
-      const { changed, unchanged } = await protectHome(home, FIRST)
+      await setKeyFilePassphrase(join(home, 'keys', 'network.key'), 'network', FIRST)
+      await failsWith('passphrase-missing', () => loadHomeWithKeys(home))
+      const { changed, unchanged } = await setHomeKeysPassphrase(home, FIRST)
       assert.deepEqual([namesOf(changed), namesOf(unchanged)], [NAMES.slice(1), NAMES.slice(0, 1)])
       return FIRST
     }))
 
   it('finishes what a kill broke off, from one passphrase to another, and from a passphrase to plain', () =>
     withHome(FIRST, async (home) => {
-      await protectKey(join(home, 'keys', 'network.key'), 'network', SECOND, asked(FIRST))
-      await failsWith('passphrase-wrong', () => openHome(home, asked(FIRST)))
-      await protectHome(home, SECOND, asked(FIRST))
-      await protectKey(join(home, 'keys', 'validator.key'), 'validator', undefined, asked(SECOND))
-      assert.equal((await protectHome(home, undefined, asked(SECOND))).changed.length, 2)
+      await setKeyFilePassphrase(join(home, 'keys', 'network.key'), 'network', SECOND, asked(FIRST))
+      await failsWith('passphrase-wrong', () => loadHomeWithKeys(home, asked(FIRST)))
+      await setHomeKeysPassphrase(home, SECOND, asked(FIRST))
+      await setKeyFilePassphrase(join(home, 'keys', 'validator.key'), 'validator', undefined, asked(SECOND))
+      assert.equal((await setHomeKeysPassphrase(home, undefined, asked(SECOND))).changed.length, 2)
       return undefined
     }))
 
@@ -94,7 +101,7 @@ describe('protecting the keys of a home', () => {
     withHome(FIRST, async (home) => {
       const draft = join(home, 'keys', '.01234567-89ab-cdef-0123-456789abcdef')
       await writeFile(draft, 'a key', { mode: 0o600 })
-      await protectHome(home, FIRST)
+      await setHomeKeysPassphrase(home, FIRST)
       return FIRST
     }))
 
@@ -103,10 +110,10 @@ describe('protecting the keys of a home', () => {
       const seed = join(home, 'keys', 'trustee.seed')
       const good = await contents(home)
       await writeFile(seed, 'damaged')
-      await failsWith('key-invalid', () => protectHome(home, FIRST), /trustee\.seed/)
+      await failsWith('key-invalid', () => setHomeKeysPassphrase(home, FIRST), /trustee\.seed/)
       await writeFile(seed, good[2] ?? '')
       await chmod(seed, 0o644)
-      await failsWith('key-exposed', () => protectHome(home, FIRST), /trustee\.seed/)
+      await failsWith('key-exposed', () => setHomeKeysPassphrase(home, FIRST), /trustee\.seed/)
       await chmod(seed, 0o600)
       assert.deepEqual(await contents(home), good)
       return undefined
@@ -116,7 +123,7 @@ describe('protecting the keys of a home', () => {
     withHome(undefined, async (home) => {
       const { peerId } = await readHome(home)
       await rm(join(home, 'peer-id'))
-      await protectHome(home, FIRST)
+      await setHomeKeysPassphrase(home, FIRST)
       assert.equal((await readHome(home)).peerId, peerId)
       return FIRST
     }))
@@ -129,8 +136,8 @@ describe('protecting a key outside a home', () => {
       const draft = join(directory, '.01234567-89ab-cdef-0123-456789abcdef')
       await saveKey(path, privateKeyOf('registrar'), 'registrar')
       await writeFile(draft, 'of somebody')
-      assert.deepEqual((await protectKey(path, 'registrar', FIRST)).changed, [path])
+      assert.deepEqual((await setKeyFilePassphrase(path, 'registrar', FIRST)).changed, [path])
       assert.equal(await readFile(draft, 'utf8'), 'of somebody')
-      assert.deepEqual((await protectKey(path, 'registrar', FIRST)).unchanged, [path])
+      assert.deepEqual((await setKeyFilePassphrase(path, 'registrar', FIRST)).unchanged, [path])
     }))
 })

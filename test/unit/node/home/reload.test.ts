@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { createReload } from '../../../../node/home/reload.ts'
-import { formatSettings } from '../../../../node/home/settings.ts'
+import { createSettingsReloader } from '../../../../node/home/reload.ts'
+import { formatSettingsYaml } from '../../../../node/home/settings.ts'
 import { createLogger, type NodeSettings } from '../../../../node/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
@@ -23,7 +23,7 @@ function withHome(use: (stage: Stage) => Promise<void>, keepsPeers = true): Prom
     const lines: string[] = []
     const kept: (readonly string[])[] = []
     const logger = createLogger('info', { write: (line) => void lines.push(line) })
-    const reload = createReload(
+    const reload = createSettingsReloader(
       { directory, settings: SETTINGS },
       { logger, ...(keepsPeers && { keepPeers: (peers) => void kept.push(peers) }) },
     )
@@ -40,7 +40,7 @@ function withHome(use: (stage: Stage) => Promise<void>, keepsPeers = true): Prom
     }
     await use({
       write,
-      change: (changes) => write(formatSettings({ ...SETTINGS, ...changes })),
+      change: (changes) => write(formatSettingsYaml({ ...SETTINGS, ...changes })),
       kept,
       writes,
     })
@@ -77,7 +77,7 @@ describe('settings that change while a node runs', () => {
   it('change nothing where the file is broken, which is one error', () =>
     withHome(async ({ write, kept, writes }) => {
       const [line, ...others] = await write(
-        `${formatSettings({ ...SETTINGS, peers: [PEER], logLevel: 'debug' })}oops: 1`,
+        `${formatSettingsYaml({ ...SETTINGS, peers: [PEER], logLevel: 'debug' })}oops: 1`,
       )
       assert.equal(line?.level, 'error')
       assert.match(String(line?.reason), /node\.yaml:\d+: oops: /)

@@ -1,15 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from '../../../../node/home/limits.ts'
 import {
+  applyDefaultSettings,
   checkSettings,
   describeSetting,
-  formatSettings,
+  formatSettingsYaml,
   SETTING_NAMES,
-  withDefaults,
 } from '../../../../node/home/settings.ts'
 import { type NodeSettings, parseSettings } from '../../../../node/index.ts'
 import { MAX_VERIFIER_THREADS } from '../../../../node/verifier/limits.ts'
-import { parseHttpListen } from '../../../../node/web/index.ts'
+import { parseListenAddress } from '../../../../node/web/index.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 
 const SETTINGS: NodeSettings = {
@@ -30,10 +30,10 @@ describe('node settings', () => {
 
   it('are read as they were written, each under its description', () => {
     const full = { ...SETTINGS, verifierThreads: 2, httpListen: '127.0.0.1:9700', httpTokenFile: 'token' }
-    for (const settings of [SETTINGS, full]) assert.deepEqual(read(formatSettings(settings)), settings)
+    for (const settings of [SETTINGS, full]) assert.deepEqual(read(formatSettingsYaml(settings)), settings)
     for (const name of SETTING_NAMES) {
       assert.match(describeSetting(name), /^\S.*\.$/, name)
-      assert.ok(formatSettings(SETTINGS).includes(`# ${describeSetting(name)}\n`), name)
+      assert.ok(formatSettingsYaml(SETTINGS).includes(`# ${describeSetting(name)}\n`), name)
     }
   })
 
@@ -127,8 +127,8 @@ describe('node settings', () => {
   })
 
   it('say what holds on this machine where a value is missing', () => {
-    assert.ok(withDefaults(SETTINGS).verifierThreads >= 1)
-    assert.equal(withDefaults({ ...SETTINGS, verifierThreads: 7 }).verifierThreads, 7)
+    assert.ok(applyDefaultSettings(SETTINGS).verifierThreads >= 1)
+    assert.equal(applyDefaultSettings({ ...SETTINGS, verifierThreads: 7 }).verifierThreads, 7)
   })
 
   it('take HTTP from elsewhere only with a token', async () => {
@@ -147,6 +147,6 @@ describe('node settings', () => {
       'a b:1',
       'http://a:1',
     ])
-      assert.equal(parseHttpListen(httpListen), undefined, httpListen)
+      assert.equal(parseListenAddress(httpListen), undefined, httpListen)
   })
 })

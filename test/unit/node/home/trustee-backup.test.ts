@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { createTrusteeCard } from '../../../../node/home/card.ts'
 import { MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
-import { decodeBackup, encodeBackup, openBackup } from '../../../../node/home/trustee-backup.ts'
+import {
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  encodeTrusteeBackup,
+} from '../../../../node/home/trustee-backup.ts'
 import { encryptKey } from '../../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
 import { privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -12,24 +16,24 @@ const SEED = privateKeyOf('a trustee')
 const NETWORK_ID = privateKeyOf('a network')
 
 function aBackup(name = 'Notary of Athens'): Promise<Uint8Array> {
-  return encodeBackup({ name, networkId: NETWORK_ID, seed: SEED }, PROTECTION, seededRandom('backup'))
+  return encodeTrusteeBackup({ name, networkId: NETWORK_ID, seed: SEED }, PROTECTION, seededRandom('backup'))
 }
 
 async function outcome(file: Uint8Array, passphrase = PROTECTION.passphrase): Promise<string> {
-  const backup = decodeBackup(file)
+  const backup = decodeTrusteeBackup(file)
   if (!backup.ok) return backup.error.code
-  const seed = await openBackup(backup.value, passphrase)
+  const seed = await decryptTrusteeBackup(backup.value, passphrase)
   return seed.ok ? 'opens' : seed.error.code
 }
 
 describe("a trustee's backup", () => {
   it('gives the seed back, and says without its passphrase whose it is', async () => {
     const file = await aBackup()
-    const backup = unwrap(decodeBackup(file))
+    const backup = unwrap(decodeTrusteeBackup(file))
     assert.equal(backup.name, 'Notary of Athens')
     assert.equal(backup.network, toHex(NETWORK_ID))
     assert.equal(backup.publicKey, createTrusteeCard('', SEED).publicKey)
-    assert.deepEqual(unwrap(await openBackup(backup, PROTECTION.passphrase)), SEED)
+    assert.deepEqual(unwrap(await decryptTrusteeBackup(backup, PROTECTION.passphrase)), SEED)
     assert.ok(!(fromUtf8(file) ?? '').includes(toHex(SEED)))
   })
 

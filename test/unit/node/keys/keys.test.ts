@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { loadKey, saveKey } from '../../../../node/index.ts'
 import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
-import { createFile, replaceFile } from '../../../../node/system/files/durable-writes.ts'
+import { createFileAtomically, replaceFileAtomically } from '../../../../node/system/files/durable-writes.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
@@ -102,10 +102,10 @@ describe('files that are written whole or not at all', () => {
   it('take a free name only, or the name of an earlier file, and leave nothing beside it', async () => {
     await inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'file')
-      await createFile(path, Uint8Array.of(1), 0o600)
-      await failsWith('home-exists', () => createFile(path, Uint8Array.of(2), 0o600))
+      await createFileAtomically(path, Uint8Array.of(1), 0o600)
+      await failsWith('home-exists', () => createFileAtomically(path, Uint8Array.of(2), 0o600))
       assert.deepEqual([...(await readFile(path))], [1])
-      await replaceFile(path, Uint8Array.of(3), 0o600)
+      await replaceFileAtomically(path, Uint8Array.of(3), 0o600)
       assert.deepEqual([...(await readFile(path))], [3])
       assert.deepEqual(await readdir(directory), ['file'])
     })

@@ -90,7 +90,7 @@ describe('a batch that is offered to the mempool', () => {
       },
     }
     await assert.rejects(async () => on.mempool.addMany([{ bytes }, failing], 'stranger', false), /a fault/)
-    assert.deepEqual([on.mempool.verifying, on.mempool.find(id)], [0, undefined])
+    assert.deepEqual([on.mempool.verifyingCount, on.mempool.find(id)], [0, undefined])
     assert.equal((await on.mempool.add(bytes, 'voter', true)).code, 'accepted')
   })
 })

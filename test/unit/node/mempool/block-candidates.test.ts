@@ -116,7 +116,7 @@ describe("a block's bytes", () => {
     const kinds = async () => (await nextBlock(on, maxBytes)).map(({ transaction }) => transaction.kind)
     const [first, second] = [await kinds(), await kinds()]
     assert.ok([...first, ...second].includes('draft'))
-    assert.ok(on.mempool.ballots > 0)
+    assert.ok(on.mempool.waitingBallotCount > 0)
   })
 
   it('go to smaller transactions after one that does not fit', async () => {
@@ -134,12 +134,12 @@ describe("a block's bytes", () => {
     await on.extend([aPreparation(on.networkId, draft, aRoll(1)).draft])
     const chunks = unverifiableChunks(on.networkId, draft.uuid, 10 * CHUNK_ENTRIES)
     for (const chunk of chunks) {
-      on.chain.rememberVerified(encodeWithId(chunk).id)
+      on.chain.markTransactionVerified(encodeWithId(chunk).id)
       await accept(on, chunk)
     }
     for (let voter = 0; voter < 8; voter++) await accept(on, ballotOn(on, uuid, voter).transaction)
     // Eight chunks use all points of a block. The bytes are enough for nine.
-    const candidates = on.mempool.selectCandidates(100, 9 * encodeTransaction(chunks[0]!).length)
+    const candidates = on.mempool.selectBlockTransactions(100, 9 * encodeTransaction(chunks[0]!).length)
     assert.equal(candidates.filter(({ transaction }) => transaction.kind === 'ballot').length, 8)
   })
 })
@@ -168,7 +168,7 @@ describe("a registrar's turn in blocks", () => {
       const older = aChunk(on.networkId, 'registrar 1', second.uuid)
       for (const one of [older, honest, ...(isHeld ? [final] : [])]) await accept(on, one)
       await on.extend([final])
-      const ids = on.mempool.selectCandidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
+      const ids = on.mempool.selectBlockTransactions(10, MAX_BLOCK_BYTES).map(({ id }) => id)
       assert.deepEqual(ids, [encodeWithId(honest).id, encodeWithId(older).id])
     })
 

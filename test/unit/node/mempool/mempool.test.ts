@@ -5,7 +5,7 @@ import {
   encodeTransaction,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { isNeverValid } from '../../../../node/mempool/entry.ts'
+import { isAlwaysInvalidCode } from '../../../../node/mempool/entry.ts'
 import {
   MAX_MEMPOOL_PER_SLOT,
   PEER_TRANSACTIONS_BURST,
@@ -44,7 +44,7 @@ describe('the mempool', () => {
     assert.equal((await on.mempool.add(bytes, 'a', false)).code, 'known')
     assert.equal(on.mempool.size, 1)
     assert.equal(on.mempool.bytes, bytes.length)
-    assert.ok(on.chain.isVerified(id), 'no execution verifies it again')
+    assert.ok(on.chain.isTransactionVerified(id), 'no execution verifies it again')
   })
 
   it('T10 keeps no large message in memory for a small ballot in it', async () => {
@@ -158,7 +158,7 @@ describe('the mempool', () => {
     await offer(small!, 3)
     await offer(smallest!, 1)
     const uuidOf = (one: Decoded['transaction']): string => (one.kind === 'ballot' ? one.ballot.uuid : '')
-    const next = (count: number) => on.mempool.selectCandidates(count, Number.MAX_SAFE_INTEGER)
+    const next = (count: number) => on.mempool.selectBlockTransactions(count, Number.MAX_SAFE_INTEGER)
     const sizes = (count: number): readonly number[] => {
       const uuids = next(count).map(({ transaction }) => uuidOf(transaction))
       return [busy, small, smallest].map((uuid) => uuids.filter((one) => one === uuid).length)
@@ -255,7 +255,7 @@ describe('the mempool', () => {
     const forged = { ...good, second: { ...good.second, signature: good.first.signature } }
     const { code } = await on.mempool.add(encodeTransaction(forged), 'a', false)
     assert.equal(code, 'bad-signature')
-    assert.ok(isNeverValid(code))
+    assert.ok(isAlwaysInvalidCode(code))
     assert.equal((await on.mempool.add(encodeTransaction(good), 'b', false)).code, 'accepted')
   })
 
@@ -271,7 +271,7 @@ describe('the mempool', () => {
     assert.equal(first.code, 'ceremony-invalid')
     assert.match(first.detail, /trustee 1.*not those it committed to/)
     assert.equal(await on.mempool.add(bad, 'a', false), first)
-    assert.ok(isNeverValid(first.code), 'whoever passes it on did not check it')
+    assert.ok(isAlwaysInvalidCode(first.code), 'whoever passes it on did not check it')
     assert.equal(on.mempool.size, 0)
   })
 
@@ -353,7 +353,7 @@ describe('the mempool', () => {
     )
     assert.deepEqual(sizes, [3])
     assert.equal(on.mempool.size, 2)
-    assert.equal(on.mempool.verifying, 0)
+    assert.equal(on.mempool.verifyingCount, 0)
   })
 
   it('has accelerators made for ballots of its own clients that come without, and passes them on with these', async () => {
@@ -441,10 +441,10 @@ describe('the mempool', () => {
     const encoded = (list: readonly Decoded[]): readonly Uint8Array[] => list.map(({ bytes }) => bytes)
     const bytes = all.map((one) => one.bytes)
     const size = bytes[0]!.length + bytes[1]!.length
-    assert.deepEqual(encoded(on.mempool.selectCandidates(10, 1e9)), bytes)
-    assert.deepEqual(encoded(on.mempool.selectCandidates(2, 1e9)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.mempool.selectCandidates(10, size)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.mempool.selectCandidates(10, size - 1)), bytes.slice(0, 1))
+    assert.deepEqual(encoded(on.mempool.selectBlockTransactions(10, 1e9)), bytes)
+    assert.deepEqual(encoded(on.mempool.selectBlockTransactions(2, 1e9)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.selectBlockTransactions(10, size)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.selectBlockTransactions(10, size - 1)), bytes.slice(0, 1))
   })
 
   it('keeps what a proposer could not take yet, and drops what it never can', async () => {
@@ -467,9 +467,9 @@ describe('the mempool', () => {
 
   it('blames the bearer only for what no state makes good', () => {
     for (const code of ['malformed', 'bad-signature', 'ballot-invalid'] as const)
-      assert.ok(isNeverValid(code))
+      assert.ok(isAlwaysInvalidCode(code))
     for (const code of ['busy', 'known', 'not-open', 'unknown-election', 'wrong-phase'] as const) {
-      assert.ok(!isNeverValid(code))
+      assert.ok(!isAlwaysInvalidCode(code))
     }
   })
 })

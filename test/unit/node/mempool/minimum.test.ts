@@ -99,7 +99,7 @@ async function aWorld() {
   }
   // Each test has a new mempool, and need not check these signatures again.
   for (const one of [...hostile.drafts, ...hostile.certificates])
-    on.chain.rememberVerified(encodeWithId(one).id)
+    on.chain.markTransactionVerified(encodeWithId(one).id)
   return { on, honest, hostile, early: { honest: often[6]!, hostile: oftenToo[6]! } }
 }
 
@@ -151,7 +151,7 @@ describe('an election or office holder with little waiting', () => {
     const { on, honest, hostile } = world
     const { mempool, gossip, submit } = aNode(on)
     await gossip(hostile.ballots.slice(0, -1))
-    assert.ok(mempool.ballots > MIN_WAITING_TRANSACTIONS)
+    assert.ok(mempool.waitingBallotCount > MIN_WAITING_TRANSACTIONS)
     for (const one of Object.values(honest)) assert.equal(await submit(one), 'accepted', one.kind)
     assert.equal(await submit(hostile.ballots.at(-1)!), 'busy')
   })
@@ -170,7 +170,7 @@ describe('an election or office holder with little waiting', () => {
     // The verifier begins with the first ballot at once.
     const ballots = hostile.ballots.filter((_, i) => i % VOTERS > 0).slice(0, MAX_SUBMITTED_JOBS + 1)
     const flood = gossip(ballots)
-    assert.equal(mempool.verifying, ballots.length)
+    assert.equal(mempool.verifyingCount, ballots.length)
     assert.equal(await submit(honest.ballot), 'accepted')
     await flood
   })
@@ -235,7 +235,7 @@ describe('an election or office holder with little waiting', () => {
       assert.equal(await answer, 'accepted')
       await Promise.all(pending)
       const { id } = encodeWithId(honest[next])
-      assert.ok(mempool.selectCandidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
+      assert.ok(mempool.selectBlockTransactions(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
     await fc.assert(holds, { seed: 1, numRuns: runsByDepth(25), endOnFailure: true })
   })

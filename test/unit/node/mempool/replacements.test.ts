@@ -22,7 +22,7 @@ describe('a node with a ballot that replaces another one', () => {
     const forged = { ...second, replacement }
     const codes = [await offer(bare), await offer(forged), await offer(second), await offer(forged)]
     assert.deepEqual(codes, ['other-ballot', 'ballot-invalid', 'accepted', 'ballot-invalid'])
-    const { block } = await on.chain.build([encodeWithId(forged)], on.chain.state().head.time + 1)
+    const { block } = await on.chain.buildBlock([encodeWithId(forged)], on.chain.state().head.time + 1)
     assert.equal(block.transactions.length, 0)
   })
 

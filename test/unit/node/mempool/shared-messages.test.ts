@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { concatAll } from '../../../../core/base/index.ts'
 import { encodeWithId } from '../../../../core/ledger/index.ts'
-import { mayKeepMessageBuffer } from '../../../../node/mempool/entry.ts'
+import { canSkipCopyingMessageBytes } from '../../../../node/mempool/entry.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 /** Offers ballots as views of one message. Returns for each whether the mempool keeps that message for it. */
@@ -33,7 +33,7 @@ describe('the mempool keeps the message of its ballots', () => {
     const message = concatAll([ballot.bytes, new Uint8Array(100_000)])
     const [bytes, accelerator] = [message.subarray(0, ballot.bytes.length), message.subarray(-100_000)]
     const entry = { ...encodeWithId(ballot.transaction), bytes, accelerator, isOurs: false, slot: 0 }
-    assert.equal(mayKeepMessageBuffer([entry]), false)
+    assert.equal(canSkipCopyingMessageBytes([entry]), false)
   })
 
   it('not if one is a repeat, which may wait much longer than the others', async () => {

@@ -90,7 +90,7 @@ describe("one party's valid transactions", () => {
     const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     for (let number = 0; number < 18; number++) await offer(on, aNumberedDraft(on, number))
     assert.equal(await offer(on, aMotionOn(on)), 'accepted')
-    const kinds = on.mempool.selectCandidates(2, 1e9).map(({ transaction }) => transaction.kind)
+    const kinds = on.mempool.selectBlockTransactions(2, 1e9).map(({ transaction }) => transaction.kind)
     assert.deepEqual(kinds, ['draft', 'motion'])
   })
 
@@ -100,7 +100,7 @@ describe("one party's valid transactions", () => {
     await on.extend([rolls[0]!.draft])
     for (const { chunks } of rolls) await offer(on, chunks[0]!)
     assert.equal(await offer(on, rolls[0]!.keys[0]!), 'accepted')
-    const kinds = on.mempool.selectCandidates(2, 1e9).map(({ transaction }) => transaction.kind)
+    const kinds = on.mempool.selectBlockTransactions(2, 1e9).map(({ transaction }) => transaction.kind)
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
   })
 

@@ -20,14 +20,14 @@ function aLine() {
   const clock = createManualClock(1_735_689_600_000)
   const taken: { readonly from: string | undefined; readonly count: number }[] = []
   const mempool = {
-    ballots: 0,
-    verifying: 0,
+    waitingBallotCount: 0,
+    verifyingCount: 0,
     // All transactions are ballots of one election.
-    findQuotaClaim: () => ({ group: 'group', share: 'election' }),
-    countFreePlaces: (_: unknown, most: number): number => most - mempool.ballots,
+    findQuotaGroupAndShare: () => ({ group: 'group', share: 'election' }),
+    countFreePlacesInShare: (_: unknown, most: number): number => most - mempool.waitingBallotCount,
     hasGuaranteedRoom: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
-      mempool.ballots += all.length
+      mempool.waitingBallotCount += all.length
       taken.push({ from, count: all.length })
       return all.map(() => TAKEN)
     },
@@ -41,7 +41,7 @@ function aLine() {
   const submissions = new SubmissionQueue({ clock, chain, mempool })
   /** A block takes this many transactions out of the mempool. */
   const block = (count: number): void => {
-    mempool.ballots -= count
+    mempool.waitingBallotCount -= count
     commit({ block: { transactions: Array(count).fill({}) } } as unknown as CommittedBlock)
   }
   return { clock, mempool, taken, submissions, block }
@@ -64,7 +64,7 @@ describe('the line of clients', () => {
 
   it('lets a client wait for the next block instead of refusing it', async () => {
     const { submissions, mempool, clock, block } = aLine()
-    mempool.ballots = MIN_WAITING_TRANSACTIONS
+    mempool.waitingBallotCount = MIN_WAITING_TRANSACTIONS
     let outcomes: readonly MempoolOutcome[] | undefined
     void submissions.submit(batch(5), 'a').then((all) => {
       outcomes = all
@@ -78,7 +78,7 @@ describe('the line of clients', () => {
 
   it('answers busy after a while for those that found no place', async () => {
     const { submissions, mempool, clock } = aLine()
-    mempool.ballots = MIN_WAITING_TRANSACTIONS - 2
+    mempool.waitingBallotCount = MIN_WAITING_TRANSACTIONS - 2
     const answer = submissions.submit(batch(4), 'a')
     await clock.advance(SUBMISSION_PATIENCE_MS)
     assert.deepEqual(
@@ -90,7 +90,7 @@ describe('the line of clients', () => {
 
   it('serves a voter before the rest of a large request', async () => {
     const { submissions, mempool, taken, clock, block } = aLine()
-    mempool.ballots = MIN_WAITING_TRANSACTIONS
+    mempool.waitingBallotCount = MIN_WAITING_TRANSACTIONS
     void submissions.submit(batch(10 * SUBMISSION_QUANTUM), 'many')
     void submissions.submit(batch(1), 'voter')
     block(SUBMISSION_QUANTUM + 1)
@@ -103,9 +103,9 @@ describe('the line of clients', () => {
 
   it('accepts more when blocks are large, and less again after small ones', async () => {
     const { submissions, mempool, taken, clock, block } = aLine()
-    mempool.ballots = MIN_WAITING_TRANSACTIONS
+    mempool.waitingBallotCount = MIN_WAITING_TRANSACTIONS
     block(MIN_WAITING_TRANSACTIONS)
-    mempool.ballots = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
+    mempool.waitingBallotCount = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
     void submissions.submit(batch(2), 'a')
     assert.deepEqual(taken, [{ from: 'a', count: 1 }])
     for (let blocks = 0; blocks < WAITING_BLOCKS_MEMORY; blocks++) block(1)
@@ -115,7 +115,7 @@ describe('the line of clients', () => {
 
   it('forgets a client that has left', async () => {
     const { submissions, mempool, taken, clock, block } = aLine()
-    mempool.ballots = MIN_WAITING_TRANSACTIONS
+    mempool.waitingBallotCount = MIN_WAITING_TRANSACTIONS
     const leaving = new AbortController()
     const answer = submissions.submit(batch(1), 'a', leaving.signal)
     leaving.abort()

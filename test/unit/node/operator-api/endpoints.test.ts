@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { createNodeEndpoints } from '../../../../node/operator-api/endpoints.ts'
+import { createOperatorEndpoints } from '../../../../node/operator-api/endpoints.ts'
 import { aRunningNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 
 /** What the first node answers at a path. */
@@ -9,7 +9,7 @@ async function ask(
   query: object = {},
 ): Promise<{ readonly status: number; readonly body: string; readonly json: Record<string, unknown> }> {
   const { node } = network.running.get(0)!
-  const endpoints = createNodeEndpoints({
+  const endpoints = createOperatorEndpoints({
     diagnostics: () => node.diagnostics(),
     vitals: () => node.vitals(),
   })

@@ -10,8 +10,8 @@ import { openRedirectServer } from '../../../../apps/cli/credentials/redirect-se
 import { startDesk } from '../../../../apps/desk/server.ts'
 import { startServer } from '../../../../apps/enrolment/server.ts'
 import { createLibp2pTransport } from '../../../../network/index.ts'
-import { startHttpServer } from '../../../../node/operator-api/server.ts'
-import { listen } from '../../../../node/web/listener.ts'
+import { startOperatorHttpServer } from '../../../../node/operator-api/server.ts'
+import { startHttpListener } from '../../../../node/web/listener.ts'
 
 interface Running {
   readonly port: number
@@ -40,11 +40,11 @@ async function aWebSocketPort(): Promise<Running> {
 const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
   "a node's WebSocket port": aWebSocketPort,
   'the server of the pages': async () => {
-    const { port, close } = await listen('127.0.0.1:0', undefined, (call) => call.send(200, {}))
+    const { port, close } = await startHttpListener('127.0.0.1:0', undefined, (call) => call.send(200, {}))
     return { port, stop: close }
   },
   "the operator's server": async () => {
-    const { url, stop } = await startHttpServer({ address: LOCAL }, [])
+    const { url, stop } = await startOperatorHttpServer({ address: LOCAL }, [])
     return { port: portOf(url), stop }
   },
   'an enrolment server': () =>
@@ -126,7 +126,7 @@ describe('plain HTTP at a WebSocket port', () => {
 
 describe("the operator's server on localhost", () => {
   it('is guarded at 127.0.0.1', async () => {
-    const { url, stop } = await startHttpServer({ address: { ...LOCAL, host: 'localhost' } }, [])
+    const { url, stop } = await startOperatorHttpServer({ address: { ...LOCAL, host: 'localhost' } }, [])
     const { parsed } = await send(portOf(url), GET.repeat(500) + LAST)
     await stop()
     assert.ok(parsed > 0 && parsed < 20)

@@ -9,7 +9,7 @@ import {
   createJsonResponse,
   type HttpServer,
   type OperatorEndpoint,
-  startHttpServer,
+  startOperatorHttpServer,
 } from '../../../../node/operator-api/server.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -20,7 +20,7 @@ const ENDPOINTS: readonly OperatorEndpoint[] = [
 ]
 
 async function serving<T>(token: string | undefined, use: (server: HttpServer) => Promise<T>): Promise<T> {
-  const server = await startHttpServer({ address: LOOPBACK, ...(token && { token }) }, ENDPOINTS)
+  const server = await startOperatorHttpServer({ address: LOOPBACK, ...(token && { token }) }, ENDPOINTS)
   try {
     return await use(server)
   } finally {
@@ -90,7 +90,7 @@ describe('the HTTP server of a daemon', () => {
   it('says so where the port is taken', () =>
     serving(undefined, async ({ url }) => {
       const address = { ...LOOPBACK, port: Number(new URL(url).port) }
-      await failsWith('address-in-use', () => startHttpServer({ address }, ENDPOINTS), /httpListen/)
+      await failsWith('address-in-use', () => startOperatorHttpServer({ address }, ENDPOINTS), /httpListen/)
     }))
 })
 

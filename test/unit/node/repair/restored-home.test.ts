@@ -2,23 +2,23 @@ import { strict as assert } from 'node:assert'
 import { readdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { isSilent } from '../../../../node/consensus/wal-record.ts'
+import { hasNoVoteMarker } from '../../../../node/consensus/wal-record.ts'
 import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   HomeGuards,
-  isRestored,
-  markFirst,
-  markRestored,
-  startAfterSilence,
+  isHomeMarkedRestored,
+  markHomeRestored,
+  markHomeVotesFirst,
+  planVotingAfterSilentHeight,
 } from '../../../../node/repair/restored-home.ts'
 import { createSigningBarrier } from '../../../../node/repair/signed-slots.ts'
-import { openGuards, saveLastSigned } from '../../../../storage/index.ts'
+import { openDoubleSignGuards, saveLastSigned } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 function withMarked(use: (paths: DataPaths) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const paths = dataPaths(join(directory, 'home'))
-    await markRestored(paths, 'Restored.')
+    await markHomeRestored(paths, 'Restored.')
     await use(paths)
   })
 }
@@ -27,30 +27,37 @@ describe('the guards of a restored home', () => {
   it('T31 are on disk before the mark goes, and bind the next start', () =>
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      assert.equal(await isRestored(paths), true)
-      await guards.unlock(startAfterSilence(createSigningBarrier(41)))
-      assert.equal(await isRestored(paths), false)
+      assert.equal(await isHomeMarkedRestored(paths), true)
+      await guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41)))
+      assert.equal(await isHomeMarkedRestored(paths), false)
       await guards.wal.close()
       await guards.lastSigned.close()
-      const { wal, lastSigned } = await openGuards(paths, 39)
-      assert.deepEqual(lastSigned.last(), { height: 41, round: MAX_ROUND, step: 3 })
-      assert.deepEqual([wal.height(), isSilent(wal.records())], [42, true])
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, 39)
+      assert.deepEqual(lastSigned.lastSlot(), { height: 41, round: MAX_ROUND, step: 3 })
+      assert.deepEqual([wal.height(), hasNoVoteMarker(wal.records())], [42, true])
       await wal.close()
       await lastSigned.close()
     }))
 
   it('T31 begin above a round, and forget the word to go first, where that was given', () =>
     withMarked(async (paths) => {
-      await markFirst(paths)
+      await markHomeVotesFirst(paths)
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      assert.equal(guards.goesFirst, true)
+      assert.equal(guards.votesFirstAfterRestore, true)
       const slot = { height: 42, round: 3, step: 0 }
-      await guards.unlock({ recorded: { slot, hash: new Uint8Array(32) }, height: 42, isSilent: false })
+      await guards.unlockSigning({
+        recorded: { slot, hash: new Uint8Array(32) },
+        height: 42,
+        isSilent: false,
+      })
       await guards.wal.close()
       await guards.lastSigned.close()
       assert.deepEqual(await readdir(paths.data), ['journal', 'last-signed'])
-      const { wal, lastSigned } = await openGuards(paths, 41)
-      assert.deepEqual([lastSigned.last(), wal.height(), isSilent(wal.records())], [slot, 42, false])
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, 41)
+      assert.deepEqual(
+        [lastSigned.lastSlot(), wal.height(), hasNoVoteMarker(wal.records())],
+        [slot, 42, false],
+      )
       await wal.close()
       await lastSigned.close()
     }))
@@ -59,8 +66,8 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       await saveLastSigned(paths.lastSigned, createSigningBarrier(50))
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      await guards.unlock(startAfterSilence(createSigningBarrier(41)))
-      assert.equal(guards.lastSigned.last()?.height, 50)
+      await guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41)))
+      assert.equal(guards.lastSigned.lastSlot()?.height, 50)
       assert.equal(guards.wal.height(), 51)
       await guards.wal.close()
     }))
@@ -69,8 +76,10 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       await writeFile(paths.lastSigned, 'no record')
-      await assert.rejects(guards.unlock(startAfterSilence(createSigningBarrier(41))), { code: 'damaged' })
-      assert.equal(await isRestored(paths), true)
+      await assert.rejects(guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41))), {
+        code: 'damaged',
+      })
+      assert.equal(await isHomeMarkedRestored(paths), true)
       const slot = { height: 100, round: 0, step: 2 }
       assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)
     }))

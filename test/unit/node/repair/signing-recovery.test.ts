@@ -7,8 +7,8 @@ import { decodeReachedRequest, encodeReached, type Transport } from '../../../..
 import { SILENT } from '../../../../node/index.ts'
 import {
   mayReportHeight,
+  planVotingAfterBlock,
   SigningRecovery,
-  startAfterBlock,
 } from '../../../../node/repair/signing-recovery.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
@@ -65,7 +65,7 @@ async function aScene(goesFirst = false): Promise<Scene> {
         yield encoded(answer, asked.value.nonce)
       })
       await peer.start()
-      await recovery.askHeight(peer.self, new AbortController().signal)
+      await recovery.fetchPeerHeight(peer.self, new AbortController().signal)
     },
   }
 }
@@ -86,13 +86,13 @@ function certificateAt(height: number, signers: readonly number[] = [0, 1, 2]): 
 describe('the recovery of a restored validator', () => {
   it('T31 is known when a quorum of the others has answered: two above the highest', async () => {
     const { recovery, transport, answer } = await aScene()
-    assert.match(recovery.waiting, /heights of 3 other validators.*it has 0/)
+    assert.match(recovery.waitReason, /heights of 3 other validators.*it has 0/)
     await answer({ validator: 0, height: 7 })
     await answer({ validator: 1, height: 9 })
     await answer({ validator: 1, height: 9 })
-    assert.equal(recovery.findStart([]), undefined, 'who answers twice counts once')
+    assert.equal(recovery.findVotingStart([]), undefined, 'who answers twice counts once')
     await answer({ validator: 2, height: 0 })
-    const { recorded, height, isSilent } = recovery.findStart([])!
+    const { recorded, height, isSilent } = recovery.findVotingStart([])!
     assert.deepEqual([recorded.slot, height, isSilent], [{ height: 11, round: MAX_ROUND, step: 3 }, 12, true])
     assert.equal(transport.peers().length, 4)
   })
@@ -109,23 +109,23 @@ describe('the recovery of a restored validator', () => {
     it(`T32 takes no answer with ${what}, and lets go of who gives it`, async () => {
       const { recovery, transport, answer } = await aScene()
       await answer({ validator: 0, height: 9, ...lie })
-      assert.match(recovery.waiting, /it has 0/)
+      assert.match(recovery.waitReason, /it has 0/)
       assert.deepEqual(transport.peers(), [])
     })
 
   it('T31 needs an answer less after --first, unless it has signed at a height that no other has reached', async () => {
     const { recovery, answer } = await aScene(true)
     await answer({ validator: 0, height: 9 })
-    assert.equal(recovery.findStart([]), undefined)
+    assert.equal(recovery.findVotingStart([]), undefined)
     await answer({ validator: 1, height: 7 })
-    assert.deepEqual(recovery.findStart([]), startAfterBlock(9, []))
-    assert.equal(recovery.findStart([{ height: 11, round: 0, step: 1 }]), undefined)
-    assert.equal(recovery.findStart([{ height: 10, round: MAX_ROUND, step: 3 }]), undefined)
+    assert.deepEqual(recovery.findVotingStart([]), planVotingAfterBlock(9, []))
+    assert.equal(recovery.findVotingStart([{ height: 11, round: 0, step: 1 }]), undefined)
+    assert.equal(recovery.findVotingStart([{ height: 10, round: MAX_ROUND, step: 3 }]), undefined)
   })
 
   it('T31 resumes after a confirmed block, above every round in which it was heard', () => {
     const slotAfter = (...signed: readonly (readonly [number, number])[]): unknown =>
-      startAfterBlock(
+      planVotingAfterBlock(
         9,
         signed.map(([height, round]) => ({ height, round, step: 2 })),
       ).recorded.slot

@@ -33,7 +33,11 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
     read.push(height)
     return on.store.loadBlock(height)
   }
-  const store = { ...on.store, loadBlock, findLocations: (id: Uint8Array) => on.store.findLocations(id) }
+  const store = {
+    ...on.store,
+    loadBlock,
+    findLocations: (id: Uint8Array) => on.store.findTransactionLocations(id),
+  }
   const handlers = new Map<string, RequestHandler>()
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }
   const source = { ...on, ballots: createBallotArchive(store), transport }
@@ -45,7 +49,7 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
 
 async function cast(on: NodeChain, uuid: string, voters: readonly number[]): Promise<void> {
   const ballots = voters.map((voter) => ballotOn(on, uuid, voter))
-  for (const { id } of ballots) on.chain.rememberVerified(id)
+  for (const { id } of ballots) on.chain.markTransactionVerified(id)
   await on.extend(ballots.map(({ transaction }) => transaction))
 }
 

@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { createCastBatches } from '../../../../node/rpc/cast-batches.ts'
+import { createBallotBatchWaiter } from '../../../../node/rpc/cast-batches.ts'
 import { MAX_HELD_CASTS } from '../../../../node/rpc/limits.ts'
 import { aNodeChain } from '../../../support/node/node-chain.ts'
 
 async function aScene() {
   const on = await aNodeChain()
   const scene = { on, slackMs: 800, released: 0, cast: () => void nextBatch().then(() => scene.released++) }
-  const nextBatch: () => Promise<void> = createCastBatches({ ...on, slackMs: () => scene.slackMs })
+  const nextBatch: () => Promise<void> = createBallotBatchWaiter({ ...on, slackMs: () => scene.slackMs })
   return scene
 }
 

@@ -33,7 +33,7 @@ function anElection() {
   const source = {
     chain: {
       state: () => chain.state,
-      loadSnapshot: async () => ({ state: () => chain.state, head: () => undefined }),
+      loadStateWithElection: async () => ({ state: () => chain.state, head: () => undefined }),
     },
     ballots: {
       loadTransaction: async (id: Uint8Array) =>

@@ -4,9 +4,9 @@ import { copyFile, link, mkdir, open, readdir, readFile, rename, rmdir, writeFil
 import { join } from 'node:path'
 import {
   type FileSystem,
+  linkOrCopyIfAbsent,
   moveDirectory,
-  moveIfAbsent,
-  moveOver,
+  renameWithRetries,
   syncDirectory,
 } from '../../../../node/system/files/durable-writes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -56,12 +56,12 @@ describe('files on Windows and on drives of little ability', () => {
       await writeFile(draft, 'key')
       for (const code of ['EPERM', 'EISDIR', 'ENOTSUP']) {
         const system = { ...WINDOWS, link: () => fails(code) }
-        await moveIfAbsent(draft, path, system)
+        await linkOrCopyIfAbsent(draft, path, system)
         assert.equal(await readFile(path, 'utf8'), 'key')
-        await assert.rejects(moveIfAbsent(draft, path, system), { code: 'EEXIST' })
+        await assert.rejects(linkOrCopyIfAbsent(draft, path, system), { code: 'EEXIST' })
         await rename(path, draft)
       }
-      await assert.rejects(moveIfAbsent(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
+      await assert.rejects(linkOrCopyIfAbsent(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
         code: 'ENOSPC',
       })
     }))
@@ -74,10 +74,10 @@ describe('files on Windows and on drives of little ability', () => {
       let attempts = 0
       const scanned = (from: string, to: string): Promise<void> =>
         ++attempts < 3 ? fails('EBUSY') : rename(from, to)
-      await moveOver(draft, path, { ...WINDOWS, rename: scanned })
+      await renameWithRetries(draft, path, { ...WINDOWS, rename: scanned })
       assert.equal(await readFile(path, 'utf8'), 'new')
       await assert.rejects(
-        moveOver(draft, path, { ...WINDOWS, platform: 'linux', rename: () => fails('EBUSY') }),
+        renameWithRetries(draft, path, { ...WINDOWS, platform: 'linux', rename: () => fails('EBUSY') }),
         {
           code: 'EBUSY',
         },

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { Session } from 'node:inspector/promises'
 import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { collectGarbageBefore } from '../../../../node/system/process/garbage-collection.ts'
+import { collectGarbageIfMemoryTight } from '../../../../node/system/process/garbage-collection.ts'
 
 const LARGE = 32_768
 const ROOMY_BYTES = 350_000_000
@@ -20,7 +20,7 @@ describe('the collection before a step of a count', () => {
       const garbage = new WeakRef({})
       // A weak reference keeps its object until the current task ends.
       await setImmediate()
-      await collectGarbageBefore(LARGE)
+      await collectGarbageIfMemoryTight(LARGE)
       assert.equal(garbage.deref(), undefined)
     }
   })
@@ -28,9 +28,9 @@ describe('the collection before a step of a count', () => {
   it('is skipped if the step or the process is small', async () => {
     const post = mock.method(Session.prototype, 'post', async () => {})
     pretendResident(ROOMY_BYTES)
-    await collectGarbageBefore(LARGE)
+    await collectGarbageIfMemoryTight(LARGE)
     pretendResident(ROOMY_BYTES + 1)
-    await collectGarbageBefore(LARGE - 1)
+    await collectGarbageIfMemoryTight(LARGE - 1)
     assert.equal(post.mock.callCount(), 0)
   })
 
@@ -39,14 +39,14 @@ describe('the collection before a step of a count', () => {
     mock.method(process.memoryUsage, 'rss', () => {
       throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
     })
-    await collectGarbageBefore(LARGE)
+    await collectGarbageIfMemoryTight(LARGE)
     assert.equal(post.mock.callCount(), 1)
   })
 
   it('lets the count go on if the inspector fails', async () => {
     const post = mock.method(Session.prototype, 'post', () => Promise.reject(new Error('no inspector')))
     pretendResident(ROOMY_BYTES + 1)
-    await collectGarbageBefore(LARGE)
+    await collectGarbageIfMemoryTight(LARGE)
     assert.equal(post.mock.callCount(), 1)
   })
 })

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { checkNtp } from '../../../../apps/cli/doctor/peer.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../../../../node/limits.ts'
-import { findDoubt, isJumpCertified } from '../../../../node/system/time/clock-rule.ts'
-import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
+import { findClockDoubt, isClockJumpBackedByBlock } from '../../../../node/system/time/clock-rule.ts'
+import { createJumpGuardedClock } from '../../../../node/system/time/guarded-clock.ts'
 import { parseNtpState } from '../../../../node/system/time/machine-time.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
@@ -12,7 +12,7 @@ const HOUR_MS = 3_600_000
 function aMachine() {
   const system = createManualClock(1000 * HOUR_MS)
   let sleptMs = 0
-  const clock = guardClock(system, () => 77_000 + system.monotonic() + sleptMs)
+  const clock = createJumpGuardedClock(system, () => 77_000 + system.monotonic() + sleptMs)
   clock.believe()
   const jump = (ms: number): number => {
     system.jump(ms)
@@ -66,7 +66,7 @@ describe("a daemon's clock", () => {
   it('lets a block confirm the time of the machine, but never set another', () => {
     const wall = 1000 * HOUR_MS
     const isCertified = (blockMs: number): boolean =>
-      isJumpCertified(wall, wall - 2 * HOUR_MS, wall + blockMs)
+      isClockJumpBackedByBlock(wall, wall - 2 * HOUR_MS, wall + blockMs)
     assert.deepEqual([-2 * HOUR_MS, -HOUR_MS, HOUR_MS, -1000].map(isCertified), [false, false, false, true])
   })
 })
@@ -86,7 +86,7 @@ describe('the doubt about a clock', () => {
     it(`is ${reason ?? 'none'} for ${what}`, () => {
       const witnessTimes = witnesses.map((ms) => wall + ms)
       const evidence = { wall, lastBlockTime: wall + blockMs, witnessTimes, awaitsNtp: false }
-      assert.equal(findDoubt(evidence)?.reason, reason)
+      assert.equal(findClockDoubt(evidence)?.reason, reason)
     })
 
   it('expects NTP only if a service runs that has not set the clock', () => {

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
 import { sleep } from '../../../../node/index.ts'
-import { linkAbort } from '../../../../node/system/linked-abort.ts'
+import { createLinkedAbortController } from '../../../../node/system/linked-abort.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const listeners = ({ signal }: AbortController): number => getEventListeners(signal, 'abort').length
@@ -10,20 +10,20 @@ describe('a linked signal', () => {
   it('ends with any parent, by itself, and at once where a parent has ended', () => {
     for (const which of [0, 1]) {
       const parents = [new AbortController(), new AbortController()]
-      const linked = linkAbort(undefined, ...parents.map(({ signal }) => signal))
+      const linked = createLinkedAbortController(undefined, ...parents.map(({ signal }) => signal))
       assert.equal(linked.signal.aborted, false)
       parents[which]?.abort()
       assert.equal(linked.signal.aborted, true)
     }
-    const alone = linkAbort()
+    const alone = createLinkedAbortController()
     alone.abort()
     assert.equal(alone.signal.aborted, true)
-    assert.equal(linkAbort(AbortSignal.abort()).signal.aborted, true)
+    assert.equal(createLinkedAbortController(AbortSignal.abort()).signal.aborted, true)
   })
 
   it('leaves nothing behind in its parents, and ends with them no more, once it lets go', () => {
     const parent = new AbortController()
-    const linked = linkAbort(parent.signal)
+    const linked = createLinkedAbortController(parent.signal)
     assert.equal(listeners(parent), 1)
     linked.letGo()
     assert.equal(listeners(parent), 0)

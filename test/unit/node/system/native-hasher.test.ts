@@ -4,8 +4,8 @@ import { hasher as portable } from '@chainsafe/persistent-merkle-tree/hasher/as-
 import { toHex } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/blocks/block.ts'
 import { transactionsRoot } from '../../../../core/ledger/blocks/transactions-root.ts'
-import { buildList, listRoot } from '../../../../core/ledger/trees/list-tree.ts'
-import { hashNatively } from '../../../../node/system/process/native-hasher.ts'
+import { buildMerkleList, computeMerkleListRoot } from '../../../../core/ledger/trees/list-tree.ts'
+import { tryEnableNativeHasher } from '../../../../node/system/process/native-hasher.ts'
 import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'
 import { aChain, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 
@@ -21,11 +21,13 @@ describe('the native hasher', () => {
       [
         transactionsRoot(transactions),
         transactionsRoot([]),
-        ...[0, 1, 2, 33, 100].map((count) => listRoot(buildList(20, count, (index) => values[index]))),
+        ...[0, 1, 2, 33, 100].map((count) =>
+          computeMerkleListRoot(buildMerkleList(20, count, (index) => values[index])),
+        ),
         blockId(aForgedBlock(state, [], state.head.time + 1).header),
       ].map(toHex)
     const expected = roots()
-    assert.equal(await hashNatively(), true, 'the library has a build for this machine')
+    assert.equal(await tryEnableNativeHasher(), true, 'the library has a build for this machine')
     assert.deepEqual(roots(), expected)
   })
 })

@@ -3,7 +3,7 @@ import { MAX_WEBSOCKET_SOCKETS } from '../../../../network/index.ts'
 import type { NodeSettings } from '../../../../node/home/settings.ts'
 import { RESERVED_FILES } from '../../../../node/limits.ts'
 import { MAX_HTTP_CONNECTIONS } from '../../../../node/operator-api/limits.ts'
-import { computeSocketShares } from '../../../../node/system/process/open-file-limit.ts'
+import { computeConnectionLimitShares } from '../../../../node/system/process/open-file-limit.ts'
 import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../../../node/web/limits.ts'
 
 const ALL_PORTS: NodeSettings = {
@@ -19,7 +19,7 @@ const ALL_PORTS: NodeSettings = {
 describe('the limit of open files', () => {
   it('leaves the reserve free when all ports are full', () => {
     for (const limit of [512, 1024, 4096, 10_000]) {
-      const { peers, pages } = computeSocketShares(limit, ALL_PORTS)
+      const { peers, pages } = computeConnectionLimitShares(limit, ALL_PORTS)
       const ofPages = pages * (MAX_CONNECTIONS + MAX_CHALLENGE_CONNECTIONS)
       const used = 2 * peers * MAX_WEBSOCKET_SOCKETS + ofPages + 2 * MAX_HTTP_CONNECTIONS
       assert.ok(peers > 0 && pages > 0 && used + RESERVED_FILES < limit, `${limit}`)
@@ -28,6 +28,6 @@ describe('the limit of open files', () => {
 
   it('lowers no limit if it is as high as the task advises, or unknown', () => {
     for (const limit of [16_384, Number.POSITIVE_INFINITY])
-      assert.deepEqual(computeSocketShares(limit, ALL_PORTS), { peers: 1, pages: 1 })
+      assert.deepEqual(computeConnectionLimitShares(limit, ALL_PORTS), { peers: 1, pages: 1 })
   })
 })

@@ -3,7 +3,11 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import moment from 'moment-timezone'
 import { listRuntimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
-import { builtInOffsetAt, readZoneData, type ZoneData } from '../../../../node/system/time/time-zones.ts'
+import {
+  computeIntlZoneOffset,
+  readTimeZoneData,
+  type ZoneData,
+} from '../../../../node/system/time/time-zones.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { skipWithout } from '../../../support/programs/needs.ts'
 
@@ -38,11 +42,11 @@ describe('the data about time zones', () => {
       const athens = readFileSync(join(SYSTEM, 'Europe/Athens'))
       for (const zone of ['Asia/Tokyo', 'Asia/Kolkata'])
         writeFileSync(join(directory, zone), athens.subarray(0, bytes))
-      use(readZoneData(directory))
+      use(readTimeZoneData(directory))
     })
 
   it('has the offsets that the library reads from its own data, or newer ones', () => {
-    const data = readZoneData('/missing')
+    const data = readTimeZoneData('/missing')
     const isBundled = data.version > process.versions.tz!
     assert.ok(data.version >= moment.tz.dataVersion)
     for (const zone of [
@@ -56,7 +60,7 @@ describe('the data about time zones', () => {
       for (const ms of [WINTER, ...changes.flatMap((change) => [change - 1, change])]) {
         const expected = isBundled
           ? 0 - moment.tz.zone(zone)!.utcOffset(ms) * 60_000
-          : builtInOffsetAt(ms, zone)
+          : computeIntlZoneOffset(ms, zone)
         assert.ok(data.offsetAt(ms, zone.toLowerCase()) === expected, `${zone} at ${ms}`)
       }
     }

@@ -1,8 +1,8 @@
 /** More elections of one administrator close at once than a trustee serves in one pass. */
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../../core/election/index.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { dutyOf, isStandby } from '../../../../node/trustee/duty.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
+import { findDueTrusteeDuty, isStandbyDecryption } from '../../../../node/trustee/duty.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR } from '../../../../node/trustee/limits.ts'
 import { seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, ballotOn, type NodeChain } from '../../../support/node/node-chain.ts'
@@ -39,7 +39,7 @@ async function aBacklog(names: readonly string[]): Promise<NodeChain> {
 function standbyElections(on: NodeChain, name: string): readonly string[] {
   return UUIDS.filter((uuid) => {
     const election = electionWithCeremonyOn(on, uuid)
-    return isStandby(election, dutyOf(election, trusteeNamed(name).publicKey)!)
+    return isStandbyDecryption(election, findDueTrusteeDuty(election, trusteeNamed(name).publicKey)!)
   })
 }
 
@@ -77,10 +77,10 @@ describe('a trustee with a backlog of decryptions', () => {
 
   it('sends no prepared decryption while it may not act, and counts all elections afterwards', async () => {
     const on = await aBacklog(['A'])
-    const decryptions = memoryDecryptions()
-    const record = decryptions.record.bind(decryptions)
+    const decryptions = createMemoryDecryptionRecords()
+    const record = decryptions.recordDecryption.bind(decryptions)
     let sent: number | undefined
-    decryptions.record = (one) => {
+    decryptions.recordDecryption = (one) => {
       if (one.election === UUIDS[2]) {
         trustee.setMayAct(false)
         sent = waitingOn(on).length
@@ -101,7 +101,7 @@ describe('a trustee with a backlog of key ceremonies', () => {
     const on = await aNodeChain()
     const times = { opensAt: on.clock.now() + 600_000, closesAt: on.clock.now() + 1_200_000 }
     for (const uuid of UUIDS) await aDraftOn(on, { uuid, ...heldBy(1, ['A']), ...times })
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const record = decryptions.saveCeremonyRecord.bind(decryptions)
     decryptions.saveCeremonyRecord = (file, answers) =>
       answers.election === UUIDS[2] ? new Promise(() => {}) : record(file, answers)

@@ -5,8 +5,8 @@ import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { refuse } from '../../../../core/base/index.ts'
 import { createAnyBallot } from '../../../../core/election/internal.ts'
 import { electionOf } from '../../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
+import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
@@ -55,7 +55,7 @@ const withVoters = ({ record, ceremony }: ElectionWithCeremony, voted: number): 
 const recounting = (on: NodeChain): Partial<TrusteeBoard> => ({
   checkTally: async (election, ...rest) =>
     election.record.voted === 1
-      ? createChainBoard(on).checkTally(election, ...rest)
+      ? createLocalTrusteeBoard(on).checkTally(election, ...rest)
       : refuse('wrong-tally', 'the board has one ballot'),
 })
 
@@ -82,9 +82,9 @@ describe('the minimum of voters: a trustee that wants ten voters', () => {
 
   it('does not ask its operator about a number of voters that it has not checked', async () => {
     const { on, view } = await aClosedElection(false)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     await responsesTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: recounting(on) })
-    assert.deepEqual(await decryptions.loadWaiting(), [])
+    assert.deepEqual(await decryptions.loadAwaitingPermission(), [])
   })
 })
 

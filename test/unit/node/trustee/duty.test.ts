@@ -1,7 +1,7 @@
 /** What a trustee owes an election, in each step of the ceremony and in each phase. */
 import { strict as assert } from 'node:assert'
 import { electionCeremony, type Transaction } from '../../../../core/ledger/index.ts'
-import { dutyOf } from '../../../../node/trustee/duty.ts'
+import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
 import { aCeremonyRun } from '../../../support/ledger/ceremony-builders.ts'
 import { LATE_OPENING, passDeadline } from '../../../support/ledger/ceremony-stage.ts'
 import {
@@ -29,7 +29,7 @@ function duties(chain: TestChain): Readonly<Record<string, string>> {
   const standing = { record: recordOf(chain, uuid), ceremony: electionCeremony(chain.state, uuid)! }
   return Object.fromEntries(
     NAMES.flatMap((name) => {
-      const duty = dutyOf(standing, keyOf(name))
+      const duty = findDueTrusteeDuty(standing, keyOf(name))
       return duty === undefined ? [] : [[name, duty.kind]]
     }),
   )
@@ -140,7 +140,7 @@ describe("a trustee's duty", () => {
     const { draft: first } = aPreparation(chain.networkId, draft, aRoll(1))
     extend(chain, [first])
     const second = () =>
-      dutyOf(
+      findDueTrusteeDuty(
         { record: recordOf(chain, uuid), ceremony: electionCeremony(chain.state, uuid)! },
         keyOf('validator 2'),
       )

@@ -6,7 +6,10 @@ import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
-import { memoryDecryptions, type RecordedDecryption } from '../../../../node/home/trustee-decryptions.ts'
+import {
+  createMemoryDecryptionRecords,
+  type RecordedDecryption,
+} from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
@@ -82,7 +85,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
         },
       },
     })
-    for (const { uuid } of drafts) checks.pollCheckedRows(electionWithCeremonyOn(on, uuid))
+    for (const { uuid } of drafts) checks.pollVerifiedCiphertexts(electionWithCeremonyOn(on, uuid))
     await on.clock.settle()
     assert.deepEqual(begun, [drafts[0]!.uuid, drafts[2]!.uuid])
   })
@@ -97,7 +100,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     for (const by of [HOSTILE, HONEST])
       made.startJob(by, { uuid: by, administrator: by }, { kind: 'shuffle', election: by, rows: [] }, SILENT)
     await clock.settle()
-    assert.equal(made.nextPart(HONEST, undefined)?.index, 0)
+    assert.equal(made.findNextPartToPublish(HONEST, undefined)?.index, 0)
   })
 
   it("reads another administrator's election, without a validator, while a read does not end", async () => {
@@ -142,10 +145,10 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
 
   it('records both decryptions if elections of two administrators close at once', async () => {
     const on = await aChainOfTwo()
-    const decryptions = memoryDecryptions()
-    const record = decryptions.record.bind(decryptions)
+    const decryptions = createMemoryDecryptionRecords()
+    const record = decryptions.recordDecryption.bind(decryptions)
     const recorded: RecordedDecryption[] = []
-    decryptions.record = (decryption) => {
+    decryptions.recordDecryption = (decryption) => {
       recorded.push(decryption)
       return record(decryption)
     }
@@ -195,7 +198,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     const real = electionWithCeremonyOn(on, (await drafted(on, HONEST)).uuid)
     const draft = { ...real.record.draft, name: 'Another' }
     const twin = { ...real, record: { ...real.record, draft, administrator: keyOf(HOSTILE) } }
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const read = decryptions.loadCeremonyRecord.bind(decryptions)
     decryptions.loadCeremonyRecord = async (file, of) => {
       const known = await read(file, of)

@@ -12,7 +12,7 @@ import {
   resultOf,
   type TransactionOf,
 } from '../../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import type { Mixer } from '../../../../node/trustee/mixer.ts'
 import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
@@ -122,13 +122,13 @@ describe('trustees of an election with rankings', () => {
   })
 
   it('T22 decrypts the shuffled ballots of few voters only if its operator allows it', async () => {
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const log = aCollectedLog()
     const mixed = await aClosedElection({ C: { minVoters: 3, decryptions, logger: log.logger } })
     const { on, draft } = mixed
     for (let shuffles = 0; shuffles < 2; shuffles++) await finaliseWaiting(on)
     assert.deepEqual(waitingParts(on, draft).toSorted(), ['mixingPart by A', 'mixingPart by B'])
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.deepEqual([waiting?.reason, waiting?.voters], ['few-voters', 2])
     await decryptions.allow(waiting!, waiting!.hash)
     await on.clock.advance(5000)
@@ -137,11 +137,11 @@ describe('trustees of an election with rankings', () => {
   })
 
   it('T22 names the restore of its home also if few voters have voted', async () => {
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const { on } = await aClosedElection({ C: { minVoters: 3, decryptions } })
     await decryptions.markRestored(on.clock.now())
     for (let shuffles = 0; shuffles < 2; shuffles++) await finaliseWaiting(on)
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.deepEqual([waiting?.reason, waiting?.voters], ['restored', 2])
   })
 
@@ -168,7 +168,7 @@ describe('trustees of an election with rankings', () => {
       for (let i = 0; i < shuffles; i++) await finaliseWaiting(on)
       for (const trustee of Object.values(trustees)) await trustee.stop()
       const { genesis, networkId, clock } = on
-      const [log, decryptions] = [aCollectedLog(), memoryDecryptions()]
+      const [log, decryptions] = [aCollectedLog(), createMemoryDecryptionRecords()]
       const certified = ({ record, ceremony }: ElectionWithCeremony): ElectionWithCeremony => ({
         ceremony,
         record: { ...record, mixing: change(record.mixing!) },

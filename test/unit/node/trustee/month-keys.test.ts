@@ -6,12 +6,12 @@ import { type ElectionDraft, returnKeyBody } from '../../../../core/ledger/index
 import { MAX_MONTHS_AHEAD } from '../../../../node/keys/limits.ts'
 import {
   deriveMonthKey,
-  monthFromText,
-  monthOf,
-  monthText,
+  formatMonth,
+  parseMonth,
   type TrusteeKeys,
+  timeToMonthNumber,
 } from '../../../../node/keys/trustee-months.ts'
-import { deriveAttemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
+import { deriveCeremonySecrets } from '../../../../node/trustee/dkg-secrets.ts'
 import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
@@ -32,7 +32,7 @@ import {
   waitingOn,
 } from '../../../support/trustees/on-chain.ts'
 
-const JANUARY = monthOf(GENESIS_TIME)
+const JANUARY = timeToMonthNumber(GENESIS_TIME)
 
 /** Returns a trustee's keys after it has forgotten so many months. */
 function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
@@ -43,7 +43,7 @@ function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
 
 /** Returns the source of a trustee's secrets, or the code of the refusal. */
 function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: TrusteeKeys): string {
-  const secrets = deriveAttemptSecrets(
+  const secrets = deriveCeremonySecrets(
     { networkId: on.networkId, ...keys },
     place,
     electionWithCeremonyOn(on, uuid),
@@ -53,10 +53,13 @@ function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: T
 
 describe('months', () => {
   it('are counted in UTC, and written in one way', () => {
-    assert.deepEqual([GENESIS_TIME - 1, GENESIS_TIME].map(monthOf).map(monthText), ['2024-12', '2025-01'])
-    assert.equal(monthFromText('2025-01'), JANUARY)
+    assert.deepEqual([GENESIS_TIME - 1, GENESIS_TIME].map(timeToMonthNumber).map(formatMonth), [
+      '2024-12',
+      '2025-01',
+    ])
+    assert.equal(parseMonth('2025-01'), JANUARY)
     for (const text of ['2025-1', '2025-00', '2025-13', '25-01', '2025-01-01', ' 2025-01', ''])
-      assert.equal(monthFromText(text), undefined, text)
+      assert.equal(parseMonth(text), undefined, text)
   })
 })
 
@@ -154,7 +157,7 @@ describe('a trustee with month keys', () => {
       new EnvelopeHandler(
         { networkId, ...keys },
         { chain, ballots, sealer: createInlineSealer('A'), random: seededRandom('A'), logger },
-      ).answer({ uuid: draft.uuid }, 'a host', new AbortController().signal)
+      ).answerRequest({ uuid: draft.uuid }, 'a host', new AbortController().signal)
     const { returnKey } = recordOn(on, draft.uuid)
     assert.equal(unwrap(verifyShare(returnKey!, { networkId, uuid: draft.uuid }, await ask(keysOf('A')))), 1)
     await assert.rejects(ask(keysOf('A', 1)), /has no share/)

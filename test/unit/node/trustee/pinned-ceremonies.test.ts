@@ -18,11 +18,11 @@ import {
   transactionId,
   withStep,
 } from '../../../../core/ledger/index.ts'
-import { updateRoots, withRecord } from '../../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { updateRoots, withElectionRecordFields } from '../../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../../core/ledger/state/state.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
-import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import {
   aBallot,
   aGenesis,
@@ -103,7 +103,9 @@ async function withCopiedShare({ on, views }: Stage, signer: 'C' | 'quorum') {
   const view = views[3]!
   const [ofB, ofC] = await Promise.all(
     [1, 2].map(async (i) => {
-      const dealt = await createChainBoard(on).transaction(view.ceremony.members[i]!.dealing!.transaction)
+      const dealt = await createLocalTrusteeBoard(on).transaction(
+        view.ceremony.members[i]!.dealing!.transaction,
+      )
       return dealt?.kind === 'ceremonyDealing' ? dealt : assert.fail()
     }),
   )
@@ -186,7 +188,7 @@ describe('a trustee that has lost its record', () => {
 describe('a trustee with its record', () => {
   it('answers a step again after a restart, but not under a second draft or with other members', async () => {
     const { on, views } = await aCeremony(0)
-    const [view, decryptions] = [views[0]!, memoryDecryptions()]
+    const [view, decryptions] = [views[0]!, createMemoryDecryptionRecords()]
     const fewer = { ...view, ceremony: { ...view.ceremony, members: view.ceremony.members.slice(0, 2) } }
     const counts = []
     for (const shown of [view, withSeatTaken(view), fewer, view])
@@ -201,7 +203,7 @@ describe('a trustee with its record', () => {
       [stage.views[3]!, bad, 'ceremonyKey'],
       [bad, stage.views[3]!, 'ceremonyComplaint'],
     ] as const) {
-      const showing = { transactions, decryptions: memoryDecryptions() }
+      const showing = { transactions, decryptions: createMemoryDecryptionRecords() }
       assert.deepEqual(kinds(await responsesTo(stage.on, 'A', [first], showing)), [kind])
       assert.deepEqual(await responsesTo(stage.on, 'A', [second], showing), [])
     }
@@ -224,9 +226,9 @@ describe('an election whose ceremony an earlier release began', () => {
 
   it('is dealt its earlier polynomial by a trustee without a validator only if the operator allows it', async () => {
     const { on, views } = await aCeremony(2, heldBy(1, [...NAMES, 'quorum']), 2)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     assert.deepEqual(await responsesTo(on, 'A', [views[2]!], { decryptions }), [])
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.equal(waiting?.reason, 'earlier-release')
     await decryptions.allow(waiting, waiting.hash)
     assert.deepEqual(kinds(await responsesTo(on, 'A', [views[2]!], { decryptions })), ['ceremonyDealing'])
@@ -234,13 +236,13 @@ describe('an election whose ceremony an earlier release began', () => {
 
   it('keeps the draft that the trustee saw first, and its ceremony is not held again', async () => {
     const { on, draft, views } = await aCeremony(4, {}, 3)
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     await responsesTo(on, 'A', [views[4]!], { decryptions, board: { resting: () => [views[4]!.record] } })
     await passTo(on, draft.opensAt)
     await passTo(on, draft.closesAt)
     const view = electionWithCeremonyOn(on, draft.uuid)
     assert.deepEqual(await responsesTo(on, 'A', [withSeatTaken(view), views[2]!], { decryptions }), [])
-    assert.deepEqual(await decryptions.loadWaiting(), [])
+    assert.deepEqual(await decryptions.loadAwaitingPermission(), [])
     assert.deepEqual(kinds(await responsesTo(on, 'A', [view], { decryptions })), ['partialDecryption'])
   })
 })
@@ -262,12 +264,15 @@ async function aClosedRanking(): Promise<{ readonly on: NodeChain; readonly uuid
 /** Returns a state in which A and B have shuffled. If `isTaken`, their seats have keys of the quorum. */
 function shuffled(on: NodeChain, uuid: string, isTaken: boolean): TestChain {
   const chain = branchOf(on)
-  const real = findElection(chain.state, uuid)!
+  const real = findElectionWithLists(chain.state, uuid)!
   const { draft } = real.record
   const trustees = draft.trustees.map((seat, i) =>
     isTaken && i < 2 ? { ...seat, publicKey: keyOf(`quorum ${i}`) } : seat,
   )
-  chain.state = withElection(chain.state, updateRoots(withRecord(real, { draft: { ...draft, trustees } })))
+  chain.state = withElection(
+    chain.state,
+    updateRoots(withElectionRecordFields(real, { draft: { ...draft, trustees } })),
+  )
   for (const i of [0, 1]) {
     const key = isTaken ? privateKeyOf(`quorum ${i}`) : deriveTrusteeSigningKey(seedOf(NAMES[i]!))
     const shuffle = createShuffle(

@@ -4,8 +4,8 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { shuffleError } from '../../../../core/election/internal.ts'
 import { type FlatRows, reviewedBy, reviewInput, reviewJob } from '../../../../core/ledger/index.ts'
-import { fileScratch, memoryScratch } from '../../../../node/system/files/scratch.ts'
-import { mixOnThread } from '../../../../node/trustee/mixer.ts'
+import { createFileScratchSpace, withMemoryScratch } from '../../../../node/system/files/scratch.ts'
+import { runMixJobOnThread } from '../../../../node/trustee/mixer.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aFlatRow } from '../../../support/election/flat-rows.ts'
 import { anyBeleniosOf, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -18,10 +18,13 @@ describe('a thread that reviews a count', () => {
     await inTemporaryDirectory(async (directory) => {
       let rows: FlatRows = []
       for (const [i, work] of record.review!.accepted.entries()) {
-        const scratch = i === 1 ? memoryScratch : fileScratch(join(directory, 'scratch'))
+        const scratch = i === 1 ? withMemoryScratch : createFileScratchSpace(join(directory, 'scratch'))
         const answer = await scratch(reviewInput(record, work, pieceLoader(chain)), (input) => {
           assert.deepEqual(readdirSync(directory), [])
-          return mixOnThread(reviewJob(chain.state, uuid, work, rows, input), new AbortController().signal)
+          return runMixJobOnThread(
+            reviewJob(chain.state, uuid, work, rows, input),
+            new AbortController().signal,
+          )
         })
         const { outcome, output } = reviewedBy(answer)
         assert.deepEqual(outcome, work.outcome)
@@ -36,7 +39,7 @@ describe('a thread that reviews a count', () => {
     for (const count of [3, 5, 2]) {
       const rows = [aFlatRow(count)]
       const job = { kind: 'shuffle', election: election.json, rows } as const
-      const shuffle = await mixOnThread(job, new AbortController().signal)
+      const shuffle = await runMixJobOnThread(job, new AbortController().signal)
       assert.equal(shuffleError(election, rows, shuffle), undefined)
     }
   })

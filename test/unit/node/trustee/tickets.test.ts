@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../../core/base/index.ts'
 import type { TicketBatch, Transaction } from '../../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import type { OpenBatch } from '../../../../node/trustee/board.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { ELECTION } from '../../../support/ledger/ticket-builders.ts'
@@ -109,7 +109,7 @@ describe('the trustees of an exchange', () => {
   })
 
   it('T22 record a batch before they decrypt it, and open no ticket in another one', async () => {
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const { on, trustees } = await aStage(3, { A: { decryptions } })
     await trustees.B.stop()
     await callLast(on)
@@ -122,7 +122,11 @@ describe('the trustees of an exchange', () => {
       voters: 1,
       at: new Date(0).toISOString(),
     }
-    await decryptions.recordTickets({ ...of, hash: 'that of another batch', tickets: tickets.map(toHex) })
+    await decryptions.recordTicketDecryption({
+      ...of,
+      hash: 'that of another batch',
+      tickets: tickets.map(toHex),
+    })
     for (let block = 0; block < 8; block++) {
       const one = await finaliseOne(on)
       assert.notEqual(one && partOf(one), 'ticketDecryption by A')
@@ -132,13 +136,13 @@ describe('the trustees of an exchange', () => {
   })
 
   it('T22 wait for the operator of a home that was restored after the exchange', async () => {
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const { on, trustees } = await aStage(3, { A: { decryptions } })
     await trustees.B.stop()
     await decryptions.markRestored(on.clock.now())
     await callLast(on)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.deepEqual([waiting?.kind, waiting?.reason, waiting?.election], ['tickets', 'restored', ELECTION])
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
 
@@ -147,7 +151,7 @@ describe('the trustees of an exchange', () => {
     await decryptions.allow(waiting!, waiting!.hash)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
-    const [again] = await decryptions.loadWaiting()
+    const [again] = await decryptions.loadAwaitingPermission()
     await decryptions.allow(again!, again!.hash)
     await openAll(on)
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
@@ -175,7 +179,7 @@ describe('the trustees of an exchange', () => {
   })
 
   it('T22 ask their operator about a successor of a registrar, unless they execute the chain', async () => {
-    const decryptions = memoryDecryptions()
+    const decryptions = createMemoryDecryptionRecords()
     const keys = { leaving: keyOf('registrar 3'), joining: keyOf('invented') }
     const succession = { office: 'registrar', ...keys, name: 'Invented', time: 0, signers: [0, 1] } as const
     const lying = ({ election, ...open }: OpenBatch): OpenBatch => ({
@@ -183,7 +187,7 @@ describe('the trustees of an exchange', () => {
       election: { ...election, requests: { ...election.requests!, successions: [succession] } },
     })
     const shown = (isExecuted: boolean): TrusteeChanges => ({
-      decryptions: isExecuted ? memoryDecryptions() : decryptions,
+      decryptions: isExecuted ? createMemoryDecryptionRecords() : decryptions,
       adversary: ({ board }) => ({
         ...board,
         isExecuted,
@@ -194,7 +198,7 @@ describe('the trustees of an exchange', () => {
     await trustees.B.stop()
     await callLast(on)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
-    const [waiting] = await decryptions.loadWaiting()
+    const [waiting] = await decryptions.loadAwaitingPermission()
     assert.deepEqual(
       [waiting?.reason, waiting?.successors, openBatch(on).decryptions.length],
       ['successors', [{ name: 'Invented', publicKey: toHex(keys.joining) }], 1],

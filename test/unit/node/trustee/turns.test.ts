@@ -1,7 +1,7 @@
 /** A trustee that needs longer than its turn keeps its work, as long as no other trustee has done it. */
 import { strict as assert } from 'node:assert'
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { createChainBoard } from '../../../../node/trustee/board.ts'
+import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
 import { TRUSTEE_RETRY_MS } from '../../../../node/trustee/limits.ts'
 import type { Mixer } from '../../../../node/trustee/mixer.ts'
 import { aGenesis, cast } from '../../../support/ledger/ledger-builders.ts'
@@ -152,7 +152,7 @@ describe('a slow trustee among silent ones', () => {
     recount.end()
     const { on, a } = await aClosedElection(changes)
     on.chain.proofsVerifiedTo = () => 0
-    assert.deepEqual(await createChainBoard(on).elections(), [])
+    assert.deepEqual(await createLocalTrusteeBoard(on).elections(), [])
     a.refreshDuties()
     await on.clock.settle()
     assert.deepEqual(shuffle.aborted(), [false])

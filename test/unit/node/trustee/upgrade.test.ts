@@ -14,7 +14,7 @@ const NAMES = ['A', 'B']
 async function finaliseValid(on: NodeChain): Promise<void> {
   await on.clock.settle()
   const entries = [...on.mempool.entries()]
-  const { rejected } = await on.chain.build(entries, on.chain.state().head.time + 1000)
+  const { rejected } = await on.chain.buildBlock(entries, on.chain.state().head.time + 1000)
   on.mempool.dropRejected(rejected)
   await on.extend(entries.filter(({ id }) => !rejected.has(id)).map(({ transaction }) => transaction))
   await on.clock.settle()

@@ -6,7 +6,7 @@ import { fieldTime, localTimeText } from '../../../../apps/office/format/local-t
 import { timeWriter } from '../../../../apps/office/output/letters/language.ts'
 import { readTime } from '../../../../apps/office/reading/tables/times.ts'
 import { unwrap } from '../../../../core/base/index.ts'
-import { builtInOffsetAt } from '../../../../node/system/time/time-zones.ts'
+import { computeIntlZoneOffset } from '../../../../node/system/time/time-zones.ts'
 import { sourceFiles } from '../../../support/source/source-files.ts'
 
 const OFFSETS = {
@@ -48,7 +48,7 @@ describe('a closing that is typed as 20:00', () => {
     const read = (name: string) => readTime(`2027-01-17 20:00 ${name}`, 0, 'America/Vancouver')
     assert.equal(unwrap(read('Vancouver time')), Date.parse('2027-01-17T20:00-07:00'))
     // Newer data of Node.js may give this name to the new offset.
-    const isOld = builtInOffsetAt(Date.parse('2027-01-17'), 'America/Vancouver') === -8 * 3_600_000
+    const isOld = computeIntlZoneOffset(Date.parse('2027-01-17'), 'America/Vancouver') === -8 * 3_600_000
     if (isOld) assert.equal(read('PST').ok, false)
   })
 })

@@ -19,9 +19,9 @@ import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
 import type { HttpResponder } from '../../../../network/index.ts'
 import { createMetrics } from '../../../../node/metrics/metrics.ts'
-import { createNodeEndpoints } from '../../../../node/operator-api/endpoints.ts'
+import { createOperatorEndpoints } from '../../../../node/operator-api/endpoints.ts'
 import { openApiReader } from '../../../../node/web/api/chain-reader.ts'
-import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
+import { type ApiResponse, createPublicApiHandler } from '../../../../node/web/api/routes.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk } from '../../../support/desk/desk.ts'
 import { aDeskDraft, bringList } from '../../../support/desk/registrar.ts'
@@ -212,7 +212,7 @@ describe('a draft with the time 9e15', () => {
     const { network } = await aNetworkWithFarDraft()
     const { node, failures } = network.running.get(0)!
     const endpoints = [
-      ...createNodeEndpoints({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
+      ...createOperatorEndpoints({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
       createMetrics().createEndpoint(node, network.disks[0]!),
     ]
     for (const { path, answer } of endpoints) assert.equal((await answer({})).status, 200, path)
@@ -228,7 +228,9 @@ describe('a draft with the time 9e15', () => {
     const answer: HttpResponder = (protocol, _, request, signal) =>
       transport.request(peer, protocol, request, signal)
     const { genesis, networkId } = network
-    const api = createApi(await openApiReader({ genesis: genesisFile(genesis), networkId }, answer))
+    const api = createPublicApiHandler(
+      await openApiReader({ genesis: genesisFile(genesis), networkId }, answer),
+    )
     for (const address of ['elections.json', 'elections.csv', `elections/${uuid}.json`]) {
       const { status, file } = (await api(address, true)) as ApiResponse
       assert.equal(status, 200, address)

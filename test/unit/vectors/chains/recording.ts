@@ -9,7 +9,7 @@ import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import type { AnyBallot } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
-import { recordKey, turnoutKey } from '../../../../core/ledger/state/image.ts'
+import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { elementAt } from '../../../../core/ledger/trees/vector.ts'
 import { pointsOf } from '../../../support/ledger/points.ts'
 
@@ -94,7 +94,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
     const executed = ledger.executeBlock(before, block, inputs)
     // A refused block is built again, so that the other facts show why its root differs.
     const { state, changes } = executed.ok ? executed.value : build(transactions).execution
-    const after = keepsLists ? state : ledger.evictEnded(before, state).state
+    const after = keepsLists ? state : ledger.evictEndedElectionLists(before, state).state
     const facts: Record<string, string> = {}
     if (!executed.ok) facts['refusal of the block'] = `${executed.error.code}: ${executed.error.detail}`
     for (const { draft, phase, reason, ending } of movedElections(before, after)) {
@@ -123,10 +123,12 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
 
 /** The recordings are from releases that stored the whole record in place of its turnout. */
 function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
-  const index = ledger.electionIndexOfKey(change.key)
-  if (toHex(change.key) !== toHex(turnoutKey(index))) return [change]
+  const index = ledger.electionIndexOfDbKey(change.key)
+  if (toHex(change.key) !== toHex(encodeTurnoutDbKey(index))) return [change]
   const { companion: _, ...stored } = elementAt(inside.elections, index).record
-  return change.value === undefined ? [] : [{ key: recordKey(index), value: ledger.encodeRecord(stored) }]
+  return change.value === undefined
+    ? []
+    : [{ key: encodeElectionRecordDbKey(index), value: ledger.encodeRecord(stored) }]
 }
 
 /** Returns the records of the elections that are new, or in another phase than before. */

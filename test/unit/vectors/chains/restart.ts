@@ -9,12 +9,12 @@ import {
   findChangedElections,
   hasEnded,
   listEvictedUuids,
-  loadLists,
-  loadLiveState,
+  loadElectionLists,
+  loadStateWithoutEndedLists,
   type ReadImage,
   type StartCacheItem,
 } from '../../../../core/ledger/index.ts'
-import { turnoutKey } from '../../../../core/ledger/state/image.ts'
+import { encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import type { ReplayedBlock } from './recording.ts'
 
@@ -37,12 +37,14 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
   for (const { before, after, changes } of branch) {
     keepChanges(image, changes)
     const changed = findChangedElections(before, after).map(({ uuid }) => uuid)
-    const hasTurnout = changes.some(({ key }) => key[0] === turnoutKey(0)[0])
+    const hasTurnout = changes.some(({ key }) => key[0] === encodeTurnoutDbKey(0)[0])
     if (!hasTurnout && !changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
-    const state = unwrap(await loadLiveState(after.genesis, after.networkId, read, after.release, cache))
+    const state = unwrap(
+      await loadStateWithoutEndedLists(after.genesis, after.networkId, read, after.release, cache),
+    )
     assert.deepEqual(buildStartCache(state), buildStartCache(after))
     cache = unwrap(decodeStartCache(encodeStartCache(buildStartCache(after))))
     assert.deepEqual(listEvictedUuids(state), listEvictedUuids(after))
-    for (const uuid of listEvictedUuids(state)) unwrap(await loadLists(state, uuid, read))
+    for (const uuid of listEvictedUuids(state)) unwrap(await loadElectionLists(state, uuid, read))
   }
 }

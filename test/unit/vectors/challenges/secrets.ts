@@ -17,17 +17,17 @@ import { commitmentTo, sharesRoot } from '../../../../core/ledger/dkg/ceremony.t
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { pollDrafts } from '../../../../core/ledger/record/poll.ts'
 import { seriesId } from '../../../../core/ledger/record/series.ts'
-import { seal } from '../../../../node/keys/keystore.ts'
+import { sealWithPassphrase } from '../../../../node/keys/keystore.ts'
 import { deriveMonthKey } from '../../../../node/keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
+  deriveCeremonyFileNumber,
   deriveCeremonySeed,
   deriveMandatoryKey,
   derivePolynomial,
-  deriveRecordNumber,
   deriveTrusteeSigningKey,
 } from '../../../../node/keys/trustee-secrets.ts'
-import { draftHash } from '../../../../node/trustee/view-hashes.ts'
+import { hashDraft } from '../../../../node/trustee/view-hashes.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { aDraft } from '../../../support/ledger/ledger-builders.ts'
 import type { ChallengeInputs, ChallengeRow } from './inputs.ts'
@@ -68,7 +68,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   "a trustee's signing key": (the) => deriveTrusteeSigningKey(the.bytes('seed')),
   'the draft hash': (the) => {
     const draft = { ...wholeDraftOf(the), uuid: the.text('uuid') }
-    return draftHash(the.bytes('network'), { draft, administrator: the.bytes('administrator') })
+    return hashDraft(the.bytes('network'), { draft, administrator: the.bytes('administrator') })
   },
   "a mandatory trustee's key": (the) =>
     deriveMandatoryKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
@@ -89,7 +89,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   },
   "a trustee's key of the next month": (the) =>
     deriveMonthKey({ month: 0, key: the.bytes('the key of a month'), isBackedUp: true }, 1),
-  "the number of a trustee's file": (the) => deriveRecordNumber(the.bytes('seed'), the.text('uuid')),
+  "the number of a trustee's file": (the) => deriveCeremonyFileNumber(the.bytes('seed'), the.text('uuid')),
   'the key and nonce of a share': (the) =>
     sendMessage(1n, GENERATOR, '', the.random('randomness')).data.subarray(0, 8),
   'the commitment to coefficients': (the) => {
@@ -157,6 +157,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   },
   'the key of a keystore': async (the) => {
     const protection = { passphrase: the.text('passphrase'), scryptN: the.either('cost', 1024, 2048) }
-    return (await seal(DESK_KEY, the.text('purpose'), protection, the.random('salt'))).cipher.tag
+    return (await sealWithPassphrase(DESK_KEY, the.text('purpose'), protection, the.random('salt'))).cipher
+      .tag
   },
 }

@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex, unicodeJson } from '../../../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
-import { exists } from '../../../../../node/home/index.ts'
+import { pathExists } from '../../../../../node/home/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { changeFile } from '../../../files/change-file.ts'
 import { readText } from '../../../files/read-write.ts'
@@ -65,7 +65,7 @@ const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
 
 async function notesIn(directory: string): Promise<readonly ListedPerson[]> {
   const path = join(directory, ADDED_FILE)
-  if (!(await exists(path))) return []
+  if (!(await pathExists(path))) return []
   const text = await readText(path, VOTERS_BYTES_MAX)
   try {
     return NOTES.parse(JSON.parse(text))

@@ -8,7 +8,12 @@
  */
 import { type Client, readOriginals } from '../../../../../client/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
-import { companionOf, type ElectionRecord, isCopy, provisionsOf } from '../../../../../core/ledger/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isCorrectedElectionCopy,
+  provisionsOf,
+} from '../../../../../core/ledger/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../../error.ts'
@@ -120,7 +125,8 @@ export function correctedList(
 ): readonly ListedVoter[] {
   const original = former.elections[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
-  const isClosed = companionOf(original.record).series !== undefined || isCopy(original.record)
+  const isClosed =
+    companionOf(original.record).series !== undefined || isCorrectedElectionCopy(original.record)
   const before = formerPeople(list, former)
   const listed = new Set(before.values())
   const kept = list.filter((voter) =>

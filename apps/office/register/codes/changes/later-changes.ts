@@ -11,7 +11,7 @@ import {
   currentCredential,
   draftedAt,
   type ElectionRecord,
-  isCopy,
+  isCorrectedElectionCopy,
   issueOf,
   type MadeChange,
   madeChanges,
@@ -123,7 +123,7 @@ export interface MissedRevocation {
 
 /** Whether a ballot paper has revoked a code since the copy of another was drafted. Only registers show whose. */
 export function mayMissRevocations(papers: readonly ElectionRecord[]): boolean {
-  return papers.filter(isCopy).some((copy) => hasRevokedSince(copy, papers))
+  return papers.filter(isCorrectedElectionCopy).some((copy) => hasRevokedSince(copy, papers))
 }
 
 /** Whether one of the other papers has revoked a code since this copy was drafted. */
@@ -140,7 +140,9 @@ export async function missedRevocations(
   const all = register.elections.flatMap((codes) =>
     madeChanges(codes.record).map((made) => ({ codes, made })),
   )
-  for (const copy of register.elections.filter(({ record }) => isCopy(record) && awaitsCount(record)))
+  for (const copy of register.elections.filter(
+    ({ record }) => isCorrectedElectionCopy(record) && awaitsCount(record),
+  ))
     for (const { codes, made } of all) {
       const { record } = copy
       const { change, reason } = made.request

@@ -10,7 +10,12 @@ import type { Client } from '../../../../../client/index.ts'
 import { durationText, equalBytes, shell, toHex } from '../../../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
-import { type ElectionRecord, exchangeFault, isVoid, provisionsOf } from '../../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  exchangeFault,
+  hasEndedWithoutResult,
+  provisionsOf,
+} from '../../../../../core/ledger/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import { type Reporter, reportFact } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
@@ -121,7 +126,7 @@ export async function checkReserve(
   if (stated?.isReserve !== true || roll !== undefined) return
   const election = await client.election(stated.election)
   const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
-  if (isVoid(first?.read.record)) return
+  if (hasEndedWithoutResult(first?.read.record)) return
   collector.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
   if (!refuses) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')

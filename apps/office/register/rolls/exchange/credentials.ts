@@ -13,7 +13,7 @@ import {
   type RollEntry,
 } from '../../../../../core/election/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
-import { hasResult, isVoid } from '../../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
 import { type TranslatableMessage, textOf, warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
@@ -164,9 +164,9 @@ function heldAmong(
     .filter(({ isReserve }) => !isReserve)
     .flatMap((first) => {
       const reserve = all.find((other) => isReserveOf(other, first))
-      const next = isVoid(first.read.record) ? reserve : first
+      const next = hasEndedWithoutResult(first.read.record) ? reserve : first
       if (next !== undefined && hasResult(next.read.record)) return [next]
-      if (next !== undefined && !isVoid(next.read.record)) {
+      if (next !== undefined && !hasEndedWithoutResult(next.read.record)) {
         const { draft, phase, roll } = next.read.record
         if (next.isReserve && roll === undefined)
           throw new OfficeError(

@@ -24,8 +24,8 @@ import {
   groupOf,
   isReserveOf,
 } from '../../../../../core/election/internal.ts'
-import { type ElectionRecord, hasResult, isVoid } from '../../../../../core/ledger/index.ts'
-import { exists } from '../../../../../node/home/index.ts'
+import { type ElectionRecord, hasEndedWithoutResult, hasResult } from '../../../../../core/ledger/index.ts'
+import { pathExists } from '../../../../../node/home/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
@@ -161,7 +161,7 @@ function isAmong({ read: { record } }: CertifiedExchange, names: readonly string
 const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
 
 async function linesOf(path: string): Promise<readonly string[]> {
-  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
+  return (await pathExists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
 function markOf({ signingKey }: RollSigner, { election }: ExchangeTerms, voter: ListedPerson): string {
@@ -208,7 +208,7 @@ async function notedHolders(
     for (const hash of hashesOf(exchange.read.record)) {
       const { uuid } = exchange.read.record.draft
       const path = notePath(signer, uuid, hash)
-      if (!(await exists(path))) continue
+      if (!(await pathExists(path))) continue
       voters ??= byReadings(list, (voter) => markOf(signer, exchange, voter))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
@@ -242,7 +242,8 @@ export async function requireOneGroupEach(
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<readonly string[]> {
   const isUnused = (one: CertifiedExchange): boolean =>
-    isVoid(one.read.record) || others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
+    hasEndedWithoutResult(one.read.record) ||
+    others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
   const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
   const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list, own.people)

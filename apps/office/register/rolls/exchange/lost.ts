@@ -6,7 +6,7 @@
 import { storedCause, storedCauseText } from '../../../../../client/causes/index.ts'
 import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
-import { isVoid } from '../../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
 import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
 import type { TranslatableMessage } from '../../../diagnostics/message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
@@ -23,7 +23,7 @@ export function abandonedMessages(
     if (first.isReserve) return []
     const reserve = all.find((other) => isReserveOf(other, first))?.read.record
     const records = [first.read.record, ...(reserve ? [reserve] : [])]
-    if (records.some((one) => !isVoid(one))) return []
+    if (records.some((one) => !hasEndedWithoutResult(one))) return []
     const { draft } = first.read.record
     const cause = storedCause(first.read.record)
     const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])

@@ -1,7 +1,7 @@
 /** Pairs each ballot paper with its register. */
 import type { CertifiedElection } from '../../../../../client/index.ts'
 import { shell } from '../../../../../core/base/index.ts'
-import { isVoid } from '../../../../../core/ledger/index.ts'
+import { hasEndedWithoutResult } from '../../../../../core/ledger/index.ts'
 import { usageError } from '../../../error.ts'
 import { oneLine } from '../../../format/text.ts'
 import { cancelledWithSpares, type PaperGroup } from '../../../reading/chain/papers.ts'
@@ -30,7 +30,7 @@ export async function withGroupRegisters<T>(
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
 
   return withRegisters(packed, group, (files) => {
-    const live = group.members.map(({ read }) => read).filter(({ record }) => !isVoid(record))
+    const live = group.members.map(({ read }) => read).filter(({ record }) => !hasEndedWithoutResult(record))
     const registered = (read: CertifiedElection): RegisteredPaper => {
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)

@@ -102,7 +102,7 @@ export function aRequest(stage: ActStage, kind: ChangeKind = stage.dice.pick(WAN
 function membersOn(world: ElectionWorld): readonly SimulatedContest[] {
   return world.contests.filter(({ draft, part }) => {
     const record = world.record(draft.uuid)
-    return record !== undefined && !ledger.isVoid(record) && part !== 'roster'
+    return record !== undefined && !ledger.hasEndedWithoutResult(record) && part !== 'roster'
   })
 }
 

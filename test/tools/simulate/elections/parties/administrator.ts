@@ -6,8 +6,8 @@ import {
   type AccompaniedDraft,
   draftBody,
   type ElectionDraft,
+  hasEndedWithoutResult,
   isUpcoming,
-  isVoid,
   type Transaction,
 } from '../../../../../core/ledger/index.ts'
 import { aDraft, keyOf } from '../../../../support/ledger/ledger-builders.ts'
@@ -52,7 +52,7 @@ export function isDue(world: ElectionWorld, contest: SimulatedContest): boolean 
   if (world.clock.now() + CEREMONY_MS > contest.draft.opensAt) return false
   const earlier = contest.original ?? world.contests[world.contests.indexOf(contest) - 1]!
   const record = world.record(earlier.draft.uuid)
-  if (contest.original !== undefined) return isVoid(record)
+  if (contest.original !== undefined) return hasEndedWithoutResult(record)
   return record !== undefined && (earlier.part === 'roster' || !isUpcoming(record))
 }
 

@@ -83,7 +83,8 @@ export function startEnding(world: ElectionWorld, dice: Dice): PartyStep | undef
 function isPossible(world: ElectionWorld, parts: Parts): boolean {
   const now = world.clock.now()
   return (
-    parts.length > 0 && parts.every(({ uuid, act }) => !ledger.findActError(world.record(uuid)!, act, now))
+    parts.length > 0 &&
+    parts.every(({ uuid, act }) => !ledger.findRegistrarActError(world.record(uuid)!, act, now))
   )
 }
 
@@ -97,7 +98,7 @@ export function struckIn(record: ledger.ElectionRecord): number {
  * ballot.
  */
 function trueTotals({ contest: { draft, paper }, record }: Held): Parts {
-  if (!ledger.lacksTotals(record) && ledger.agreedTotals(record) === undefined) return []
+  if (!ledger.lacksRequiredPaperTotals(record) && ledger.agreedTotals(record) === undefined) return []
   const totals = paper ?? totalsOf(draft, struckIn(record))
   return [{ uuid: draft.uuid, act: { kind: 'totals', totals } }]
 }
@@ -124,7 +125,7 @@ function releaseOf(world: ElectionWorld, held: readonly Held[]): Parts {
 }
 
 function voidingOf(held: readonly Held[]): Parts {
-  const records = held.map(({ record }) => record).filter(ledger.canBeVoided)
+  const records = held.map(({ record }) => record).filter(ledger.canResultBeVoided)
   if (!records.some(ledger.hasUncertainBallots)) return []
   return records.map(({ draft }) => ({ uuid: draft.uuid, act: { kind: 'cancel' } }))
 }

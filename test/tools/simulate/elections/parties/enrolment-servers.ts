@@ -21,7 +21,7 @@ import {
 } from '../../../../../core/election/index.ts'
 import { anyBallotJson } from '../../../../../core/election/internal.ts'
 import { preparedElection } from '../../../../../core/ledger/index.ts'
-import { memoryDatabase } from '../../../../../storage/memory-database.ts'
+import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
 import { anEnrolmentSigner } from '../../../../support/enrolment/enrolment-server.ts'
 import type { SimulatedContest, SimulatedEnrolment } from '../types.ts'
@@ -109,7 +109,7 @@ async function merged(
   letters: readonly RollEntry[] | undefined,
 ): Promise<Rolls> {
   for (const [i, name] of DESKS.entries()) {
-    const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
+    const { book } = await EntryStore.open(createMemoryDatabase(), () => undefined)
     await book.keepKeys([PROVIDER.publicKey.export({ format: 'jwk' }) as JWK])
     for (const [place, entry] of books.get(name)!.entries())
       await book.enter({ entry, at: LOG_IN_S, nonce: entry.salt, place, isTold: false })

@@ -15,7 +15,7 @@ export function requestFor(
   parts: readonly ledger.RequestPart[],
 ): ledger.Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
-  const reason = parts.some(({ act }) => ledger.needsReason(act)) ? 'Too few voted online' : ''
+  const reason = parts.some(({ act }) => ledger.doesActNeedPublicReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
   return ledger.chooseRequestToSign(records, wanted, keyOf(name), world.clock.now())
 }

@@ -6,10 +6,10 @@ import { toHex, unwrap } from '../../../../../core/base/index.ts'
 import { decodeTransaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
 import type { HttpResponder } from '../../../../../network/index.ts'
 import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
-import { memoryDecryptions } from '../../../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../../node/index.ts'
-import { memoryScratch } from '../../../../../node/system/files/scratch.ts'
-import { createChainBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
+import { withMemoryScratch } from '../../../../../node/system/files/scratch.ts'
+import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
 import { createShuffleVerifier } from '../../../../../node/trustee/mixer.ts'
 import type { TrusteeIdentity } from '../../../../../node/trustee/transactions.ts'
 import { Trustee } from '../../../../../node/trustee/trustee.ts'
@@ -45,7 +45,7 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
     chain: node.chain,
     mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
     ballots: { loadPiece: piece },
-    scratch: memoryScratch,
+    scratch: withMemoryScratch,
     mixer: createInlineMixer(name),
     logger: SILENT,
     onChange: () => undefined,
@@ -84,7 +84,7 @@ function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewe
       clock: world.clock,
       random: seededRandom(name),
       board,
-      decryptions: memoryDecryptions(),
+      decryptions: createMemoryDecryptionRecords(),
       mixer: createInlineMixer(name),
       logger: SILENT,
       onFailure: (error) => world.crash(error),
@@ -101,7 +101,7 @@ export function boardOf(
     loadTransaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
     loadBallot: () => Promise.reject(new Error('a trustee loads no ballot')),
   }
-  return createChainBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
+  return createLocalTrusteeBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
 }
 
 /** Returns what `node/trustee/transactions.ts` needs to act for a trustee on this node. */

@@ -107,8 +107,8 @@ export const CHANGES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/paper/paper.ts',
-        find: 'withdrawVote(next, rollIndexes.current, tally)',
-        replace: 'withdrawVote(next, rollIndexes.first, tally)',
+        find: 'excludeCredentialFromTally(next, rollIndexes.current, tally)',
+        replace: 'excludeCredentialFromTally(next, rollIndexes.first, tally)',
       },
       {
         file: 'core/ledger/loading/load-lists.ts',

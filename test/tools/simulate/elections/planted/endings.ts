@@ -122,7 +122,7 @@ export const ENDINGS: readonly PlantedBug[] = [
         find: 'if (shortage !== undefined) return failElection(closed, shortage)',
         replace: '',
       },
-      { file: 'core/ledger/mixing/mixing.ts', find: 'sealBallots(closed)', replace: 'closed' },
+      { file: 'core/ledger/mixing/mixing.ts', find: 'excludeAllBallotsFromTally(closed)', replace: 'closed' },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
@@ -134,8 +134,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/state/lifecycle.ts',
-        find: 'failsAt: time + countMsOf(record)',
-        replace: 'failsAt: time + 1000 * countMsOf(record)',
+        find: 'failsAt: time + maxCountDurationMsOf(record)',
+        replace: 'failsAt: time + 1000 * maxCountDurationMsOf(record)',
       },
     ],
     convictedBy: ['ending'],
@@ -145,7 +145,7 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'count-given-up-at-once',
     rule: 'registrars cannot give up a count that has just begun',
-    edits: [{ file: ALLOWED, find: 'time < (giveUpTimeOf(record) ?? 0)', replace: 'false' }],
+    edits: [{ file: ALLOWED, find: 'time < (earliestTimeToGiveUpCount(record) ?? 0)', replace: 'false' }],
     convictedBy: ['cancelled'],
     profile: 'thief@5',
     seeds: seedsFrom(3),
@@ -178,7 +178,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: CLOSED,
-        find: 'undecidedStrikes(original) + countMadeStrikes(original) - countMadeStrikes(record)',
+        find: 'undecidedStrikes(original) + countFullySignedStrikes(original) - countFullySignedStrikes(record)',
         replace: '0',
       },
     ],
@@ -203,7 +203,9 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'declared-without-paper',
     rule: 'a declaration needs the paper totals',
-    edits: [{ file: ACTS, find: 'if (lacksTotals(record)) return', replace: 'if (false) return' }],
+    edits: [
+      { file: ACTS, find: 'if (lacksRequiredPaperTotals(record)) return', replace: 'if (false) return' },
+    ],
     convictedBy: ['declaration'],
     profile: 'other-totals@5',
     seeds: seedsFrom(4),
@@ -235,7 +237,13 @@ export const ENDINGS: readonly PlantedBug[] = [
   {
     name: 'released-without-totals',
     rule: 'with reconcile, the totals come before the release',
-    edits: [{ file: ACTS, find: 'provisionsOf(record).reconcile && lacksTotals(record)', replace: 'false' }],
+    edits: [
+      {
+        file: ACTS,
+        find: 'provisionsOf(record).reconcile && lacksRequiredPaperTotals(record)',
+        replace: 'false',
+      },
+    ],
     convictedBy: ['release'],
     profile: 'other-totals@6',
     seeds: seedsFrom(1),

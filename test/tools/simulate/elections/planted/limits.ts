@@ -11,7 +11,7 @@ export const LIMITS: readonly PlantedBug[] = [
       {
         file: 'core/ledger/paper/paper-totals.ts',
         find: 'return agreement?.totals',
-        replace: 'return findOlderAgreement(record)?.totals',
+        replace: 'return findLegacyPaperAgreement(record)?.totals',
       },
     ],
     convictedBy: ['result'],
@@ -36,7 +36,7 @@ export const LIMITS: readonly PlantedBug[] = [
     name: 'time-beyond-the-calendar',
     rule: 'a draft closes before the year 10000, and later times of older drafts are written as that year',
     edits: [
-      { file: 'core/ledger/drafts/new-draft.ts', find: 'findClosingError(draft) ??', replace: '' },
+      { file: 'core/ledger/drafts/new-draft.ts', find: 'findClosingYearError(draft) ??', replace: '' },
       { file: 'core/base/text.ts', find: 'return Math.min(ms, LAST_CALENDAR_MS)', replace: 'return ms' },
     ],
     convictedBy: ['answers'],
@@ -133,7 +133,7 @@ export const LIMITS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/mixing/turns.ts',
-        find: 'moment.time + turnMs(election, moment)',
+        find: 'moment.time + computeShuffleTurnMs(election, moment)',
         replace: 'moment.time + 1',
       },
     ],

@@ -39,7 +39,7 @@ export const RETURN_CODES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/return-key.ts',
-        find: '!equalBytes(registrar, printerOf(draftWithSuccessors(record)))',
+        find: '!equalBytes(registrar, printerOf(buildDraftWithCurrentOfficers(record)))',
         replace: 'false',
       },
     ],
@@ -69,7 +69,7 @@ export const RETURN_CODES: readonly PlantedBug[] = [
   {
     name: 'cancelled-election-answered',
     rule: 'a trustee answers for no ballot of a cancelled election',
-    edits: [{ file: ANSWERS, find: 'isVoid(record)', replace: 'false' }],
+    edits: [{ file: ANSWERS, find: 'hasEndedWithoutResult(record)', replace: 'false' }],
     profile: 'no-ballot',
     ...JUDGED,
   },

@@ -10,7 +10,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'if (formatRegistrars(exchange.draft) === formatRegistrars(election.draft)) return undefined',
+        find: 'if (formatRegistrarsForComparison(exchange.draft) === formatRegistrarsForComparison(election.draft))\n    return undefined',
         replace: 'return undefined',
       },
       {
@@ -20,7 +20,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
       },
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'if (hasRoomInGroup(exchange, counting)) ',
+        find: 'if (hasGroupRoomForExchange(exchange, counting)) ',
         replace: '',
       },
     ],
@@ -64,7 +64,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'findTrusteeNameError(listChosenTrustees(transaction, at), genesis) ??',
+        find: 'findTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??',
         replace: '',
       },
     ],

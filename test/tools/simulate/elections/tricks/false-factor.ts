@@ -21,7 +21,7 @@ import {
 import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
 import { invert } from '../../../../../core/election/tally/result.ts'
 import { electionOf, mixedTallyOf } from '../../../../../core/ledger/index.ts'
-import { dutyOf } from '../../../../../node/trustee/duty.ts'
+import { findDueTrusteeDuty } from '../../../../../node/trustee/duty.ts'
 import { deriveDecryptionKey } from '../../../../../node/trustee/transactions.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { actorOn } from '../parties/trustees.ts'
@@ -38,7 +38,7 @@ export const falseFactor: Trick = {
         if (transaction.kind !== 'partialDecryption' && transaction.kind !== 'mixingPart')
           return [transaction]
         const election = world.election(transaction.uuid)
-        const duty = election && dutyOf(election, transaction.trustee)
+        const duty = election && findDueTrusteeDuty(election, transaction.trustee)
         if (isPlayed || election === undefined || duty?.kind !== 'decryption') return [transaction]
         isPlayed = true
         tried()

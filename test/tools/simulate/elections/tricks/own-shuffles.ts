@@ -7,8 +7,8 @@ import {
   splitMixing,
   withStep,
 } from '../../../../../core/ledger/index.ts'
-import { updateRoots, withRecord } from '../../../../../core/ledger/state/election-state.ts'
-import { findElection, withElection } from '../../../../../core/ledger/state/state.ts'
+import { updateRoots, withElectionRecordFields } from '../../../../../core/ledger/state/election-state.ts'
+import { findElectionWithLists, withElection } from '../../../../../core/ledger/state/state.ts'
 import { archiveOf, type PeerView } from '../../../../support/client/certified-peers.ts'
 import {
   extend,
@@ -58,7 +58,7 @@ async function mislead({ world, dice, tried }: TrickScene): Promise<void> {
 function shuffledFor(world: ElectionWorld, victim: number): TestChain {
   const { draft } = world.contests[0]!
   const { uuid } = draft
-  const real = findElection(world.state, uuid)!
+  const real = findElectionWithLists(world.state, uuid)!
   const trustees = draft.trustees.map((one, i) =>
     i === victim ? one : { ...one, publicKey: keyOf(`quorum ${i + 1}`) },
   )
@@ -66,7 +66,7 @@ function shuffledFor(world: ElectionWorld, victim: number): TestChain {
   const mixing = { ...real.record.mixing!, turn: victim === 0 ? 2 : 1, faults }
   const state = withElection(
     world.state,
-    updateRoots(withRecord(real, { draft: { ...draft, trustees }, mixing })),
+    updateRoots(withElectionRecordFields(real, { draft: { ...draft, trustees }, mixing })),
   )
   const { networkId, genesis, final } = world.site
   const ballots = [...final.values()].flatMap(({ bytes }) => {

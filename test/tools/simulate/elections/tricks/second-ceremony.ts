@@ -3,9 +3,9 @@ import { unwrap } from '../../../../../core/base/index.ts'
 import { modOrder } from '../../../../../core/crypto/index.ts'
 import { decodeShare, openShare } from '../../../../../core/election/index.ts'
 import { certificateOf, encodeWithId, polynomialOf } from '../../../../../core/ledger/index.ts'
-import { deriveAttemptSecrets } from '../../../../../node/trustee/dkg-secrets.ts'
-import { dutyOf } from '../../../../../node/trustee/duty.ts'
-import { performDuty } from '../../../../../node/trustee/transactions.ts'
+import { deriveCeremonySecrets } from '../../../../../node/trustee/dkg-secrets.ts'
+import { findDueTrusteeDuty } from '../../../../../node/trustee/duty.ts'
+import { createDutyTransaction } from '../../../../../node/trustee/transactions.ts'
 import { trusteeNamed } from '../../../../support/trustees/material.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { actorOn, boardOf } from '../parties/trustees.ts'
@@ -39,8 +39,10 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
   for (let step = 0; step < STEPS; step++) {
     world.stayAwake()
     await world.nextBlock()
-    const duty = dutyOf(shown(), own.publicKey)
-    const parts = duty ? [encodeWithId(unwrap(await performDuty(actorOn(site, party), duty, shown())))] : []
+    const duty = findDueTrusteeDuty(shown(), own.publicKey)
+    const parts = duty
+      ? [encodeWithId(unwrap(await createDutyTransaction(actorOn(site, party), duty, shown())))]
+      : []
     await site.extend([...site.node.mempool.entries(), ...parts], world.clock.now())
   }
   if (shown().ceremony.step === 'keys') world.loot.push(sumOfShares(site, party, shown()))
@@ -52,7 +54,7 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
 function sumOfShares(site: SimulatedSite, party: string, election: ElectionWithCeremony): bigint {
   const { members } = election.ceremony
   const own = members.at(-1)!
-  const { keys } = unwrap(deriveAttemptSecrets(actorOn(site, party), own.place, election))
+  const { keys } = unwrap(deriveCeremonySecrets(actorOn(site, party), own.place, election))
   let sum = 0n
   for (const member of members.slice(0, -1)) {
     const dealt = site.final.get(Buffer.from(member.dealing!.transaction).toString('hex'))!.transaction

@@ -4,7 +4,7 @@
  */
 import { sign } from '../../../../../core/crypto/index.ts'
 import type { Genesis, Transaction, Unsigned } from '../../../../../core/ledger/index.ts'
-import { signingBytes } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
+import { encodeTransactionForSigning } from '../../../../../core/ledger/transactions/transaction-ssz.ts'
 import { deriveTrusteeSigningKey } from '../../../../../node/keys/trustee-secrets.ts'
 import { aGenesis, privateKeyOf } from '../../../../support/ledger/ledger-builders.ts'
 import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'
@@ -70,5 +70,5 @@ export function genesisOf(protocolVersion: number): Genesis {
  */
 export function signedBy(networkId: Uint8Array, name: string, body: Unsigned<Transaction>): Transaction {
   const key = TRUSTEES.includes(name) ? deriveTrusteeSigningKey(seedOf(name)) : privateKeyOf(name)
-  return { ...body, signature: sign(signingBytes(networkId, body), key) }
+  return { ...body, signature: sign(encodeTransactionForSigning(networkId, body), key) }
 }

@@ -11,11 +11,11 @@ import type { ConnectionOptions } from '../../../../../apps/office/network/conne
 import { concatAll } from '../../../../../core/base/index.ts'
 import { genesisFile } from '../../../../../core/ledger/index.ts'
 import {
+  buildProtocolUrlPath,
   decodeForm,
+  encodeStreamedHttpBody,
   RESPONSE_TYPE,
-  responseBody,
   WEB_PROTOCOLS,
-  webPath,
 } from '../../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../../support/basics/temporary-directory.ts'
 import type { SimulatedSite } from './site.ts'
@@ -87,11 +87,11 @@ async function respond(
   url: string,
   body: Uint8Array,
 ): Promise<Response> {
-  const protocol = WEB_PROTOCOLS.find((one) => url === ADDRESS + webPath(networkId, one))
+  const protocol = WEB_PROTOCOLS.find((one) => url === ADDRESS + buildProtocolUrlPath(networkId, one))
   if (protocol === undefined) return new Response(null, { status: 404 })
   const options = { signal: new AbortController().signal, onFailure: () => undefined }
   const pieces: Uint8Array[] = []
-  for await (const piece of responseBody(
+  for await (const piece of encodeStreamedHttpBody(
     protocol,
     (signal) => answer(protocol, 'office', decodeForm(body) ?? body, signal),
     options,

@@ -30,11 +30,11 @@ import { type Clock, SILENT } from '../../../../../node/index.ts'
 import { Instruments } from '../../../../../node/metrics/instruments.ts'
 import { createGaugeUpdater } from '../../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../../node/node.ts'
-import { createNodeEndpoints } from '../../../../../node/operator-api/endpoints.ts'
+import { createOperatorEndpoints } from '../../../../../node/operator-api/endpoints.ts'
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
-import { type ApiResponse, createApi } from '../../../../../node/web/api/routes.ts'
-import { memoryLastSigned, memoryWal, openChainStore } from '../../../../../storage/index.ts'
-import { memoryDatabase } from '../../../../../storage/memory-database.ts'
+import { type ApiResponse, createPublicApiHandler } from '../../../../../node/web/api/routes.ts'
+import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../../../../storage/index.ts'
+import { createMemoryDatabase } from '../../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { aCertificate } from '../../../../support/ledger/forged-blocks.ts'
 import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
@@ -67,9 +67,9 @@ export async function openSite(
     // The node's timers only serve agreement and catching up, which do not happen here.
     clock: { ...clock, setTimer: () => ({ cancel: () => undefined }) },
     transport,
-    database: memoryDatabase(),
-    wal: memoryWal(),
-    lastSigned: memoryLastSigned(),
+    database: createMemoryDatabase(),
+    wal: createMemoryWal(),
+    lastSigned: createMemoryLastSigned(),
     random: seededRandom('node'),
     logger: SILENT,
     verifier: VERIFIER,
@@ -79,7 +79,7 @@ export async function openSite(
   const final = new Map<string, Decoded>()
   const reading = readingOf({ genesis, networkId }, answer)
   const extend: SimulatedSite['extend'] = async (candidates, time) => {
-    const { block, rejected } = await node.chain.build(candidates, time)
+    const { block, rejected } = await node.chain.buildBlock(candidates, time)
     node.mempool.dropRejected(rejected)
     const { validators } = genesisAt(node.chain.state(), block.header.height)
     const signers = Array.from({ length: quorum(validators.length) }, (_, index) => index)
@@ -126,11 +126,14 @@ const readMetrics = createGaugeUpdater(INSTRUMENTS)
 
 async function ask(node: RunningNode, reading: ApiReader, address: string): ReturnType<HttpGet> {
   if (address.startsWith('/api/')) {
-    const { status, file } = (await createApi(reading)(address.slice('/api/'.length), true)) as ApiResponse
+    const { status, file } = (await createPublicApiHandler(reading)(
+      address.slice('/api/'.length),
+      true,
+    )) as ApiResponse
     return { status, body: fromUtf8(file.content) ?? '' }
   }
   if (address !== '/metrics')
-    return createNodeEndpoints(node)
+    return createOperatorEndpoints(node)
       .find(({ path }) => path === address)!
       .answer({})
   readMetrics({

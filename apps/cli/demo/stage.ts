@@ -86,7 +86,8 @@ export async function awaitNetwork(
   return slowness
 }
 
-async function reachHeight(
+/** Waits until a node has finalised this height, and returns the node's height. */
+export async function reachHeight(
   { context, connection }: Pick<DemoStage, 'context' | 'connection'>,
   { name, address }: Testnet['nodes'][number],
   height: number,

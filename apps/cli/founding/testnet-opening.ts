@@ -16,6 +16,7 @@ import { confirmAndSign } from '../change/signing.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { runGenerate } from '../credentials/registrar.ts'
+import { reachHeight } from '../demo/stage.ts'
 import { publishFile } from '../election/publish.ts'
 import { SAMPLE_STEP_S } from '../limits.ts'
 import { createOutput } from '../output.ts'
@@ -30,7 +31,7 @@ const FIRST_BALLOTS = { '2-Ben': '[[1,0]]', '3-Cy': '[[0,1]]' } as const
 
 /** Publishes the sample and its roll, opens it, and casts the first ballots. Returns its record. */
 export function openSample(
-  { directory, administratorKey, registrarKeys }: Testnet,
+  { directory, nodes, administratorKey, registrarKeys }: Testnet,
   passphrase: string | undefined,
   context: CommandContext,
 ): Promise<ElectionRecord> {
@@ -40,7 +41,11 @@ export function openSample(
   const roll = join(letters, 'roll.json')
   const quiet = (): CommandContext => quietContext(context, passphrase)
 
-  return withNetwork(network, quiet(), async ({ client }) => {
+  return withNetwork(network, quiet(), async (connection) => {
+    const { client } = connection
+    // A node can prove no answer before its first block.
+    for (const node of nodes) await reachHeight({ context, connection }, node, 1)
+
     context.progress('publishing the sample election')
     if (!(await pathExists(roll)))
       await runGenerate({ voters: join(directory, 'voters.csv'), election: SAMPLE_ID, out: letters }, quiet())

@@ -28,7 +28,7 @@ interface Options {
  * Replaces the damaged blocks of a stopped home by those of a backup, and returns their heights. Replaces
  * none if the backup has another chain. Rejects with `backup-invalid` if it is damaged.
  */
-export async function restoreDamagedBlocks({
+export async function restoreBlocksFromBackup({
   home,
   backup,
   onHeight,

@@ -28,7 +28,7 @@ import {
   requireDiskSpace,
   syncAndHashFiles,
 } from './manifest.ts'
-import { listBackups, listDatedBackupPaths } from './rotation.ts'
+import { listBackupsOfSameHome, listDatedBackupPaths } from './rotation.ts'
 
 interface UnpackOptions {
   readonly backup: string
@@ -165,7 +165,7 @@ async function markRestoredAndPlanRecovery(
     return { ...restored, vote: files.hasValidatorKey ? 'joins' : 'observes', advice: undefined }
 
   const source = resolve(options.backup)
-  const backup = (await listBackups(dirname(source), manifest)).find(
+  const backup = (await listBackupsOfSameHome(dirname(source), manifest)).find(
     ({ place, height }) => place !== source && height > manifest.height,
   )
 

@@ -21,7 +21,7 @@ export async function listDatedBackupPaths(folder: string): Promise<readonly str
 }
 
 /** Lists the dated backups in a folder that are of the same home as `sample`, the newest first. */
-export async function listBackups(
+export async function listBackupsOfSameHome(
   folder: string,
   sample: BackupManifest,
 ): Promise<readonly { readonly place: string; readonly height: number }[]> {
@@ -46,7 +46,7 @@ export async function deleteOldBackups(
   keep: number,
 ): Promise<readonly string[]> {
   const now = Date.parse(made.madeAt)
-  const others = (await listBackups(folder, made)).filter(
+  const others = (await listBackupsOfSameHome(folder, made)).filter(
     ({ place }) => place !== join(folder, formatDatedBackupName(now)),
   )
   const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)

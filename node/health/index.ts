@@ -10,7 +10,7 @@ export {
   listOperatorTasks,
   type OperatorTask,
   type OperatorTaskCode,
-  rateRenewalUrgency,
+  rateTlsRenewalUrgency,
   URGENCIES,
 } from './operator-tasks.ts'
 export type { PeerRelease } from './peer-releases.ts'

@@ -274,7 +274,7 @@ function listRefusedVisitorTasks({ node, atHome }: Facts): Tasks {
 }
 
 /** Returns undefined if the certificate has enough time left. */
-export function rateRenewalUrgency(
+export function rateTlsRenewalUrgency(
   { beginsAt, expiresAt }: NonNullable<HomeNotes['certificate']['served']>,
   now: number,
 ): TaskUrgency | undefined {
@@ -295,7 +295,7 @@ function listTlsCertificateTasks({ home, now, atHome }: Facts): Tasks {
     return cause === undefined ? [] : [{ urgency: 'now', text, command }]
   }
 
-  const urgency = rateRenewalUrgency(served, now)
+  const urgency = rateTlsRenewalUrgency(served, now)
   if (urgency === undefined && cause === undefined) return []
   const leftMs = served.expiresAt - now
   const state =

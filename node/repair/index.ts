@@ -3,7 +3,7 @@
 export { type Backup, backupHome } from '../backup/backup.ts'
 export { compactDatabase, type DatabaseFigures, measureDatabase } from '../backup/database-maintenance.ts'
 export { listFilesInSettings } from '../backup/inventory.ts'
-export { restoreDamagedBlocks } from '../backup/lost-blocks.ts'
+export { restoreBlocksFromBackup } from '../backup/lost-blocks.ts'
 export { type BackupManifest, loadBackupManifest } from '../backup/manifest.ts'
 export { copyAndVerifyBackup, restoreHome } from '../backup/restore.ts'
 export { formatDatedBackupName } from '../backup/rotation.ts'

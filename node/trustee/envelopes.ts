@@ -138,7 +138,7 @@ export class EnvelopeHandler {
       throw createRefusalError('this node knows no key of return codes for it')
     if (hasEndedWithoutResult(record)) throw createRefusalError('the election is cancelled or abandoned')
 
-    const member = this.#members.get(uuid) ?? this.#decryptReturnCodeShare(record) ?? 'none'
+    const member = this.#members.get(uuid) ?? this.#decryptReturnKeyShare(record) ?? 'none'
     this.#members.set(uuid, member)
     if (member === 'none') throw createRefusalError('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
@@ -199,7 +199,7 @@ export class EnvelopeHandler {
   }
 
   /** Decrypts this trustee's share. Returns undefined if it is no member, or has no valid share. */
-  #decryptReturnCodeShare(record: ElectionRecord): Member | undefined {
+  #decryptReturnKeyShare(record: ElectionRecord): Member | undefined {
     const { networkId, seed, months } = this.#options
     const { chain, random, logger } = this.#dependencies
     const { uuid } = record.draft

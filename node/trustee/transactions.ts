@@ -266,7 +266,11 @@ class DutyTransactions {
 
       const { coefficients } = polynomialOf(member)
       const shareContext = { dealer: certificateOf(member), recipient, index, coefficients }
-      const opened = openShare(shareContext, this.#decodeOwnShare(dealt.shares), this.#keys.decryption)
+      const opened = openShare(
+        shareContext,
+        this.#decodeShareDealtToSelf(dealt.shares),
+        this.#keys.decryption,
+      )
       await this.#actor.pause()
       if (!opened.ok) return { dealer, dealt }
       sum += opened.value
@@ -274,7 +278,7 @@ class DutyTransactions {
     return modOrder(sum)
   }
 
-  #decodeOwnShare(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
+  #decodeShareDealtToSelf(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
     const share = decodeShare(shares[this.#memberNumber] ?? new Uint8Array(0))
     assert(share.ok, 'finalised shares have points of the group')
     return share.value
@@ -307,7 +311,11 @@ class DutyTransactions {
   }
 
   #createComplaintTransaction({ dealer, dealt: { shares } }: BadShare): Transaction {
-    const complaint = createComplaint(this.#keys.decryption, this.#decodeOwnShare(shares), this.#actor.random)
+    const complaint = createComplaint(
+      this.#keys.decryption,
+      this.#decodeShareDealtToSelf(shares),
+      this.#actor.random,
+    )
     const member = this.#ceremony.members[dealer]
     const share = shares[this.#memberNumber]
     assert(member !== undefined && share !== undefined, 'a bad share was dealt by a member to this trustee')

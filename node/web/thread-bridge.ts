@@ -153,7 +153,7 @@ const CANCELLED = new NetworkError('aborted', 'the client has left')
 type PieceReceiver = (piece: BridgeResponse | undefined) => void
 
 /** Creates the web thread's end of the bridge. */
-export function createBridgeClient(
+export function createThreadBridgeClient(
   outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'sendThrottled'>,
 ): BridgeClient {
   /** The receiver of each running query. */

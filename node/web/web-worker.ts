@@ -22,7 +22,7 @@ import { PortOpener } from './port-opener.ts'
 import { createRouter, type ServedSite } from './router.ts'
 import { WebRpc } from './rpc.ts'
 import { addLazyGzipAndCorsToFiles } from './static.ts'
-import { createBridgeClient } from './thread-bridge.ts'
+import { createThreadBridgeClient } from './thread-bridge.ts'
 import type {
   SiteValidators,
   ThreadLog,
@@ -51,7 +51,7 @@ let handleMessage = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
 
 async function startServingPages(options: WebThreadOptions): Promise<void> {
   const { directory, settings, networkId, genesis, checkpoint } = options
-  const bridge = createBridgeClient(outbox)
+  const bridge = createThreadBridgeClient(outbox)
   const rpc = new WebRpc(bridge)
   const requestCounts = new Map<string, number>()
   const isProxied = settings.certificate === undefined && settings.acme === undefined
@@ -101,7 +101,7 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   outbox.send({ kind: 'ready', port: ports.port })
 }
 
-async function closePortsAndExit(graceMs: number): Promise<void> {
+async function closePortsAndEndThread(graceMs: number): Promise<void> {
   stopping.abort()
   await listener?.close(graceMs)
 
@@ -178,7 +178,7 @@ async function openWebPorts(
 
 nodePort.on('message', (messages: readonly ToThread[]) => {
   for (const message of messages) {
-    if (message.kind === 'stop') void closePortsAndExit(message.graceMs)
+    if (message.kind === 'stop') void closePortsAndEndThread(message.graceMs)
     else handleMessage(message)
   }
 })

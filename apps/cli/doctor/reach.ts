@@ -5,7 +5,7 @@ import { connect, isIP, type Socket } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { connect as connectTls } from 'node:tls'
 import { durationText } from '../../../core/base/index.ts'
-import { rateRenewalUrgency } from '../../../node/health/index.ts'
+import { rateTlsRenewalUrgency } from '../../../node/health/index.ts'
 import { hostOf } from '../../../node/web/index.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
@@ -120,7 +120,7 @@ async function checkCertificate(name: string, ip: string, port: number): Promise
     const served = { beginsAt: Date.parse(validFrom), expiresAt: Date.parse(validTo) }
     const leftMs = served.expiresAt - Date.now()
     const text = `${ip} has a certificate that this machine trusts; it expires in ${durationText(leftMs)}`
-    const isOverdue = rateRenewalUrgency(served, Date.now()) !== undefined
+    const isOverdue = rateTlsRenewalUrgency(served, Date.now()) !== undefined
     return isOverdue ? CERTIFICATE.warn(text, `renew it; ${SEE_LOG}`) : CERTIFICATE.ok(text)
   } finally {
     socket.destroy()

@@ -21,7 +21,7 @@ import {
   type RepairChoices,
   type RepairOptions,
   requireLastBlockConfirmed,
-  restoreDamagedBlocks,
+  restoreBlocksFromBackup,
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -90,7 +90,7 @@ async function offerBlocks(home: string, backup: string, context: CommandContext
     if (context.terminal === undefined) return false
     throw new OfficeError('not-confirmed', 'nothing was changed')
   }
-  const taken = await restoreDamagedBlocks({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
+  const taken = await restoreBlocksFromBackup({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
     (error) => {
       if (error.code !== 'backup-invalid') throw error
       context.warn(`no block can be taken from ${backup}: ${error.message}`)

@@ -18,7 +18,7 @@ import {
   findBallotPositionOnBoard,
   findIdOfBallotThatCounts,
   isStruckOff,
-  requireLoadedElection,
+  requireElectionListsLoaded,
   withBallotsAppendedToBoard,
   withElectionRecordFields,
 } from '../state/election-state.ts'
@@ -96,7 +96,7 @@ function checkBoardRoom(ballots: number): Checked {
 
 function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }: StateContext): Checked {
   const entry = find(ballot.uuid)
-  const election = entry && requireLoadedElection(entry).election
+  const election = entry && requireElectionListsLoaded(entry).election
   if (election === undefined) return refuse('not-open', 'the election has no key yet')
 
   const proved = verifyAnyBallots(election, [ballot])[0]!

@@ -28,8 +28,8 @@ import {
   type ElectionEntry,
   type FindElection,
   hasElectionListsLoaded,
+  requireElectionListsLoaded,
   requireLiveElection,
-  requireLoadedElection,
   type TallyChanges,
   updateRoots,
 } from '../state/election-state.ts'
@@ -172,7 +172,9 @@ export function closeBlockWorkspace(workspace: BlockWorkspace): State {
     .map((election) => {
       const ballots = cast.get(election.index)
       const withNewBallots =
-        ballots === undefined ? election : applyBallots(requireLoadedElection(election), ballots, workspace)
+        ballots === undefined
+          ? election
+          : applyBallots(requireElectionListsLoaded(election), ballots, workspace)
       return applyTallyChanges(withNewBallots, counted.get(election.index) ?? [])
     })
 
@@ -212,7 +214,7 @@ function writeElectionToChangeLog(
 function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {
   if (ballots.length === 0) return entry
 
-  const election = requireLoadedElection(entry)
+  const election = requireElectionListsLoaded(entry)
   assert(election.tally !== undefined, 'an open election has a tally')
   return copyWith(election, { tally: addBallots(election.tally, ballots) })
 }

@@ -23,7 +23,7 @@ import {
 } from '../record/trustees.ts'
 import {
   type ElectionState,
-  requireLoadedElection,
+  requireElectionListsLoaded,
   withElectionRecordFields,
 } from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
@@ -92,7 +92,7 @@ const verifiedFor = new WeakMap<TransactionOf<'partialDecryption'>, readonly obj
 
 function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: StateContext): Checked {
   const entry = find(transaction.uuid)
-  const found = entry && requireLoadedElection(entry)
+  const found = entry && requireElectionListsLoaded(entry)
   if (found?.election === undefined || found.tally === undefined)
     return refuse('wrong-phase', 'the election has no tally yet')
 

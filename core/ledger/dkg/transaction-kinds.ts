@@ -7,7 +7,7 @@ import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
-import { type ElectionState, requireLoadedElection } from '../state/election-state.ts'
+import { type ElectionState, requireElectionListsLoaded } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { failElection, freezeIfReady } from '../state/lifecycle.ts'
 import { dropPendingRolls } from '../state/update.ts'
@@ -209,7 +209,7 @@ function createCeremonyProofVerifier<T extends CeremonyAct>(
 ): KindProofs<T> {
   const verify = (act: T, known: StateContext): Checked =>
     findElectionAndRunCheck(act.uuid, known, (entry) => {
-      const election = requireLoadedElection(entry)
+      const election = requireElectionListsLoaded(entry)
       const error = faultOf(election, act, known.state.networkId)
       if (error === undefined) return ok(undefined)
       return refuse(

@@ -8,7 +8,7 @@
 import { FREE_ATTEMPTS } from '../limits.ts'
 import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import type { BlockMoment, ElectionRecord, Review } from '../types.ts'
-import { computeShuffleTurnMs, countReviewOf } from './turns.ts'
+import { computeShuffleTurnMs, requireCountReview } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
 export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: number): boolean {
@@ -21,7 +21,7 @@ export function addAnnouncementAttempt(
   owner: number,
   moment: BlockMoment,
 ): Review['attempts'] {
-  const { attempts } = countReviewOf(election.record)
+  const { attempts } = requireCountReview(election.record)
   const times = (attempts.find((attempt) => attempt.owner === owner)?.times ?? 0) + 1
   const pausedUntil =
     times < FREE_ATTEMPTS

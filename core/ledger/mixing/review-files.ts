@@ -8,7 +8,7 @@ import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
 import { CIPHERTEXT_BYTES, collectUnsortedCiphertexts } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
-import { countReviewOf } from './turns.ts'
+import { requireCountReview } from './turns.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
 export async function* loadReviewedTallyingFiles(
@@ -35,7 +35,7 @@ export async function* loadReviewedTallyingFiles(
       ? concatAll(collectUnsortedCiphertexts(found).map(belenios.sortRow))
       : loadWork(work, load)
 
-  for (const work of countReviewOf(record).accepted) {
+  for (const work of requireCountReview(record).accepted) {
     const { hash, length } = work.outcome!
     yield [
       work,

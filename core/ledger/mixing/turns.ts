@@ -20,7 +20,7 @@ function mixingProgressOf({ record }: ElectionState): Mixing {
 }
 
 /** Returns the review of an election whose count the validators review. */
-export function countReviewOf({ review }: ElectionRecord): Review {
+export function requireCountReview({ review }: ElectionRecord): Review {
   assert(review !== undefined, 'the validators review this count')
   return review
 }

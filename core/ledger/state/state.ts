@@ -65,7 +65,7 @@ import {
   findBallotPositionOnBoard,
   findIdOfBallotThatCounts,
   hasElectionListsLoaded,
-  requireLoadedElection,
+  requireElectionListsLoaded,
 } from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { decidedProtocolVersionAt, type Governance, governanceRoot, newGovernance } from './governance-ssz.ts'
@@ -294,7 +294,7 @@ export function findElectionEntry(state: State, uuid: string): ElectionEntry | u
 /** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
 export function findElectionWithLists(state: State, uuid: string): ElectionState | undefined {
   const entry = findElectionEntry(state, uuid)
-  return entry && requireLoadedElection(entry)
+  return entry && requireElectionListsLoaded(entry)
 }
 
 /** Returns a function that finds the elections of this state. */

@@ -22,11 +22,11 @@ export const PATCHES: readonly Libp2pPatch[] = [
 /** What a function does in place of its patch. All others return their first argument. */
 export const UNPATCHED: Readonly<Record<string, string>> = {
   createDirectDialer: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
-  forgetOnClockStep: 'return { start() {}, stop() {} }',
-  validateDuplicates: 'return { noteAccepted: () => true, noteOwn() {} }',
+  clearCachesOnClockRollback: 'return { start() {}, stop() {} }',
+  enableDuplicateValidation: 'return { noteAccepted: () => true, noteOwn() {} }',
   paceConnection:
     'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
     'return connection',
   createStrictNoise: 'return noise()',
-  withFrameLimits: 'pacerOf(connection.stream).establish(() => {}); return create(connection)',
+  createFrameLimitedMuxer: 'pacerOf(connection.stream).establish(() => {}); return create(connection)',
 }

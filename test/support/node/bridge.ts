@@ -5,8 +5,8 @@ import {
   type BridgeClient,
   type BridgeRequest,
   type BridgeResponse,
-  createBridgeClient,
   createBridgeServer,
+  createThreadBridgeClient,
 } from '../../../node/web/thread-bridge.ts'
 import { ThreadOutbox } from '../../../node/web/thread-outbox.ts'
 
@@ -26,7 +26,7 @@ export function aBridge(answer: HttpResponder): TestBridge {
   const seen: Pick<TestBridge, 'batches' | 'pieces' | 'failures'> = { batches: [], pieces: [], failures: [] }
   const toThread = new ThreadOutbox<BridgeResponse>((pieces, buffers) => port1.postMessage(pieces, buffers))
   const node = createBridgeServer(toThread, answer, (_, error) => seen.failures.push(error))
-  const asker = createBridgeClient(
+  const asker = createThreadBridgeClient(
     new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, buffers)),
   )
   port1.on('message', (batch: readonly BridgeRequest[]) => {

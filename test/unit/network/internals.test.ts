@@ -98,6 +98,9 @@ describe('the table of the patches', () => {
   })
 
   it("switches a patch off only with functions that the patch's file calls too", () => {
+    const unknown = Object.keys(UNPATCHED).filter((key) => !PATCHES.some(({ name }) => name === key))
+    assert.deepEqual(unknown, [])
+
     for (const { file, name } of PATCHES) {
       const source = readFileSync(join(ROOT, 'network/patches', file), 'utf8')
       for (const [call] of (UNPATCHED[name] ?? '').matchAll(/(?<=^|return )[\w.]+\(/g))

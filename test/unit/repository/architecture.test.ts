@@ -162,7 +162,7 @@ describe('the architecture', () => {
     const internals = [
       /\/spare-lines\.ts'/,
       /import (?:type )?\{[^}]*\b(?:SpareLine|rollParts|numberOn|isUnusedOn|tagOf)\b[^}]*\} from '.*\/register\//,
-      /import \{[^}]*\b(?:isUnusedSpare|issueOf|isMakersRegister)\b/,
+      /import \{[^}]*\b(?:isUnusedSpare|issueOf|hasMakerSignedRegister)\b/,
       /\bunusedSpares\b|\b(?:roll|register|codes)\.spares\b/,
     ]
     const knowing = (files: readonly SourceFile[]): readonly string[] =>

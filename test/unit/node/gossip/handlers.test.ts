@@ -25,7 +25,7 @@ type Hear = (from: string, payload: Uint8Array) => Promise<string>
 /** Returns the function with which a node judges a gossiped batch of transactions. */
 function judgeOf({ mempool }: NodeChain): Hear {
   const validatorSets = {
-    genesis: () => ({
+    currentAmendedGenesis: () => ({
       validators: [{ addresses: [VALIDATOR, SECOND_ID].map((id) => `/dns/a.example/tcp/1/p2p/${id}`) }],
     }),
   }

@@ -36,7 +36,7 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
   const store = {
     ...on.store,
     loadBlock,
-    findLocations: (id: Uint8Array) => on.store.findTransactionLocations(id),
+    findTransactionLocations: (id: Uint8Array) => on.store.findTransactionLocations(id),
   }
   const handlers = new Map<string, RequestHandler>()
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }

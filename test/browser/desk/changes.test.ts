@@ -97,6 +97,8 @@ async function reopenAfterStandstill(scene: TownScene, uuid: string): Promise<vo
   await recordOnce(scene, uuid, awaitsCount)
   await doTask(pat, 'Decide what to do about too few ballots')
   await pat.click('Reopen the voting')
+  const sameDay = new Date(closing).toISOString().slice(0, 10)
+  await pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Date').fill(sameDay)
   await moveEnd(scene, '20:00', 'The power failed')
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)
 }

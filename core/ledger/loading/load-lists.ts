@@ -69,7 +69,8 @@ export function* rebuildElectionLists(
   const decodedTally = tally && unwrapOrThrowDamagedState('the tally', decodeTally(draft.questions, tally))
   const loaded = withBeleniosElection(decodedTally === undefined ? lists : { ...lists, tally: decodedTally })
 
-  if (record.tickets === undefined && parts.tickets.size > 0) throwDamagedState('tickets are named by nobody')
+  if (record.tickets === undefined && parts.tickets.size > 0)
+    throwDamagedState('tickets are stored, but the record has none')
   // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison
   // checks them all.
   if (!equalBytes(hashElectionRecordCached(record), hashElectionRecordCached(updateRoots(loaded).record)))
@@ -156,7 +157,7 @@ function* rebuildBoard(
   const repeatVoters: number[] = []
   const ballots = yield* buildMerkleListInSlices(BOARD_DEPTH, board.countBallots(), (position) => {
     const ballot = board.findBallotAt(position) ?? throwDamagedState(`ballot ${position} is missing`)
-    if (ballot.rollIndex >= voters) throwDamagedState('a ballot is from nobody on the roll')
+    if (ballot.rollIndex >= voters) throwDamagedState('a ballot has a voter beyond the roll')
     if (lastPositions[ballot.rollIndex] !== 0) repeatVoters.push(ballot.rollIndex)
     lastPositions[ballot.rollIndex] = position + 1
     rollIndexes[position] = ballot.rollIndex
@@ -165,9 +166,10 @@ function* rebuildBoard(
   const idAt = (position: number): Uint8Array => board.findBallotAt(position)!.id
   const seen = yield* rebuildIdTrie(board)
 
-  if (strikers.size > 0 && paper === undefined) throwDamagedState('voters are struck off by nobody')
+  if (strikers.size > 0 && paper === undefined)
+    throwDamagedState('strikes are stored, but the record has none')
   for (const voter of strikers.keys())
-    if (voter >= voters) throwDamagedState('nobody on the roll is struck off')
+    if (voter >= voters) throwDamagedState('a strike has a voter beyond the roll')
   const strikes = yield* buildMerkleListInSlices(ROLL_DEPTH, voters, (voter) => {
     const strike = strikers.get(voter)
     return strike && concat(strike, new Uint8Array(32 - strike.length))

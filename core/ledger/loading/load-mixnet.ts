@@ -29,7 +29,7 @@ export function* rebuildCastCiphertexts(
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
   for (const rollIndex of numbers.keys())
-    if (rollIndex >= voters) throwDamagedState('nobody on the roll has ranked anything')
+    if (rollIndex >= voters) throwDamagedState('a ranking has a voter beyond the roll')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) throwDamagedState('the encrypted rankings differ in size')
 

@@ -307,7 +307,7 @@ describe('the refusal of a damaged image', () => {
     ],
     [
       'a ballot from beyond the roll',
-      /^election 0: a ballot is from nobody/,
+      /^election 0: a ballot has a voter beyond/,
       [encodeBoardDbKey(0, 0), boardEntries([sha256('id')], [record.roll!.voters])],
     ],
     [
@@ -343,7 +343,7 @@ describe('the refusal of a damaged image', () => {
         [encodeElectionRecordDbKey(0), encodeRecord(bare)],
         [encodeStrikeDbKey(0, 0), Uint8Array.of(1, 0, 0, 0)],
       ),
-      /struck off by nobody/,
+      /strikes are stored/,
     )
   })
 

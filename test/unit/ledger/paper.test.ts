@@ -297,7 +297,7 @@ describe('voters struck off in the durable image', () => {
     const changed = new Map(chain.image).set(name, [key, value.map((byte) => byte ^ 4)])
     assert.match(refusalOf(changed), /does not follow from the lists/)
     const beyond = new Map(chain.image).set('beyond', [key.with(-1, 99), value])
-    assert.match(refusalOf(beyond), /nobody on the roll is struck off/)
+    assert.match(refusalOf(beyond), /a strike has a voter beyond/)
     const short = new Map(chain.image).set(name, [key, value.slice(1)])
     assert.match(refusalOf(short), /unknown key/)
   })

@@ -10,6 +10,7 @@ import { publicKeyOf } from '../../../core/crypto/index.ts'
 import {
   applies,
   type Measure,
+  motionStep,
   type OpenMotion,
   signTransaction,
   type TransactionOf,
@@ -107,6 +108,7 @@ export async function sendApproval(
   options: DecideOptions,
   context: CommandContext,
 ): Promise<void> {
+  await confirmUpgrade(motion.measure, options, context)
   const unsigned = { kind: 'approval', validator: validator.publicKey, motion: motion.id } as const
   const approval = signTransaction(connection.trust.networkId, unsigned, validator.privateKey)
   await decide(connection, approval, motion, options, context)
@@ -171,11 +173,10 @@ export async function decide(
   connection: NetworkConnection,
   transaction: ReturnType<typeof signTransaction>,
   sent: MotionAtStake,
-  { timeout, approval, ...network }: DecideOptions,
+  { timeout, approval, home }: DecideOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { id, measure, decisions: before } = sent
-  await confirmUpgrade(measure, network, context)
+  const { id, decisions: before } = sent
   const { validator } = transaction as TransactionOf<'motion' | 'approval'>
   await send(connection, [transaction])
   context.progress('sent; waiting until it is final')
@@ -193,10 +194,12 @@ export async function decide(
       )
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
       const state = await readGovernanceState(connection)
-      sayAdvice(context, outcomeText(sent, state, approval, network.home))
+      sayAdvice(context, outcomeText(sent, state, approval, home))
       context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return
     }
+    if (transaction.kind === 'motion' && (transaction.step ?? 0) < nextMotionStep(read))
+      throw new OfficeError('wrong-step', 'an earlier decision took effect before the motion was final')
     if (performance.now() >= until)
       throw new OfficeError(
         'not-final-in-time',
@@ -204,6 +207,11 @@ export async function decide(
       )
     await wait(POLL_INTERVAL_MS)
   }
+}
+
+/** Returns the step that a motion must name in the next block. */
+export function nextMotionStep(read: CertifiedGovernance): number {
+  return motionStep(read, read.height + 1)
 }
 
 function hasDecided(read: CertifiedGovernance, sent: SentMotion): boolean {

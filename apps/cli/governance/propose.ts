@@ -9,7 +9,6 @@ import {
   atStep,
   type Genesis,
   type Measure,
-  motionStep,
   newestOf,
   type Office,
   PARAMETER_NAMES,
@@ -18,8 +17,9 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { OfficeError, orFail, usageError } from '../../office/error.ts'
+import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
+import { pollUntil } from '../../office/network/transactions.ts'
 import { checkAge } from '../../office/plans/founding/founding.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import type { CommandContext } from '../context.ts'
@@ -27,7 +27,7 @@ import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
 import type { GovernanceState } from './decisions.ts'
 import { confirmEffects } from './effects.ts'
-import { type DecideOptions, decide, withValidator } from './governance.ts'
+import { type DecideOptions, decide, nextMotionStep, withValidator } from './governance.ts'
 import {
   defaultHeight,
   heightText,
@@ -39,6 +39,7 @@ import {
   parameterOf,
   scheduled,
 } from './intent.ts'
+import { confirmUpgrade } from './releases.ts'
 
 type IntentOf = (decided: Genesis) => Result<MeasureIntent, IntentRejection>
 
@@ -126,7 +127,10 @@ function measureOf(intentOf: IntentOf, at: number | undefined, { read, genesis }
   return orFail(scheduled(orFail(intent), at, { ...read, overtakes }, genesis.next, again))
 }
 
-/** Proposes a measure, and reports the outcome. */
+/**
+ * Proposes a measure, and reports the outcome. If an earlier decision takes effect before the motion is final,
+ * the motion has an outdated step, and is signed again.
+ */
 export async function sendMotion(
   connection: NetworkConnection,
   validator: SigningKey,
@@ -135,12 +139,26 @@ export async function sendMotion(
   options: DecideOptions,
   context: CommandContext,
 ): Promise<void> {
+  await confirmUpgrade(measure, options, context)
   const { decisions } = read.governance
   const unsigned = { kind: 'motion', validator: validator.publicKey, decisions, measure } as const
-  const step = motionStep(read, read.height + 1)
-  const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
-  const sent = { id: transactionId(motion), measure, height: read.height + 1, decisions }
-  await decide(connection, motion, sent, options, context)
+
+  for (let step = nextMotionStep(read); ; ) {
+    const motion = signTransaction(connection.trust.networkId, atStep(unsigned, step), validator.privateKey)
+    const sent = { id: transactionId(motion), measure, height: read.height + 1, decisions }
+    try {
+      return await decide(connection, motion, sent, options, context)
+    } catch (error) {
+      if (!isFailure(error, 'wrong-step')) throw error
+      const isNewer = (certified: number): boolean => certified > step
+      const newest = await pollUntil(
+        async () => nextMotionStep(await connection.client.governance()),
+        isNewer,
+      )
+      if (!isNewer(newest)) throw error
+      step = newest
+    }
+  }
 }
 
 /**

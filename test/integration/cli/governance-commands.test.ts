@@ -41,6 +41,8 @@ import { aPerson, type CommandRun, runCommand } from '../../support/processes/co
 
 interface Town {
   readonly chain: TestChain
+  /** Lets a test answer a transaction in place of the peers, or change the chain before they judge it. */
+  onSubmit(react: () => 'accepted' | undefined): void
   /** Writes a file, and tells its path. */
   file(name: string, content: Uint8Array): string
   /** Runs a command of `governance` in the home of a named party, or without a home. */
@@ -60,9 +62,11 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
     )
     extend(chain, [])
     const { networkId } = chain
+    let react = (): 'accepted' | undefined => undefined
     const taking: PeerLies = {
       submit: (batch) =>
         batch.map((one) => {
+          if (react() === 'accepted') return { code: 'accepted', detail: '' }
           const time = chain.state.head.time + 1
           const checked = checkTransaction(chain.state, one, time)
           const judged = checked.ok ? verifyTransaction(chain.state, one) : checked
@@ -86,6 +90,9 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
     try {
       await use({
         chain,
+        onSubmit: (reaction) => {
+          react = reaction
+        },
         file: (name, content) => {
           const path = join(directory, name)
           writeFileSync(path, content)
@@ -389,6 +396,26 @@ describe('psephos governance', () => {
         /^error: usage: there is no parameter "heartbeat"; there are blockIntervalMs/,
       )
     }))
+
+  for (const [when, answer] of [
+    ['before the peers get it', undefined],
+    ['after the peers have accepted it', 'accepted'],
+  ] as const)
+    it(`signs a motion again if an earlier decision takes effect ${when}`, () =>
+      inTown(async ({ chain, run, onSubmit }) => {
+        const changes = [aChange('registrar', { joining: 'registrar 9' })]
+        extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 15 })])
+        approveAll(chain)
+        onSubmit(() => {
+          if (chain.state.head.height >= 15) return undefined
+          while (chain.state.head.height < 15) extend(chain, [])
+          return answer
+        })
+
+        const proposed = await run('validator 1', 'propose', 'parameter', 'heartbeatMs', '500', '--at', '99')
+        assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 99 on/, proposed.stderr)
+        assert.equal(governance(chain.state).motions.length, 1)
+      }))
 
   it('says how long a parameter stretches the notice, and asks both proposer and approver at a terminal', () =>
     inTown(async ({ chain, run, answer }) => {

@@ -30,7 +30,6 @@ export const PSEPHOS: readonly string[] = [process.execPath, resolve('dist/progr
 export interface BenchDaemons extends NetworkConnection {
   readonly network: MadeNetwork
   readonly pids: readonly number[]
-  readonly startMs: number
 }
 
 export async function withDaemons<T>(
@@ -40,15 +39,11 @@ export async function withDaemons<T>(
 ): Promise<T> {
   const { nodes, trust, head } = network
   if (head.height > 0) for (const node of nodes) await prepareHome(network, node)
-  const began = performance.now()
   return withProcesses(
     nodes,
     (pids) => {
-      const startMs = performance.now() - began
       const addresses = nodes.map(({ address }) => address)
-      return withClient(trust, addresses, DESK, (connection) =>
-        use({ ...connection, network, pids, startMs }),
-      )
+      return withClient(trust, addresses, DESK, (connection) => use({ ...connection, network, pids }))
     },
     program,
   )
@@ -104,14 +99,13 @@ const SETTLE_S = 600
 
 /**
  * Casts ballots at a rate, with the same protocol as voters, and reads in certified blocks when they are
- * final. If the signal is aborted, it ends early.
+ * final.
  */
 export async function cast(
   daemons: NetworkConnection & {
     readonly network: { readonly nodes: readonly { readonly address: string }[] }
   },
   load: Omit<LoadSettings, 'settle'> & { readonly settle?: number },
-  signal: AbortSignal = new AbortController().signal,
 ): Promise<LoadOutcome> {
   const { client, transport, trust, network } = daemons
   const addresses = network.nodes.map(({ address }) => address)
@@ -121,7 +115,7 @@ export async function cast(
   return runLoad(
     { settle: SETTLE_S, ...load },
     { client, takers, height, blockIntervalMs },
-    { clock: steadyClock, signal },
+    { clock: steadyClock, signal: new AbortController().signal },
     (book, due) => progress(`${due} ballots due, ${book.settled()} final or refused`),
   )
 }

@@ -9,11 +9,12 @@ import { send } from '../../../apps/office/network/transactions.ts'
 import type { AuditSummary } from '../../../apps/office/reading/archives/timed-audit.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { CHUNK_ENTRIES } from '../../../core/ledger/limits.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { tryEnableNativeHasher } from '../../../node/system/process/native-hasher.ts'
 import { keyOf, seededRandom, signed } from '../../support/basics/parties.ts'
+import { type SkipTo, withSkippingClock } from '../../support/basics/shifted-clock.ts'
+import { skipToClosing } from '../../support/processes/town.ts'
 import { withNewNode } from '../bench/catch-up.ts'
 import {
   type BenchDaemons,
@@ -35,22 +36,8 @@ const TITLE = 'A million voters'
 const VOTERS = 1_000_000
 /** One of so many voters votes. */
 const VOTES = 2
-/**
- * Time in which the daemons start on a quiet machine. On a busy one, everything gets longer in proportion.
- */
-const START_MS = 4000
-/**
- * Time from the draft to the opening: for the key, for each chunk of the roll, and for each ballot that must
- * be made.
- */
-const PREPARE_MS = { key: 20_000, chunk: 300, ballot: 2 }
-/**
- * Time after the last ballot is due, in which all become final. Before the first one, this process computes
- * the ids of all.
- */
-const SETTLE_MS = { base: 10_000, ballot: 0.05 }
-/** How long after the closing the last blocks with ballots can be read. */
-const LATE_MS = 5000
+/** How long preparing and voting may each take. The clock skips the rest. */
+const PHASE_MS = 6 * 3_600_000
 /** The goal: the result is there this long after the closing. */
 const TALLY_MS = 300_000
 const TIMEOUT_MS = 7_200_000
@@ -71,6 +58,7 @@ interface Scene {
   readonly voting: readonly number[]
   /** How long people vote. */
   readonly seconds: number
+  readonly skipTo: SkipTo
 }
 
 type Facts = readonly (readonly [string, string | number])[]
@@ -82,9 +70,11 @@ export async function million({ scale, minutes }: MillionOptions): Promise<void>
   const voting = Array.from({ length: Math.floor(credentials.length / VOTES) }, (_, i) => VOTES * i)
   const uuid = createUuid(seededRandom(TITLE))
   const seconds = Math.max(2, 60 * minutes * scale)
-  await withNetwork({ validators: 4 }, (network) =>
-    withDaemons(network, (daemons) =>
-      hold({ daemons, checks: new NewspaperChecks(), uuid, credentials, voting, seconds }),
+  await withSkippingClock((skipTo) =>
+    withNetwork({ validators: 4 }, (network) =>
+      withDaemons(network, (daemons) =>
+        hold({ daemons, checks: new NewspaperChecks(), uuid, credentials, voting, seconds, skipTo }),
+      ),
     ),
   )
 }
@@ -95,9 +85,8 @@ async function hold(scene: Scene): Promise<void> {
   const { daemons, checks, uuid, credentials, voting } = scene
   const { roll, opensAt, closesAt } = await publish(scene)
   const made = await ballots(scene)
-  if (Date.now() > opensAt)
-    throw new Error('the ballots were ready only after the opening: run it again on an idle machine')
   say(`${numberText(made.length)} ballots are there`)
+  scene.skipTo(opensAt)
   const { record } = await daemons.client.waitFor(uuid, isIn('open'), TIMEOUT_MS)
   checks.equal('everybody is on the roll', record.roll?.voters, credentials.length)
   const yes = voting.filter(isForIt).length
@@ -106,7 +95,7 @@ async function hold(scene: Scene): Promise<void> {
     ['votes', voting.length],
     ['for it', yes],
     ['publishing the roll', costText(roll)],
-    ...(await vote(scene, made, closesAt)),
+    ...(await vote(scene, made)),
     ...(await close(scene, yes, closesAt)),
     ...(await recount(scene, yes)),
     ...(await addNode(scene, yes)),
@@ -126,20 +115,14 @@ async function publish({
   daemons,
   uuid,
   credentials,
-  voting,
-  seconds,
 }: Scene): Promise<{ readonly roll: Measured; readonly opensAt: number; readonly closesAt: number }> {
   const { client, trust } = daemons
-  const chunks = Math.ceil(credentials.length / CHUNK_ENTRIES)
-  const slow = Math.max(1, daemons.startMs / START_MS)
-  const untilOpen = slow * (PREPARE_MS.key + chunks * PREPARE_MS.chunk + voting.length * PREPARE_MS.ballot)
-  const opensAt = Math.ceil(Date.now() + untilOpen)
-  const settleMs = slow * (SETTLE_MS.base + voting.length * SETTLE_MS.ballot)
-  const closesAt = Math.ceil(opensAt + 1000 * seconds + settleMs)
+  const opensAt = Date.now() + PHASE_MS
+  const closesAt = opensAt + PHASE_MS
   const draft = { ...draftFor(daemons, { opensAt, closesAt }), uuid, name: TITLE }
   const administrator = keyOf('administrator 1')
   await send(daemons, [signed(trust.networkId, { kind: 'draft', draft, administrator }, 'administrator 1')])
-  say(`the election is drafted, and opens in ${secondsText(untilOpen)}`)
+  say('the election is drafted')
   await client.waitFor(uuid, () => true, TIMEOUT_MS)
   const published = await publishRoll(daemons, uuid, credentials)
   say(`the roll is published: ${costText(published)}`)
@@ -158,20 +141,17 @@ function ballots({ daemons, uuid, credentials, voting }: Scene): Promise<readonl
 async function vote(
   { daemons, checks, seconds }: Scene,
   made: readonly OfferedTransaction[],
-  closesAt: number,
 ): Promise<Facts> {
   const { database } = dataPaths(daemons.network.nodes[0]!.home)
   const bytes = bytesIn(database)
   const memory = [await largestMemory(daemons)]
   const middle = sleep(500 * seconds).then(async () => void memory.push(await largestMemory(daemons)))
-  // Ballots that are not final by then never will be.
-  const closing = AbortSignal.timeout(closesAt + LATE_MS - Date.now())
   const load = { ballots: made, rate: made.length / seconds, warmUp: 0, seconds }
-  const { fates, window } = await cast(daemons, load, closing)
+  const { fates, window } = await cast(daemons, load)
   await middle
   memory.push(await largestMemory(daemons))
   say(`${numberText(fates.finalised)} ballots are final`)
-  checks.equal('every vote became final before the closing', fates.finalised, made.length)
+  checks.equal('every vote became final', fates.finalised, made.length)
   checks.equal('none was lost', fates.lost, 0)
   const { fromDue } = window
   return [
@@ -189,8 +169,12 @@ async function vote(
 }
 
 /** Waits until the trustees have decrypted the result. */
-async function close({ daemons, checks, uuid }: Scene, yes: number, closesAt: number): Promise<Facts> {
-  await sleep(Math.max(0, closesAt - Date.now()))
+async function close(
+  { daemons, checks, uuid, skipTo }: Scene,
+  yes: number,
+  closesAt: number,
+): Promise<Facts> {
+  await skipToClosing(daemons, uuid, skipTo)
   const { record } = await daemons.client.waitFor(uuid, isIn('tallied'), TIMEOUT_MS)
   const ms = Date.now() - closesAt
   say('the result is there')

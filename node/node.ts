@@ -465,7 +465,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
       recheck.setMayAct(mayVote)
     },
     isResting: () => rest.isResting && !needsAnswers(),
-    isFlowing: () =>
+    areBlocksOnTime: () =>
       parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
     onPoll: () => {
       parts.releases?.queryNewPeers()

@@ -32,8 +32,8 @@ import { BlockFetcher } from './block-fetcher.ts'
 import { keepRefetchingDamagedBlocks } from './block-mender.ts'
 import {
   BLOCKS_TIMEOUT_MS,
-  FLOWING_STATUS_INTERVAL_MS,
   MAX_STATUS_PEERS,
+  ON_TIME_STATUS_INTERVAL_MS,
   OVERDUE_STATUS_INTERVAL_MS,
   OVERDUE_STATUS_PEERS,
   PENALTY_BAD_BLOCK,
@@ -58,7 +58,7 @@ export interface BlockSyncListener {
   /** Whether the node rests. It then asks each peer less often. */
   readonly isResting: () => boolean
   /** Whether blocks come on time. The node then asks less often those peers whose gossip keeps up. */
-  readonly isFlowing: () => boolean
+  readonly areBlocksOnTime: () => boolean
   /** Called at each poll, also if a rest lets the poll skip all peers. */
   readonly onPoll: () => void
   /**
@@ -71,6 +71,14 @@ export interface BlockSyncListener {
     signal: AbortSignal,
   ) => Promise<void>
 }
+
+/**
+ * The phases of a node after its start, in their order:
+ * - `asking-peers`: too few peers have answered a status poll, and `START_WAIT_MS` has not run out;
+ * - `fetching-missed`: the node fetches the blocks that these peers claim to have;
+ * - `following`: only verified blocks can show that the node is behind.
+ */
+type SyncPhase = 'asking-peers' | 'fetching-missed' | 'following'
 
 interface BlockSyncDependencies extends CommonDependencies {
   readonly blocks: StoredBlocks
@@ -86,12 +94,10 @@ export class BlockSync {
   #startedAt = 0
   /** If there are many peers, each poll asks different ones. */
   #pollCount = 0
-  #isStarting = true
-  /**
-   * Whether enough peers have answered a status poll, or a poll has finished after `START_WAIT_MS` ran out.
-   */
-  #hasAskedEnough = false
+  #phase: SyncPhase = 'asking-peers'
+  /** The state that was last logged. `#updateCaughtUp` derives it from the phase and the fetcher. */
   #isCaughtUp = false
+  /** The value that was last given to `onMayVote`. */
   #mayVote = false
   /** Requests in progress for the last block of a peer that has our height but reports a different block. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
@@ -240,11 +246,11 @@ export class BlockSync {
       this.#listener?.onPoll()
       await this.#pollPeers()
 
-      this.#hasAskedEnough ||= this.#hasEnoughPeerStatuses()
+      if (this.#phase === 'asking-peers' && this.#hasEnoughPeerStatuses()) this.#phase = 'fetching-missed'
       this.#updateCaughtUp()
       if (this.#isAnyPeerAhead()) this.#wakeFetcher()
 
-      const waitMs = this.#isStarting ? START_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS
+      const waitMs = this.#phase === 'following' ? STATUS_INTERVAL_MS : START_STATUS_INTERVAL_MS
       await sleep(this.#dependencies.clock, waitMs, signal)
     }
   }
@@ -280,13 +286,15 @@ export class BlockSync {
 
   #updateCaughtUp(): void {
     if (this.#stopping.signal.aborted) return
-    if (this.#isStarting && this.#hasAskedEnough)
-      this.#isStarting = this.#fetcher.mayBeBehind && this.#isAnyPeerAhead()
+    if (this.#phase === 'fetching-missed') {
+      const mayMissBlocks = this.#fetcher.mayBeBehind && this.#isAnyPeerAhead()
+      if (!mayMissBlocks) this.#phase = 'following'
+    }
 
     const isBehind = this.#fetcher.isBehind || this.#dependencies.chain.isBelowCheckpoint()
-    const isCaughtUp = !this.#isStarting && !isBehind
+    const isCaughtUp = this.#phase === 'following' && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
-    const mayVote = isCaughtUp || (hasWaited && this.#hasAskedEnough && !isBehind)
+    const mayVote = isCaughtUp || (this.#phase === 'fetching-missed' && hasWaited && !isBehind)
 
     if (mayVote !== this.#mayVote) {
       this.#mayVote = mayVote
@@ -304,15 +312,16 @@ export class BlockSync {
   async #pollPeers(): Promise<void> {
     const { transport, chain } = this.#dependencies
     const isResting = this.#listener?.isResting()
-    const isFlowing = this.#isCaughtUp && this.#listener?.isFlowing()
+    const areBlocksOnTime = this.#isCaughtUp && this.#listener?.areBlocksOnTime()
     const pauseMs = (height: number): number => {
       if (isResting) return RESTING_STATUS_INTERVAL_MS
-      return isFlowing && Math.abs(height - chain.height()) <= 1 ? FLOWING_STATUS_INTERVAL_MS : 0
+      return areBlocksOnTime && Math.abs(height - chain.height()) <= 1 ? ON_TIME_STATUS_INTERVAL_MS : 0
     }
 
-    const nodes = this.#isStarting
-      ? transport.peers().map(({ id }) => id)
-      : this.#peerHeights.selectPeersToPoll(pauseMs)
+    const nodes =
+      this.#phase === 'following'
+        ? this.#peerHeights.selectPeersToPoll(pauseMs)
+        : transport.peers().map(({ id }) => id)
 
     const asked = this.#pickPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
     await Promise.all(asked.map((peer) => this.#fetchStatus(peer)))

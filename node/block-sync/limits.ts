@@ -11,7 +11,7 @@ export const STATUS_INTERVAL_MS = 2000
 /**
  * How often a node asks a peer whose height it knows from gossip. The response also shows the peer's clock.
  */
-export const FLOWING_STATUS_INTERVAL_MS = 15_000
+export const ON_TIME_STATUS_INTERVAL_MS = 15_000
 /** How often a resting node asks each peer for its height and clock. Pulses show a missed block sooner. */
 export const RESTING_STATUS_INTERVAL_MS = 120_000
 /**

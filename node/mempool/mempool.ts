@@ -72,6 +72,15 @@ const LIMITS: MempoolLimits = {
  */
 const MAX_MALFORMED = 16
 
+/** Who has offered a batch of transactions. */
+interface BatchOrigin {
+  readonly from: TransactionSender
+  /** Whether the batch comes from a client or from this node, which must then gossip it. */
+  readonly isOurs: boolean
+  /** Whether the sender's rate limit covered the whole batch. */
+  readonly isWithinRate: boolean
+}
+
 export interface MempoolDependencies extends VerificationDependencies {
   readonly meter: Meter
 }
@@ -247,6 +256,7 @@ export class Mempool {
     isOurs: boolean,
   ): Promise<readonly MempoolOutcome[]> {
     const isWithinRate = this.#rateLimits.tryCharge(from, transactions.length)
+    const origin: BatchOrigin = { from, isOurs, isWithinRate }
 
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
     // and recompiling this callback would be slow, because all checks are inlined into it.
@@ -262,7 +272,9 @@ export class Mempool {
 
         const decoded = decodeLazily(offered.bytes, this.#findElection)
         if (decoded.ok) {
-          prechecks.push(this.#precheck(decoded.value, offered, from, isOurs, isWithinRate, toVerify))
+          const result = this.#precheck(decoded.value, offered, origin)
+          prechecks.push(result)
+          if ('entry' in result) toVerify.push(result)
         } else {
           malformedCount += 1
           prechecks.push(isWithinRate ? decoded.error : RATE_LIMITED)
@@ -293,50 +305,66 @@ export class Mempool {
     return this.#dependencies.verifier.waitForRoom()
   }
 
-  /**
-   * Runs the cheap checks on a transaction. If no verification is needed, returns the outcome. Otherwise
-   * returns the mempool's record of the transaction. If that record is new, it is also added to `toVerify`.
-   */
-  #precheck(
-    transaction: Transaction,
-    { bytes, accelerator }: OfferedTransaction,
-    from: TransactionSender,
-    isOurs: boolean,
-    isWithinRate: boolean,
-    toVerify: HeldTransaction[],
-  ): PrecheckResult {
+  /** Runs the cheap checks on a transaction: capacity, duplicates, and then the ledger's cheap rules. */
+  #precheck(transaction: Transaction, offered: OfferedTransaction, origin: BatchOrigin): PrecheckResult {
+    const { bytes, accelerator } = offered
+    const { from, isOurs, isWithinRate } = origin
+
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
     const hasRoom = isWithinRate && this.#space.hasRoomToVerify(transaction, bytes.length, from, isOurs)
-
-    // Without common room, the transaction can still use its group's minimum, which is guaranteed (`space.ts`).
     const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumGroup !== undefined) {
-      const hasMinimum = this.#space.hasGuaranteedRoom(minimumGroup, from)
-      const isCharged =
-        isWithinRate || (hasMinimum && this.#rateLimits.tryChargeGroupAllowance(from, minimumGroup))
-      if (!isCharged) return RATE_LIMITED
-      if (!hasMinimum) {
-        if (transaction.kind === 'ballot') this.#dependencies.meter.countRefusedBallots(1)
-        return BUSY
-      }
+      const refusal = this.#claimGuaranteedRoom(transaction, minimumGroup, origin)
+      if (refusal !== undefined) return refusal
     }
 
-    // Compute the id, and look for an earlier copy.
     const decoded = attachId(transaction, bytes)
-    const { id } = decoded
+    const duplicate = this.#checkDuplicate(decoded.id, isOurs)
+    return duplicate ?? this.#holdIfAdmissible(decoded, accelerator, minimumGroup, origin)
+  }
+
+  /**
+   * Lets a transaction without common room use its group's guaranteed minimum (`space.ts`). Returns the
+   * refusal if that is used up, too.
+   */
+  #claimGuaranteedRoom(
+    transaction: Transaction,
+    group: string,
+    { from, isWithinRate }: BatchOrigin,
+  ): MempoolOutcome | undefined {
+    const hasMinimum = this.#space.hasGuaranteedRoom(group, from)
+    const isCharged = isWithinRate || (hasMinimum && this.#rateLimits.tryChargeGroupAllowance(from, group))
+    if (!isCharged) return RATE_LIMITED
+    if (hasMinimum) return undefined
+
+    if (transaction.kind === 'ballot') this.#dependencies.meter.countRefusedBallots(1)
+    return BUSY
+  }
+
+  /** Returns the result for a transaction that the mempool holds or has refused, and undefined for a new one. */
+  #checkDuplicate(id: string, isOurs: boolean): PrecheckResult | undefined {
     const earlier = this.#store.find(id)
     if (isOurs && earlier !== undefined) this.#store.adoptForGossip(earlier)
-    const isWaiting = earlier?.link !== undefined
-    const knownOutcome = isWaiting ? KNOWN : this.#refused.get(id)
-    if (knownOutcome !== undefined) return knownOutcome
-    if (earlier !== undefined) return { duplicateOf: earlier }
 
+    const isWaiting = earlier?.link !== undefined
+    if (isWaiting) return KNOWN
+    return this.#refused.get(id) ?? (earlier && { duplicateOf: earlier })
+  }
+
+  /** Holds a new transaction for verification, unless the ledger's cheap rules or its slot refuse it. */
+  #holdIfAdmissible(
+    decoded: Decoded,
+    accelerator: MempoolEntry['accelerator'],
+    minimumGroup: string | undefined,
+    { from, isOurs }: BatchOrigin,
+  ): MempoolOutcome | HeldTransaction {
     const admission = this.#store.checkAdmission(decoded)
     if (admission.code !== 'accepted') return admission
 
+    const { transaction, bytes, hash, id } = decoded
     const slot = mempoolSlotOf(transaction, this.#chain.state())
     // List each field instead of spreading `decoded`, because V8 is slow to add fields to a spread copy.
-    const entry: MempoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
+    const entry: MempoolEntry = { transaction, bytes, hash, id, isOurs, slot, accelerator }
     const marked = this.#space.markRepeat(entry)
     if (marked.isRepeat && !this.#space.hasRoomForVerified(marked)) return BUSY
     const refusal = this.#store.checkSlotLimits(entry, admission)
@@ -354,7 +382,6 @@ export class Mempool {
       outcome: undefined,
     }
     this.#store.holdForVerification(held, from)
-    toVerify.push(held)
     return held
   }
 

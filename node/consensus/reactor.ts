@@ -10,7 +10,7 @@
 
 import type { AuthenticMessage, Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
-import { LruMap, ok } from '../../core/base/index.ts'
+import { LruMap } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import {
   beleniosElection,
@@ -51,6 +51,15 @@ export interface ConsensusReactorDependencies
   readonly transport: Transport
   readonly ownTransactions: OwnTransactions
   readonly tryRecoverFrom: TwinDetectorDependencies['tryRecoverFrom']
+}
+
+/** A gossiped message as it arrived. */
+interface Arrival {
+  readonly from: PeerName
+  readonly payload: Uint8Array
+  /** The hash of the message without its envelope. */
+  readonly hash: string
+  readonly blockBytes: Uint8Array | undefined
 }
 
 export class ConsensusReactor {
@@ -138,9 +147,13 @@ export class ConsensusReactor {
     await this.#runner.stop()
   }
 
-  /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
+  /**
+   * Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core.
+   * Gossip forwards the message after `accept`, drops it after `ignore`, and also penalises the peer after
+   * `reject`. So `reject` is only for a message that no honest peer forwards.
+   */
   async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
-    const { clock, chain, sync } = this.#dependencies
+    const { clock, chain } = this.#dependencies
     if (!this.#peerLimits.tryChargeMessage(from, payload)) return 'ignore'
 
     const envelope = decodeEnvelope(payload)
@@ -151,64 +164,74 @@ export class ConsensusReactor {
 
     const decoded = decodeMessage(envelope.value.message)
     if (!decoded.ok) return 'reject'
-    const { signed } = decoded.value
-    const { height } = signed.statement
-    const next = chain.height() + 1
-    if (height < next) return this.#receiveForPastHeight(decoded.value)
+    const isHeightFinal = decoded.value.signed.statement.height <= chain.height()
+    if (isHeightFinal) return this.#receiveForPastHeight(decoded.value)
+    return this.#receiveForOpenHeight(decoded.value, {
+      from,
+      payload,
+      hash,
+      blockBytes: envelope.value.block,
+    })
+  }
 
+  /** Authenticates a message for a height that is not final yet, and passes it on if the height is near. */
+  #receiveForOpenHeight(unverified: Message, arrival: Arrival): ValidationResult | Promise<ValidationResult> {
+    const { chain, sync } = this.#dependencies
     const { validatorSets, networkId } = this.#options
-    const message = authenticate(
-      decoded.value,
-      validatorSets.at(height),
-      networkId,
-      this.#knownStatements.has,
-    )
+    const { height } = unverified.signed.statement
+
+    const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
     // If this node is far behind, it may not know the validators of the message's height yet.
     if (!message.ok) return validatorSets.isSettledAt(height) ? 'reject' : 'ignore'
     this.#latestVotes.noteMessage(message.value)
-    sync.notePeerHeight(from, height - 1)
+    sync.notePeerHeight(arrival.from, height - 1)
 
     // Ignore the message if the validator set of its height can still change, because the signer may lose its
     // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
     // authenticated the message.
-    if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isSettledAt(height)) return 'ignore'
+    const isTooFarAhead = height > chain.height() + 1 + MAX_HEIGHTS_AHEAD
+    if (isTooFarAhead || !validatorSets.isSettledAt(height)) return 'ignore'
 
-    const blockBytes = envelope.value.block
-    if (
-      blockBytes === undefined &&
+    const isShort =
+      arrival.blockBytes === undefined &&
       isShortRoundChange(message.value) &&
       usesShortRoundChanges(chain.state(), height)
-    )
-      return this.#receiveShortRoundChange(from, payload, message.value, hash)
+    if (isShort) return this.#receiveShortRoundChange(message.value, arrival)
+    return this.#receiveFullMessage(message.value, arrival)
+  }
+
+  /** Checks the content of an authentic message, completes its block if it has one, and feeds the runner. */
+  async #receiveFullMessage(
+    message: AuthenticMessage,
+    { from, hash, blockBytes }: Arrival,
+  ): Promise<ValidationResult> {
+    const { signed } = message
+    const { height } = signed.statement
 
     // Check the message for errors here, because the consensus core does not check it if the core already
     // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
     // reject.
-    if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
-    if (!isNamedBlockAttached(decoded.value, blockBytes)) return 'reject'
+    if (isFlawed(message, this.#options.validatorSets.at(height).keys.length)) return 'reject'
+    if (!isNamedBlockAttached(message, blockBytes)) return 'reject'
 
     const round = this.#runner.roundAt(height)
     if (!this.#signerLimits.tryChargeStatement(signed, round)) return 'ignore'
-    this.#knownStatements.note(message.value)
+    this.#knownStatements.note(message)
+    if (blockBytes === undefined) return this.#feedRunner(message, undefined, hash, round)
 
     // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
     // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
-    if (
-      blockBytes !== undefined &&
-      this.#signerLimits.wasForwarded(signed) &&
-      !hasOnlyTransactionIds(blockBytes)
-    )
-      return 'ignore'
-    const block = blockBytes === undefined ? ok(undefined) : decodeReferring(blockBytes)
+    if (this.#signerLimits.wasForwarded(signed) && !hasOnlyTransactionIds(blockBytes)) return 'ignore'
+    const block = decodeReferring(blockBytes)
     if (!block.ok) return 'reject'
-    if (block.value !== undefined && hasDuplicateTransaction(decoded.value, block.value)) return 'ignore'
+    if (hasDuplicateTransaction(message, block.value)) return 'ignore'
 
     // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
     // transaction ids, and that copy must not make the node ignore a correct copy.
-    const wholeBlock = block.value && (await this.#assembly.fillInTransactions(block.value, from))
+    const wholeBlock = await this.#assembly.fillInTransactions(block.value, from)
     if (wholeBlock === false) return 'reject'
-    if (block.value !== undefined && wholeBlock === undefined) return 'ignore'
-    return this.#feedRunner(message.value, wholeBlock, hash, round)
+    if (wholeBlock === undefined) return 'ignore'
+    return this.#feedRunner(message, wholeBlock, hash, round)
   }
 
   /**
@@ -240,10 +263,8 @@ export class ConsensusReactor {
 
   /** Completes the short form of a round change with our own prepares and block, or has them fetched. */
   async #receiveShortRoundChange(
-    from: PeerName,
-    payload: Uint8Array,
     short: AuthenticMessage,
-    hash: string,
+    { from, payload, hash }: Arrival,
   ): Promise<ValidationResult> {
     const { signed } = short
     const { height } = signed.statement

@@ -52,7 +52,15 @@ export {
   makeDecryption,
   provedDecryptionBytes,
 } from './mixnet/proved-decryption.ts'
-export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/record-list.ts'
+export {
+  allChunksIn,
+  CIPHERTEXT_BYTES,
+  equalParts,
+  joined,
+  type StoredBytes,
+  sliceOf,
+  wholeOf,
+} from './mixnet/record-list.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'

@@ -14,7 +14,8 @@ export interface StoredBytes {
 }
 
 export const WORD_BYTES = 32
-export const CIPHERTEXT_BYTES = 64
+/** Size of a ciphertext: two points. */
+export const CIPHERTEXT_BYTES: number = 2 * WORD_BYTES
 
 /** The records from..to-1 of a list. */
 export type RecordChunk = readonly [from: number, to: number]

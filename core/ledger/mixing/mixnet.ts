@@ -12,7 +12,7 @@ import {
   isNumbers,
   isNumbersAnswer,
 } from '../../election/index.ts'
-import { anyTallyJson, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
+import { anyTallyJson, CIPHERTEXT_BYTES, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
@@ -22,8 +22,6 @@ import { type ElectionState, isVoterLeftOutOfCount, type Mixnet } from '../state
 import { type ChangeLog, encodeVoterCiphertextsDbKey } from '../state/image.ts'
 import { withListValues } from '../trees/list-tree.ts'
 import type { ElectionRecord } from '../types.ts'
-
-export const CIPHERTEXT_BYTES: number = 2 * POINT_BYTES
 
 /** A row for each ranking or grading question, with alpha and beta of each ciphertext. */
 export type FlatRows = readonly Uint8Array[]

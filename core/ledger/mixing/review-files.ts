@@ -2,11 +2,12 @@
 import { concatAll, fromUtf8 } from '../../base/index.ts'
 import type { LongEntry } from '../../election/index.ts'
 import * as belenios from '../../election/internal.ts'
+import { CIPHERTEXT_BYTES } from '../../election/internal.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { computeVerificationKey } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { CIPHERTEXT_BYTES, collectUnsortedCiphertexts } from './mixnet.ts'
+import { collectUnsortedCiphertexts } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
 import { requireCountReview } from './turns.ts'
 

@@ -30,6 +30,7 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import {
+  CIPHERTEXT_BYTES,
   combineDecryptions,
   createShuffle,
   decodeLongDecryption,
@@ -50,9 +51,6 @@ export interface TicketExchange {
 }
 
 type Proved = Result<Uint8Array, CodedError<'shuffle-invalid' | 'decryption-invalid'>>
-
-/** Size of a ciphertext: two points. */
-const CIPHERTEXT_BYTES = 64
 
 /** Splits bytes into ciphertexts. */
 export function ticketRow(bytes: Uint8Array): readonly EncodedCiphertext[] {

@@ -44,12 +44,12 @@ export {
 } from './error.ts'
 export {
   checkpointHeadOrGenesis,
-  compareCheckpoints,
-  lastValidatorChangeOf,
+  classifyCheckpointRelation,
+  lastCheckpointChangeOf,
   NO_CHANGES,
   verifyAgainstCheckpoint,
 } from './light/checkpoint.ts'
-export { encodeCheckpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
+export { encodeCheckpointFile, parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 export { encodeForkFile, verifyForkFile } from './light/fork-file.ts'
 export {
   type Checkpoint,

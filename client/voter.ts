@@ -24,7 +24,7 @@ import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, 
 import { type ConnectDependencies, connect } from './connection/connect.ts'
 import { logInAddress } from './enrolment/address.ts'
 import { orThrow, PsephosError } from './error.ts'
-import { parseCheckpoint } from './light/checkpoint-file.ts'
+import { parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 import type { TrustedHead } from './light/light-block.ts'
 import {
   correctionOf,
@@ -337,7 +337,7 @@ function trustIn({ genesis, network, checkpoint }: OpenOptions): TrustRoot {
   const trust = { genesis: parsed.value, networkId }
   return checkpoint === undefined
     ? trust
-    : { ...trust, checkpoint: orThrow(parseCheckpoint(checkpoint, trust)) }
+    : { ...trust, checkpoint: orThrow(parseAndVerifyCheckpoint(checkpoint, trust)) }
 }
 
 /**

@@ -7,7 +7,7 @@
  */
 import { type CodedError, ok, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
-import { findStatementError, statementBytes } from './statement.ts'
+import { findStatementFormError, statementBytes } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 
 /**
@@ -21,7 +21,7 @@ export function authenticate(
   networkId: Uint8Array,
   isVerified: (signed: Signed) => boolean = () => false,
 ): Result<AuthenticMessage, CodedError<'unknown-validator' | 'bad-signature' | 'inconsistent'>> {
-  const error = findMessageError(message, validators.keys.length)
+  const error = findMessageFormError(message, validators.keys.length)
   if (error !== undefined) return refuse('inconsistent', error)
 
   for (const signed of signaturesOf(message)) {
@@ -59,23 +59,23 @@ export function signaturesOf(message: Message): readonly Signed[] {
   return message.kind === 'roundChange' ? [message.signed, ...message.prepares] : [message.signed]
 }
 
-function findMessageError(message: Message, n: number): string | undefined {
+function findMessageFormError(message: Message, n: number): string | undefined {
   const { height } = message.signed.statement
   if (message.signed.statement.kind !== message.kind) return 'the message and its statement differ in kind'
-  const error = findStatementError(message.signed.statement)
+  const error = findStatementFormError(message.signed.statement)
   if (error !== undefined) return error
 
   if (message.kind === 'proposal') {
-    const nested = findNestedVoteError('roundChange', message.roundChanges, height, n)
+    const nested = findNestedVoteFormError('roundChange', message.roundChanges, height, n)
     if (nested !== undefined) return nested
   }
   if (message.kind === 'proposal' || message.kind === 'roundChange') {
-    return findNestedVoteError('prepare', message.prepares, height, n)
+    return findNestedVoteFormError('prepare', message.prepares, height, n)
   }
   return undefined
 }
 
-function findNestedVoteError(
+function findNestedVoteFormError(
   kind: StatementKind,
   list: readonly Signed[],
   height: number,
@@ -87,7 +87,7 @@ function findNestedVoteError(
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`
     if (statement.height !== height) return `a nested ${kind} of another height`
-    const error = findStatementError(statement)
+    const error = findStatementFormError(statement)
     if (error !== undefined) return error
   }
   return undefined

@@ -8,7 +8,7 @@ import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { quorum } from './quorum.ts'
-import { blockIdBytes, findStatementError } from './statement.ts'
+import { blockIdBytes, findStatementFormError } from './statement.ts'
 import type { Certificate, StatementOf, ValidatorSet } from './types.ts'
 
 /**
@@ -58,7 +58,7 @@ export function verifyCertificate(
   }
 
   const statement: StatementOf<'commit'> = { kind: 'commit', height, round, blockId }
-  const error = findStatementError(statement)
+  const error = findStatementFormError(statement)
   if (error !== undefined) return refuse('bad-signature', error)
   for (const { validator, signature } of signatures) {
     const checked = verifySigned({ statement, validator, signature }, validators, networkId)

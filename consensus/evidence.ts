@@ -7,7 +7,7 @@ import { type CodedError, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { SIGNED, SIGNED_BYTES } from './message.ts'
-import { findStatementError, isSameStatement } from './statement.ts'
+import { findStatementFormError, isSameStatement } from './statement.ts'
 import type { Evidence, Signed, ValidatorSet } from './types.ts'
 
 export const EVIDENCE_BYTES: number = 2 * SIGNED_BYTES
@@ -33,7 +33,7 @@ export function verifyEvidence(
   networkId: Uint8Array,
 ): Result<void, CodedError<'not-equivocation' | 'unknown-validator' | 'bad-signature'>> {
   for (const { statement } of [evidence.first, evidence.second]) {
-    const error = findStatementError(statement)
+    const error = findStatementFormError(statement)
     if (error !== undefined) return refuse('not-equivocation', error)
   }
   if (!isEquivocation(evidence.first, evidence.second)) {

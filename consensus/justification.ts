@@ -15,17 +15,17 @@ type Claim = { readonly round: number; readonly blockId: BlockId }
  * `n` is the number of validators.
  */
 export function isFlawed(message: Message, n: number): boolean {
-  if (message.kind === 'roundChange') return findRoundChangeError(message, n) !== undefined
+  if (message.kind === 'roundChange') return findRoundChangeJustificationError(message, n) !== undefined
   if (message.kind !== 'proposal') return false
   const { validator, statement } = message.signed
   return (
     validator !== proposerOf(statement.height, statement.round, n) ||
-    findProposalError(message, n) !== undefined
+    findProposalJustificationError(message, n) !== undefined
   )
 }
 
 /** Returns the error in a round change's justification, or undefined if the justification is valid [R14]. */
-export function findRoundChangeError(
+export function findRoundChangeJustificationError(
   message: Message & { kind: 'roundChange' },
   n: number,
 ): string | undefined {
@@ -38,7 +38,10 @@ export function findRoundChangeError(
 }
 
 /** Returns the error in a proposal's justification, or undefined if the justification is valid [R6]. */
-export function findProposalError(message: Message & { kind: 'proposal' }, n: number): string | undefined {
+export function findProposalJustificationError(
+  message: Message & { kind: 'proposal' },
+  n: number,
+): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message
   if (round === 0) {
@@ -55,7 +58,7 @@ export function findProposalError(message: Message & { kind: 'proposal' }, n: nu
   const count = countDistinctSigners(roundChanges, n)
   if (count < quorum(n)) return `${count} round changes, ${quorum(n)} needed`
 
-  const highest = findHighestPrepared(roundChanges)
+  const highest = findHighestPreparedBlock(roundChanges)
   if (highest === undefined) {
     return prepares.length === 0 ? undefined : 'prepares although no round change was prepared'
   }
@@ -86,7 +89,7 @@ export function buildJustification(state: State, round: number): Justification |
   const known = sortByValidator(votesOf(state, round).roundChanges.values())
   if (known.length < needed) return undefined
 
-  const highest = findHighestPrepared(known)
+  const highest = findHighestPreparedBlock(known)
   if (highest === undefined) return { roundChanges: known.slice(0, needed), prepares: [] }
 
   const witness = known.find(({ statement }) => statement.prepared?.round === highest.round)
@@ -103,7 +106,7 @@ export function buildJustification(state: State, round: number): Justification |
  * Returns the block that was prepared in the highest round, according to these round changes. In a tie, the
  * first one wins.
  */
-function findHighestPrepared(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
+function findHighestPreparedBlock(roundChanges: readonly Signed<'roundChange'>[]): Claim | undefined {
   let highest: Claim | undefined
   for (const { statement } of roundChanges) {
     const claim = statement.prepared

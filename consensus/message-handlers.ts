@@ -1,5 +1,5 @@
 /** Handles received proposals [R6], prepares and commits [R11]. */
-import { findProposalError } from './justification.ts'
+import { findProposalJustificationError } from './justification.ts'
 import { MAX_ROUNDS_AHEAD } from './limits.ts'
 import { isStatementOfKind } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
@@ -42,7 +42,7 @@ export function onProposal(
 
   if (!checkStatementIsFirstInSlot(context, signed)) return
   recordFiredRules(context, 'R2', 'R6')
-  const error = findProposalError(message, n)
+  const error = findProposalJustificationError(message, n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-proposal', error)
     return
@@ -56,7 +56,7 @@ export function onProposal(
     enterRound(context, round)
   }
 
-  const standing = classifyProposal(message, isLate)
+  const standing = classifyAsPreparedOrLate(message, isLate)
   if (standing === 'late') recordFiredRules(context, 'R23')
   const votes: RoundVotes = { ...votesOf(context.state, round), proposal: signed }
   context.state = withRoundVotes(
@@ -78,7 +78,10 @@ export function onProposal(
  * Classifies a proposal as `prepared`, `late` or neither [R23]. A block that a quorum has prepared never
  * counts as late, because at least one honest validator received it in time.
  */
-function classifyProposal(message: Message & { kind: 'proposal' }, isLate: boolean): RoundVotes['standing'] {
+function classifyAsPreparedOrLate(
+  message: Message & { kind: 'proposal' },
+  isLate: boolean,
+): RoundVotes['standing'] {
   if (message.prepares.length > 0) return 'prepared'
   return isLate ? 'late' : undefined
 }

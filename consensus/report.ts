@@ -14,9 +14,9 @@ export function report(state: State): HeightReport {
     rounds: rounds.map(([round, votes]) => ({
       round,
       ...(votes.proposal && { proposal: votes.proposal.statement.blockId }),
-      prepares: listVotingValidators(votes.prepares),
-      commits: listVotingValidators(votes.commits),
-      roundChanges: listVotingValidators(votes.roundChanges),
+      prepares: listValidatorsThatVoted(votes.prepares),
+      commits: listValidatorsThatVoted(votes.commits),
+      roundChanges: listValidatorsThatVoted(votes.roundChanges),
     })),
   }
 }
@@ -30,6 +30,6 @@ export function phaseOf(state: State): HeightReport['phase'] {
   return state.blocks.get(proposal.statement.blockId) === 'checking' ? 'checking' : 'preparing'
 }
 
-function listVotingValidators(votes: ReadonlyMap<number, unknown>): readonly number[] {
+function listValidatorsThatVoted(votes: ReadonlyMap<number, unknown>): readonly number[] {
   return [...votes.keys()].sort((a, b) => a - b)
 }

@@ -2,7 +2,7 @@
  * Handles round timeouts [R12] [R13] and received round changes [R14]. `rules.ts` follows the other
  * validators into a later round [R15], and `justification.ts` decides what its proposer must propose [R5].
  */
-import { findRoundChangeError } from './justification.ts'
+import { findRoundChangeJustificationError } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
 import { preparedCertificateKey } from './state.ts'
 import {
@@ -28,7 +28,7 @@ export function onRoundChange(context: StepContext, message: Message & { kind: '
   const { round } = signed.statement
   if (!checkStatementIsFirstInSlot(context, signed)) return
   recordFiredRules(context, 'R14')
-  const error = findRoundChangeError(message, context.state.n)
+  const error = findRoundChangeJustificationError(message, context.state.n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-round-change', error)
     return

@@ -16,7 +16,7 @@ import {
 import type { BlockId } from './types.ts'
 import { findQuorumBlock, votesOf } from './vote-counting.ts'
 
-export function applyRules(context: StepContext): void {
+export function applyStateRulesOnce(context: StepContext): void {
   if (context.state.finalised !== undefined) return
   followToLaterRound(context)
   restartTimerOnRoundQuorum(context)

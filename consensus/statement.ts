@@ -77,7 +77,7 @@ export function blockIdBytes(id: BlockId): Uint8Array {
   return bytes
 }
 
-export function findStatementError(statement: Statement): string | undefined {
+export function findStatementFormError(statement: Statement): string | undefined {
   const { height, round } = statement
   if (!isIntegerInRange(height, 0, MAX_HEIGHT)) return 'the height is out of range'
   if (!isIntegerInRange(round, 0, MAX_ROUND)) return 'the round is out of range'
@@ -109,7 +109,7 @@ export function isSameStatement(a: Statement, b: Statement): boolean {
 }
 
 function statementToSszFields(statement: Statement): AllFields {
-  assert(findStatementError(statement) === undefined, 'only a well-formed statement is encoded')
+  assert(findStatementFormError(statement) === undefined, 'only a well-formed statement is encoded')
   const { kind, height, round } = statement
   const prepared = kind === 'roundChange' ? statement.prepared : undefined
   const blockId = kind === 'roundChange' ? prepared?.blockId : statement.blockId
@@ -137,7 +137,7 @@ function statementFromSszFields(fields: AllFields): Statement {
   if (kind !== 'roundChange') statement = { kind, height, round, blockId }
   else if (isPrepared) statement = { kind, height, round, prepared: { round: preparedRound, blockId } }
   else statement = { kind, height, round }
-  const error = findStatementError(statement)
+  const error = findStatementFormError(statement)
   if (error !== undefined) throw new ssz.SszDecodeError(error)
   return statement
 }

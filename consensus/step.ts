@@ -6,7 +6,7 @@ import { assert, unreachable } from '../core/base/index.ts'
 import { onProposal, onVote } from './message-handlers.ts'
 import { onRoundChange, onTimeout } from './round-change.ts'
 import type { Rule } from './rule-numbers.ts'
-import { applyRules, mayPropose, proposeBlock } from './rules.ts'
+import { applyStateRulesOnce, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'
 import { isBlockId } from './statement.ts'
 import {
@@ -34,7 +34,7 @@ export function step(
   if (state.finalised !== undefined) return context
 
   handleInput(context, input)
-  applyRules(context)
+  applyStateRulesOnce(context)
   return context
 }
 

@@ -6,11 +6,11 @@
 // Must be the first import, because libp2p uses functions that older browsers lack.
 import './hosts/polyfills.ts'
 import { webSockets } from '@libp2p/websockets'
-import { createHost } from './hosts/libp2p-host.ts'
+import { createLibp2pHost } from './hosts/libp2p-host.ts'
 import type { Transport } from './types.ts'
 
 /** Creates a host for a page, with a new peer id. It is not started yet. */
 export function createBrowserTransport(networkId: Uint8Array): Promise<Transport> {
   const options = { networkId, listen: [], bootstrap: [], gossip: false }
-  return createHost(options, { transports: [webSockets()] })
+  return createLibp2pHost(options, { transports: [webSockets()] })
 }

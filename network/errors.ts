@@ -29,7 +29,7 @@ const DIAL_FAULTS: ErrorList = [
   [/^/, 'unreachable', 'no connection'],
 ]
 
-function explainError(faults: ErrorList, error: unknown, what: string): NetworkError {
+function toNetworkErrorWithAdvice(faults: ErrorList, error: unknown, what: string): NetworkError {
   const text = joinNestedErrorMessages(error)
   const fault = faults.find(([shown]) => shown.test(text))
   assert(fault !== undefined, 'the last pattern matches any text')
@@ -49,13 +49,13 @@ function joinNestedErrorMessages(error: unknown): string {
  * Converts an error from starting a host into a NetworkError. The cause is nearly always an address on which
  * the host cannot listen.
  */
-export function explainStartError(error: unknown, listen: readonly string[]): NetworkError {
+export function toStartNetworkError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')
   // libp2p puts each failed address on a separate line, before its error.
   const line = joinNestedErrorMessages(error)
     .split('\n')
     .find((text) => text.includes('EADDRINUSE'))
-  if (line === undefined) return explainError(START_FAULTS, error, addresses)
+  if (line === undefined) return toNetworkErrorWithAdvice(START_FAULTS, error, addresses)
 
   const port = /:(\d+)\b(?!.*:\d)/.exec(line)?.[1]
   const address =
@@ -64,6 +64,6 @@ export function explainStartError(error: unknown, listen: readonly string[]): Ne
   return new NetworkError('address-in-use', `${address} ${advice}`, error)
 }
 
-export function explainDialError(error: unknown, what: string): NetworkError {
-  return error instanceof NetworkError ? error : explainError(DIAL_FAULTS, error, what)
+export function toDialNetworkError(error: unknown, what: string): NetworkError {
+  return error instanceof NetworkError ? error : toNetworkErrorWithAdvice(DIAL_FAULTS, error, what)
 }

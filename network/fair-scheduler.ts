@@ -44,7 +44,7 @@ class QueueGroup {
   #level = 0
   #running: WorkQueue | undefined
 
-  addTurn(key: string, begin: () => void): void {
+  addWaitingTurn(key: string, begin: () => void): void {
     const queue = this.busy.get(key) ?? {
       used: Math.max(this.#level, this.#usedByIdle.get(key) ?? 0),
       waiting: new Set(),
@@ -54,7 +54,7 @@ class QueueGroup {
   }
 
   /** Removes a turn that has not begun. The queue's used time is remembered. */
-  removeTurn(key: string, begin: () => void): void {
+  removeWaitingTurn(key: string, begin: () => void): void {
     const queue = this.#busyQueueOf(key)
     queue.waiting.delete(begin)
     if (queue.waiting.size > 0 || queue === this.#running) return
@@ -63,7 +63,7 @@ class QueueGroup {
   }
 
   /** Begins the next turn, and returns the key of its queue. */
-  beginNextTurn(): string {
+  beginTurnOfLeastUsedQueue(): string {
     let next: readonly [string, WorkQueue] | undefined
     for (const entry of this.busy) if (next === undefined || entry[1].used < next[1].used) next = entry
     assert(next !== undefined, 'only a group with work begins a turn')
@@ -78,7 +78,7 @@ class QueueGroup {
     return key
   }
 
-  endTurn(key: string, tookMs: number): void {
+  endTurnAndChargeTime(key: string, tookMs: number): void {
     const queue = this.#busyQueueOf(key)
     queue.used += tookMs
     // Raise the level. Otherwise each new peer id would start with less used time than a queue that has had a
@@ -102,7 +102,7 @@ class QueueGroup {
  * Creates the scheduler for one host. The clock `now` must never run backwards. If the clock stands still,
  * the queues simply take turns.
  */
-export function createFairScheduler(
+export function createFairCpuScheduler(
   isPersistent: IsPersistentPeer,
   now: () => number = monotonicNowMs,
 ): FairScheduler {
@@ -125,12 +125,12 @@ export function createFairScheduler(
       const group = persistent.busy.size > 0 && leadMs <= 0 ? persistent : others
 
       const begunAt = now()
-      const key = group.beginNextTurn()
+      const key = group.beginTurnOfLeastUsedQueue()
       await waitForMicrotasks()
       const endedAt = now()
 
       const chargeMs = Math.min(endedAt - begunAt, MAX_CHARGE_MS)
-      group.endTurn(key, chargeMs)
+      group.endTurnAndChargeTime(key, chargeMs)
       leadMs += group === persistent ? chargeMs : -chargeMs
 
       sliceMs -= endedAt - begunAt
@@ -153,12 +153,12 @@ export function createFairScheduler(
         resolve()
       }
       const giveUp = (): void => {
-        group.removeTurn(key, begin)
+        group.removeWaitingTurn(key, begin)
         reject(toAbortError(signal, work))
       }
 
       signal?.addEventListener('abort', giveUp, { once: true })
-      group.addTurn(key, begin)
+      group.addWaitingTurn(key, begin)
       if (!isRunning) void runTurns()
     })
 }

@@ -9,7 +9,7 @@ export { decodeForm, encodeForm, FORM_TYPE, isFormType, maxFormBytes, RESPONSE_T
 export { createHttpAndLibp2pTransport } from './http/hybrid-transport.ts'
 export { buildPostOptions, type Fetch, isWebAddress, normaliseWebAddress } from './http/requests.ts'
 export {
-  encodeBufferedHttpBody,
+  encodeInMemoryHttpBody,
   encodeStreamedHttpBody,
   type HttpResponder,
   WEB_PROTOCOLS,
@@ -17,7 +17,7 @@ export {
 } from './http/responses.ts'
 export {
   createTinyChunkLimiter,
-  limitHttpRequests,
+  limitHttpPipeliningAndChunks,
   limitHttpSocketsAndRequests,
 } from './http/server-limits.ts'
 export { createHttpTransport, isBusyStatus } from './http/transport.ts'

@@ -4,9 +4,9 @@
  */
 export {
   isWebSocket,
+  omitWebSocketsIfPossible,
   parseListenHostAndPort,
-  preferNonWebSocketAddresses,
   requirePeerIdInAddress,
   type SocketAddress,
-  selectDialableAddresses,
+  selectDialableAddressesOfOnePeer,
 } from './peers/addresses.ts'

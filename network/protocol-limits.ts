@@ -55,7 +55,7 @@ const MIB = 1024 * 1024
  * Returns the limits for a response of one chunk. The defaults suit a short response that is read from
  * memory.
  */
-function createSingleResponseLimits(
+function createAtomicResponseLimits(
   requestBytes: number,
   chunkBytes: number,
   more: Partial<ProtocolLimits> = {},
@@ -80,11 +80,11 @@ function createListResponseLimits(
 
 /** The limits of every protocol. The compiler reports a protocol that has no entry. */
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
-  status: createSingleResponseLimits(0, blocks.STATUS.maxBytes),
-  statement: createSingleResponseLimits(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
+  status: createAtomicResponseLimits(0, blocks.STATUS.maxBytes),
+  statement: createAtomicResponseLimits(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
   // Allow only a few requests at once, because each response costs a signature, and only validators that were
   // restored from a backup send this request.
-  reached: createSingleResponseLimits(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, {
+  reached: createAtomicResponseLimits(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, {
     streams: 8,
     streamsPerPeer: 2,
   }),
@@ -96,7 +96,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     streamsPerPeer: 2,
   }),
   // Enough for the prepares of 256 validators and the ids of a block's transactions.
-  prepared: createSingleResponseLimits(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
+  prepared: createAtomicResponseLimits(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
   blocks: createListResponseLimits(
     blocks.BLOCKS_REQUEST.maxBytes,
     blocks.CERTIFIED_BLOCK.maxBytes,
@@ -112,7 +112,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     responseBytes: 8 * MIB,
   }),
   // The response comes only after the ballots' proofs are verified, so it may take a while.
-  submit: createSingleResponseLimits(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
+  submit: createAtomicResponseLimits(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
   elections: createListResponseLimits(
@@ -124,44 +124,44 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
       idleMs: 10_000,
     },
   ),
-  summary: createSingleResponseLimits(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  growth: createSingleResponseLimits(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  validators: createSingleResponseLimits(0, queries.MAX_SMALL_RESPONSE_BYTES),
-  governance: createSingleResponseLimits(0, queries.CERTIFIED_RESPONSE.maxBytes),
-  election: createSingleResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+  summary: createAtomicResponseLimits(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  growth: createAtomicResponseLimits(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  validators: createAtomicResponseLimits(0, queries.MAX_SMALL_RESPONSE_BYTES),
+  governance: createAtomicResponseLimits(0, queries.CERTIFIED_RESPONSE.maxBytes),
+  election: createAtomicResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
     idleMs: 20_000,
   }),
-  ballot: createSingleResponseLimits(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  ballot: createAtomicResponseLimits(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
   // Each voter gets a copy of the election. A larger one is read by `election`, whose response voters share.
-  voter: createSingleResponseLimits(VOTER_REQUEST.maxBytes, MIB / 4, {
+  voter: createAtomicResponseLimits(VOTER_REQUEST.maxBytes, MIB / 4, {
     chunks: 3,
     responseBytes: MIB / 2,
     idleMs: 20_000,
   }),
   // These two hold their responses back, so many of them are open at once.
-  cast: createSingleResponseLimits(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
+  cast: createAtomicResponseLimits(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
     responseBytes: 2 * queries.MAX_SMALL_RESPONSE_BYTES,
     idleMs: 60_000,
     streams: 256,
   }),
-  watch: createSingleResponseLimits(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
+  watch: createAtomicResponseLimits(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
     chunks: 4,
     responseBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
     idleMs: limits.MAX_WATCH_MS + 10_000,
     streams: 256,
   }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
-  envelopes: createSingleResponseLimits(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
+  envelopes: createAtomicResponseLimits(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
-  acts: createSingleResponseLimits(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
+  acts: createAtomicResponseLimits(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
     streams: 16,
     streamsPerPeer: 4,
   }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).
-  archive: createSingleResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+  archive: createAtomicResponseLimits(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     responseBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
@@ -178,13 +178,13 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     },
   ),
   // Answers are kept short, because reading a header from disk means reading its whole block.
-  light: createSingleResponseLimits(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
+  light: createAtomicResponseLimits(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
     responseBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
     streams: 32,
     streamsPerPeer: 4,
   }),
-  diagnostics: createSingleResponseLimits(0, MIB, { streams: 4, streamsPerPeer: 2 }),
+  diagnostics: createAtomicResponseLimits(0, MIB, { streams: 4, streamsPerPeer: 2 }),
 }
 
 /**

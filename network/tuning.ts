@@ -34,7 +34,7 @@ export const monotonicNowMs = (): number => performance.now()
 /** The limits of a protocol, with the timer that measures its time limit. */
 export type TunedLimits = ProtocolLimits & { readonly setTimer?: DeadlineTimer | undefined }
 
-export function protocolLimits(tuning: TransportTuning | undefined, protocol: Protocol): TunedLimits {
+export function tunedLimitsOf(tuning: TransportTuning | undefined, protocol: Protocol): TunedLimits {
   return { ...PROTOCOL_LIMITS[protocol], ...tuning?.protocols?.[protocol], setTimer: tuning?.setTimer }
 }
 

@@ -16,12 +16,12 @@ import {
   type Libp2pTransport,
   withHttpResponder,
 } from '../network/index.ts'
-import { selectDialableAddresses } from '../network/multiaddrs.ts'
+import { selectDialableAddressesOfOnePeer } from '../network/multiaddrs.ts'
 import {
   createMemoryLastSigned,
   createMemoryWal,
   loadLastHeight,
-  openFileDatabase,
+  openAppendOnlyFileDatabase,
   openLevelDatabase,
   systemFiles,
 } from '../storage/index.ts'
@@ -30,7 +30,7 @@ import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
-import { createIncidentReader } from './health/incidents.ts'
+import { createPortAndLogFaultReader } from './health/incidents.ts'
 import { type MachineReadings, startDiskAndLagMonitor } from './health/machine.ts'
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
@@ -54,7 +54,7 @@ import { createFileScratchSpace } from './system/files/scratch.ts'
 import type { RootLogger } from './system/log/logger.ts'
 import { keepHeapSmallForLargeShuffle } from './system/process/garbage-collection.ts'
 import {
-  createLifetime,
+  createServiceStopHandle,
   type ServiceLifetime,
   stopOnAbort,
   toNodeErrorWithAdvice,
@@ -107,11 +107,11 @@ export async function startDaemon(options: {
   const listPersistentPeers = (height: number): readonly string[] => {
     const later = checkpoints
       .validatorAddressesIfAhead(height)
-      .map((listed) => ({ addresses: selectDialableAddresses(listed) }))
+      .map((listed) => ({ addresses: selectDialableAddressesOfOnePeer(listed) }))
     const others = interleaveValidatorAddresses(later).filter(
       (address) => !address.endsWith(`/p2p/${home.peerId}`),
     )
-    return listBootstrapAddresses({ ...home, settings, genesis }, logger, [
+    return listPersistentPeerAddresses({ ...home, settings, genesis }, logger, [
       ...(options.peers ?? []),
       ...others,
     ])
@@ -137,7 +137,7 @@ export async function startDaemon(options: {
     await node?.stop()
     await closeNote()
   }
-  const lifetime = createLifetime('node', close, { logger, directory })
+  const lifetime = createServiceStopHandle('node', close, { logger, directory })
 
   let ports: DaemonPorts
   try {
@@ -168,7 +168,7 @@ export async function startDaemon(options: {
       { ...ports, peers: () => settings.peers, machineTime: createMachineTimePort(home), ...watching },
       fail,
     )
-    await checkpoints.update(node)
+    await checkpoints.appendValidatorChanges(node)
     if (earlyFailure !== undefined) throw earlyFailure.error
 
     if (settings.httpListen !== undefined && address !== undefined && metrics !== undefined) {
@@ -229,7 +229,7 @@ export async function startDaemon(options: {
         checkpoint: checkpoints.encodeCheckpointFile(),
       })
     }
-    checkpoints.update(running).then(tellPages, lifetime.fail)
+    checkpoints.appendValidatorChanges(running).then(tellPages, lifetime.fail)
   }
 
   followValidators(chain.state())
@@ -280,7 +280,7 @@ function createDaemonFaultReader(
 ): () => MachineReadings {
   const { logger, opener, web } = parts
   const droppedLogLines = (): number => logger.droppedLines?.() ?? 0
-  const faults = createIncidentReader({
+  const faults = createPortAndLogFaultReader({
     ...parts,
     isShortOfFiles,
     droppedLogLines,
@@ -333,7 +333,9 @@ async function openNodeAdapters(
     return port
   }
   try {
-    const database = closeOnFailure(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
+    const database = closeOnFailure(
+      await (isPractice ? openAppendOnlyFileDatabase : openLevelDatabase)(paths.database),
+    )
     const homeGuards =
       home.keys.validator && (await HomeGuards.open(home.directory, await loadLastHeight(database), files))
     const { wal, lastSigned } = homeGuards ?? { wal: createMemoryWal(), lastSigned: createMemoryLastSigned() }
@@ -349,7 +351,7 @@ async function openNodeAdapters(
       tuning: { socketShare },
       validators,
       log: (message, fields, level) => {
-        const loggedFields = redactClientPeerIds(fields, addresses())
+        const loggedFields = stripClientIdsFromLogFields(fields, addresses())
         logger[loggedFields.peer === undefined ? 'debug' : level](message, loggedFields)
       },
       ...metrics?.host,
@@ -391,7 +393,7 @@ async function openNodeAdapters(
  * Returns the addresses to stay connected to: first the peers that the operator configured, then the other
  * validators. Skips unusable validator addresses, because the ledger does not filter them out.
  */
-function listBootstrapAddresses(
+function listPersistentPeerAddresses(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
   logger: RootLogger,
   more: readonly string[] = [],
@@ -402,7 +404,7 @@ function listBootstrapAddresses(
   )
 
   const usable = others.map(({ name, addresses: listed }) => {
-    const addresses = selectDialableAddresses(listed)
+    const addresses = selectDialableAddressesOfOnePeer(listed)
     const unusable = listed.filter(
       (address) => !addresses.includes(address) && multiaddrToPageUrl(address) === undefined,
     )
@@ -417,7 +419,7 @@ function listBootstrapAddresses(
  * Removes clients' peer ids from the fields of a network log line, but keeps the peer ids of nodes. The log
  * must never link a client's connection to the arrival of a ballot (T38).
  */
-export function redactClientPeerIds(
+export function stripClientIdsFromLogFields(
   fields: Readonly<Record<string, unknown>>,
   nodes: readonly string[],
 ): Readonly<Record<string, unknown>> {

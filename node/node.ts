@@ -28,7 +28,7 @@ import { CountReviewer } from './chain/count-reviewer.ts'
 import { catchDamagedBlock } from './chain/damaged-block.ts'
 import { watchAndLogChainChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
-import { mergeStoredTurnouts, openStoredChain } from './chain/migration.ts'
+import { downgradeStoredTurnouts, openAndMigrateChainStore } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
@@ -170,7 +170,7 @@ export async function startNode(
   }
 
   try {
-    const node = await assembleNode(options, ports, fail)
+    const node = await assembleAndStartNode(options, ports, fail)
     if (failure !== undefined) {
       await node.stop()
       throw failure.error
@@ -187,17 +187,17 @@ export async function startNode(
   }
 }
 
-async function assembleNode(
+async function assembleAndStartNode(
   options: NodeOptions,
   ports: NodePorts,
   onFailure: (error: unknown) => void,
 ): Promise<RunningNode> {
   const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
-  const vitals = (): Vitals => measureVitals({ ...parts, ...getGenesisAndOwnIndex(parts) })
+  const vitals = (): Vitals => measureVitals({ ...parts, ...getAmendedGenesisAndOwnIndex(parts) })
   const isTrustee = parts.trustee !== undefined
   const diagnostics = (): Diagnostics =>
-    buildDiagnostics({ ...parts, ...getGenesisAndOwnIndex(parts), isTrustee })
+    buildDiagnostics({ ...parts, ...getAmendedGenesisAndOwnIndex(parts), isTrustee })
 
   registerRpcHandlers({ ...parts, diagnostics })
   await startNodeComponents(parts)
@@ -360,7 +360,7 @@ async function openChain(
   logger: Logger,
 ) {
   const { clock, verifier, startCache } = ports
-  const store = await openStoredChain(ports.database, networkId, { clock, logger })
+  const store = await openAndMigrateChainStore(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
   const awaitMend = (height: number): Promise<boolean> => blocks.waitForBlockRefetch(height)
 
@@ -451,7 +451,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
   parts.logger.info('started', {
     release: parts.releaseName,
     arithmetic: arithmetic().kind,
-    role: getGenesisAndOwnIndex(parts).self === undefined ? 'observer' : 'validator',
+    role: getAmendedGenesisAndOwnIndex(parts).self === undefined ? 'observer' : 'validator',
     height: chain.height(),
     networkId: toHex(parts.networkId),
     addresses: transport.addresses(),
@@ -498,7 +498,7 @@ async function stopNodeComponents(parts: Parts): Promise<void> {
   await parts.homeGuards?.saveCleanStop(parts.copies.buildCleanStopRecord())
   await parts.lastSigned.close()
   await parts.wal.close()
-  await mergeStoredTurnouts(parts.store).catch((error: unknown) =>
+  await downgradeStoredTurnouts(parts.store).catch((error: unknown) =>
     parts.logger.warn('release 0.7 cannot open this database until psephos db compact has run', {
       reason: reasonOf(error),
     }),
@@ -508,7 +508,7 @@ async function stopNodeComponents(parts: Parts): Promise<void> {
   parts.logger.info('stopped', { height: parts.chain.height() })
 }
 
-function getGenesisAndOwnIndex({ validatorSets, chain }: Parts): {
+function getAmendedGenesisAndOwnIndex({ validatorSets, chain }: Parts): {
   readonly genesis: Genesis
   readonly self: number | undefined
 } {
@@ -557,7 +557,7 @@ function createReviewerAndTrustee(
   })
   const board = {
     ...createLocalTrusteeBoard({ ...dependencies, reviewer }),
-    copied: (name: string) => dependencies.copies.pollReplicationStatus(name),
+    copied: (name: string) => dependencies.copies.checkCopiesCaughtUp(name),
   }
   const trustee: Trustee | undefined =
     seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })

@@ -44,7 +44,7 @@ export function buildBucketKey(bucket: KeyBucket, ...parts: readonly Uint8Array[
   return concat(Uint8Array.of(bucket), ...parts)
 }
 
-export function bucketKeyRangeOf(bucket: KeyBucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
+export function keyRangeOfBucket(bucket: KeyBucket): { readonly from: Uint8Array; readonly to: Uint8Array } {
   return { from: Uint8Array.of(bucket), to: Uint8Array.of(bucket + 1) }
 }
 

@@ -14,13 +14,13 @@ import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
 import { compressBlock, decompressBlock } from './block-compression.ts'
 import {
   BUCKET,
-  bucketKeyRangeOf,
   buildBucketKey,
   decodeUint32,
   decodeUint64,
   encodeUint32,
   encodeUint64,
   type KeyBucket,
+  keyRangeOfBucket,
   SCHEMA_VERSION,
 } from './buckets.ts'
 import { createDamagedDatabaseError, StorageError } from './errors.ts'
@@ -71,8 +71,8 @@ export async function openChainStore(
   if (upgrade !== undefined && version < SCHEMA_VERSION)
     await migrateDatabaseSchema(database, version, upgrade)
 
-  const height = await loadHeightFromBucket(database, BUCKET.lastHeight, 'the height of the last block')
-  const verifiedTo = await loadHeightFromBucket(
+  const height = await loadRequiredHeight(database, BUCKET.lastHeight, 'the height of the last block')
+  const verifiedTo = await loadRequiredHeight(
     database,
     BUCKET.proofsVerified,
     'the height of the last verified proofs',
@@ -95,7 +95,7 @@ export async function openChainStore(
 /** Returns the height of the last block in a database, or 0 if it is empty. Checks nothing else. */
 export async function loadLastHeight(database: Database): Promise<number> {
   if (await isDatabaseEmpty(database)) return 0
-  return loadHeightFromBucket(database, BUCKET.lastHeight, 'the height of the last block')
+  return loadRequiredHeight(database, BUCKET.lastHeight, 'the height of the last block')
 }
 
 class DatabaseChainStore implements ChainStore {
@@ -127,7 +127,7 @@ class DatabaseChainStore implements ChainStore {
 
     this.#isAppending = true
     try {
-      const operations = heights.flatMap(buildFinalisedHeightWrites)
+      const operations = heights.flatMap(buildBlockAppendWrites)
       if (isVerifiedFurther) operations.push(buildProofsVerifiedWrite(verifiedTo))
       await this.#database.write(operations)
       this.#height = lastHeight
@@ -170,10 +170,10 @@ class DatabaseChainStore implements ChainStore {
 
   async replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
     assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    await this.#database.write(buildBlockWrites(encodeUint64(height), stored))
+    await this.#database.write(buildBlockAndCertificateWrites(encodeUint64(height), stored))
   }
 
-  async rewriteState(changes: FinalisedHeight['changes']): Promise<void> {
+  async writeStateChanges(changes: FinalisedHeight['changes']): Promise<void> {
     assert(!this.#isAppending, 'the state is rewritten between blocks')
     await this.#database.write(changes.map(buildStateChangeWrite))
   }
@@ -227,7 +227,7 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    const wholeState = bucketKeyRangeOf(BUCKET.state)
+    const wholeState = keyRangeOfBucket(BUCKET.state)
     const range = {
       from: from ? buildBucketKey(BUCKET.state, from) : wholeState.from,
       to: to ? buildBucketKey(BUCKET.state, to) : wholeState.to,
@@ -244,7 +244,7 @@ class DatabaseChainStore implements ChainStore {
 
 const NO_VALUE = new Uint8Array(0)
 
-function buildBlockWrites(
+function buildBlockAndCertificateWrites(
   height: Uint8Array,
   { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
 ): BatchOperation[] {
@@ -254,11 +254,11 @@ function buildBlockWrites(
   ]
 }
 
-function buildFinalisedHeightWrites(finalised: FinalisedHeight): BatchOperation[] {
+function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
   const height = encodeUint64(finalised.height)
   const operations: BatchOperation[] = [
     { type: 'put', key: buildBucketKey(BUCKET.lastHeight), value: height },
-    ...buildBlockWrites(height, finalised),
+    ...buildBlockAndCertificateWrites(height, finalised),
   ]
 
   for (const key of buildTransactionIndexKeys(finalised.transactionIds, height))
@@ -350,7 +350,7 @@ async function requireStoredNetworkId(database: Database, networkId: Uint8Array)
   )
 }
 
-async function loadHeightFromBucket(database: Database, bucket: KeyBucket, what: string): Promise<number> {
+async function loadRequiredHeight(database: Database, bucket: KeyBucket, what: string): Promise<number> {
   const stored = await database.get(buildBucketKey(bucket))
   const height = stored === undefined ? undefined : decodeUint64(stored)
   if (height === undefined) throw createDamagedDatabaseError(`${what} is missing`)

@@ -20,7 +20,7 @@ import { decodeWal, encodeWalFrame, encodeWalHeader } from './wal-format.ts'
 const KEY_OFFSET = 5
 
 /** Opens the database in a file, or creates it. Drops a last batch that a crash left incomplete. */
-export async function openFileDatabase(
+export async function openAppendOnlyFileDatabase(
   path: string,
   maxBytes: number = MAX_FILE_DATABASE_BYTES,
 ): Promise<Database> {

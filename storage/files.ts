@@ -56,7 +56,7 @@ async function createAndSyncParentDirectory(path: string): Promise<void> {
 
 async function replaceDurably(path: string, bytes: Uint8Array): Promise<void> {
   const newPath = `${path}.new`
-  await syncFile(newPath, 'w', bytes)
+  await openWriteAndSync(newPath, 'w', bytes)
   await rename(newPath, path)
   await syncDirectory(dirname(path))
 }
@@ -73,7 +73,7 @@ const syncDescriptor = promisify(fsync)
  * thread. The other calls are synchronous, because handing them to a thread would take longer than running
  * them. Speed matters because a validator replaces three files for each block.
  */
-async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
+async function openWriteAndSync(path: string, flags: string, bytes?: Uint8Array): Promise<void> {
   const descriptor = openSync(path, flags, 0o600)
   try {
     if (bytes !== undefined) writeFileSync(descriptor, bytes)
@@ -140,7 +140,7 @@ export function toStorageError(path: string, error: unknown): StorageError {
 
 /** Makes the entries of a directory durable: new, renamed and removed names. */
 function syncDirectory(path: string): Promise<void> {
-  return syncFile(path, 'r')
+  return openWriteAndSync(path, 'r')
 }
 
 /**
@@ -150,7 +150,7 @@ function syncDirectory(path: string): Promise<void> {
 export function copyAside(path: string, aside: string): Promise<void> {
   return withStorageErrors(aside, async () => {
     await copyFile(path, aside, constants.COPYFILE_EXCL)
-    await syncFile(aside, 'r+')
+    await openWriteAndSync(aside, 'r+')
     await syncDirectory(dirname(path))
   })
 }

@@ -3,7 +3,7 @@
  * verified. It hashes keys and values, because LevelDB moves them from file to file.
  */
 import { createHash, type Hash } from 'node:crypto'
-import { BUCKET, bucketKeyRangeOf, buildBucketKey, encodeUint64, type KeyBucket } from './buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint64, type KeyBucket, keyRangeOfBucket } from './buckets.ts'
 import type { DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 type Bounds = Pick<DatabaseRange, 'from' | 'to'>
@@ -23,8 +23,8 @@ class EntryHash {
   #length = 0
 
   add(key: Uint8Array, value: Uint8Array): void {
-    this.#append(key)
-    this.#append(value)
+    this.#appendLengthPrefixed(key)
+    this.#appendLengthPrefixed(value)
   }
 
   /** Returns the hash of the entries so far. More may follow. */
@@ -33,7 +33,7 @@ class EntryHash {
     return this.#hash.copy().digest('hex')
   }
 
-  #append(bytes: Uint8Array): void {
+  #appendLengthPrefixed(bytes: Uint8Array): void {
     if (this.#length + 4 + bytes.length > BUFFER_BYTES) this.#flush()
     this.#length = this.#buffer.writeUInt32BE(bytes.length, this.#length)
     if (this.#length + bytes.length > BUFFER_BYTES) {
@@ -62,7 +62,7 @@ export async function digestBlocksUpToHeights(
   const digests = heights.map(() => '')
   for (const bucket of [BUCKET.block, BUCKET.certificate]) {
     const hash = new EntryHash()
-    let { from } = bucketKeyRangeOf(bucket)
+    let { from } = keyRangeOfBucket(bucket)
     for (const [index, height] of heights.entries()) {
       const to = buildBucketKey(bucket, encodeUint64(height + 1))
       await database.scan({ from, to }, (key, value) => hash.add(key, value))
@@ -74,7 +74,7 @@ export async function digestBlocksUpToHeights(
   // The indexes are not sorted by height, so each height needs its own hash.
   const indexHashes = heights.map((maxHeight) => ({ maxHeight, hash: new EntryHash() }))
   for (const [bucket, fromEnd] of HEIGHT_FROM_END)
-    await database.scan(bucketKeyRangeOf(bucket), (key, value) => {
+    await database.scan(keyRangeOfBucket(bucket), (key, value) => {
       const height = decodeHeightFromKey(key, key.length - fromEnd)
       for (const { maxHeight, hash } of indexHashes) if (height <= maxHeight) hash.add(key, value)
     })

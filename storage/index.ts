@@ -6,7 +6,7 @@
 export { loadLastHeight, openChainStore } from './chain-store.ts'
 export { type GuardPaths, openDoubleSignGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
-export { openFileDatabase } from './file-database.ts'
+export { openAppendOnlyFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, systemFiles } from './files.ts'
 export { digestBlocksUpToHeights, digestStateByGroup } from './history-digest.ts'
 export {
@@ -19,10 +19,10 @@ export {
 } from './last-signed.ts'
 export { copyLevelDatabase } from './level-copy.ts'
 export {
-  checkLevelTables,
   openLevelDatabase,
   repairLevelDatabase,
   requireDatabaseUnlocked,
+  requireWellFormedLevelTables,
 } from './level-database.ts'
 export {
   MAX_BATCH_OPERATIONS,
@@ -32,7 +32,7 @@ export {
   MAX_WAL_RECORD_BYTES,
 } from './limits.ts'
 export { createMemoryFiles } from './memory-files.ts'
-export { type DataKind, measureBlockSizes, measureSizesByKind } from './sizes.ts'
+export { type DataKind, estimateBlockRangeSize, estimateDiskSizeByKind } from './sizes.ts'
 export type {
   BatchOperation,
   ChainStore,

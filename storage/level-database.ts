@@ -37,7 +37,7 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
  * if the database is open. It reads all tables except the `sound` ones, which would take too long at a node's
  * start.
  */
-export async function checkLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
+export async function requireWellFormedLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
   await requireDatabaseUnlocked(path)
   const [name] = await findDamagedTables(path, sound)
   if (name !== undefined) throw new StorageError('damaged', `${path}: the table ${name} is malformed`)

@@ -80,7 +80,7 @@ function checkTableStructure(file: Buffer): void {
 }
 
 /** Like the methods of `Buffer`, all readers in this file report a broken structure as a `RangeError`. */
-function requireWellFormedTable(isMet: boolean): void {
+function requireTableInvariant(isMet: boolean): void {
   if (!isMet) throw new RangeError('the table is malformed')
 }
 
@@ -97,7 +97,7 @@ class Cursor {
   }
 
   readBytes(length: number): Buffer {
-    requireWellFormedTable(this.offset + length <= this.#bytes.length)
+    requireTableInvariant(this.offset + length <= this.#bytes.length)
     this.offset += length
     return this.#bytes.subarray(this.offset - length, this.offset)
   }
@@ -109,7 +109,7 @@ class Cursor {
 
   readVarint(): number {
     for (let value = 0, unit = 1; ; unit *= 128) {
-      requireWellFormedTable(unit < 2 ** 35)
+      requireTableInvariant(unit < 2 ** 35)
       const byte = this.readUint(1)
       value += (byte & 127) * unit
       if (byte < 128) return value
@@ -118,7 +118,7 @@ class Cursor {
 
   readBlockHandle(file: Buffer): BlockHandle {
     const [offset, size] = [this.readVarint(), this.readVarint()]
-    requireWellFormedTable(offset + size + TRAILER_BYTES <= file.length)
+    requireTableInvariant(offset + size + TRAILER_BYTES <= file.length)
     return { offset, size }
   }
 }
@@ -127,11 +127,11 @@ class Cursor {
 function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly BlockEntry[] {
   const stored = file.subarray(offset, offset + size)
   const compression = file.readUInt8(offset + size)
-  requireWellFormedTable(compression <= 1)
+  requireTableInvariant(compression <= 1)
   const block = compression === 0 ? stored : uncompressSnappy(stored)
 
   const entriesEnd = block.length - 4 - 4 * block.readUInt32LE(block.length - 4)
-  requireWellFormedTable(entriesEnd >= 0)
+  requireTableInvariant(entriesEnd >= 0)
 
   const cursor = new Cursor(block.subarray(0, entriesEnd))
   const entries: BlockEntry[] = []
@@ -143,14 +143,14 @@ function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly
       cursor.readVarint(),
       cursor.readVarint(),
     ]
-    requireWellFormedTable(sharedBytes <= key.length)
+    requireTableInvariant(sharedBytes <= key.length)
     if (sharedBytes === 0) wholeKeyOffsets.add(start)
     key = Buffer.concat([key.subarray(0, sharedBytes), cursor.readBytes(unsharedBytes)])
     entries.push([key, cursor.readBytes(valueBytes)])
   }
 
   for (let at = entriesEnd; at < block.length - 4; at += 4)
-    requireWellFormedTable(wholeKeyOffsets.has(block.readUInt32LE(at)))
+    requireTableInvariant(wholeKeyOffsets.has(block.readUInt32LE(at)))
   return entries
 }
 
@@ -158,12 +158,12 @@ function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly
 function requireAscendingKeys(keys: readonly Buffer[]): void {
   const tagOf = (key: Buffer): bigint => key.readBigUInt64LE(key.length - TAG_BYTES)
   for (const [i, key] of keys.entries()) {
-    requireWellFormedTable(key.length >= TAG_BYTES)
+    requireTableInvariant(key.length >= TAG_BYTES)
     const previous = keys[i - 1]
     if (previous === undefined) continue
 
     const order = compareBytes(previous.subarray(0, -TAG_BYTES), key.subarray(0, -TAG_BYTES))
-    requireWellFormedTable(order < 0 || (order === 0 && tagOf(previous) > tagOf(key)))
+    requireTableInvariant(order < 0 || (order === 0 && tagOf(previous) > tagOf(key)))
   }
 }
 
@@ -171,7 +171,7 @@ function requireAscendingKeys(keys: readonly Buffer[]): void {
 function uncompressSnappy(bytes: Buffer): Buffer {
   const cursor = new Cursor(bytes)
   const total = cursor.readVarint()
-  requireWellFormedTable(total <= MAX_EXPANSION * bytes.length)
+  requireTableInvariant(total <= MAX_EXPANSION * bytes.length)
 
   const plain = Buffer.alloc(total)
   let filled = 0
@@ -188,11 +188,11 @@ function uncompressSnappy(bytes: Buffer): Buffer {
     // The other kinds copy earlier output.
     const length = kind === 1 ? 4 + (rest & 7) : 1 + rest
     const distance = kind === 1 ? 256 * (rest >> 3) + cursor.readUint(1) : cursor.readUint(kind === 2 ? 2 : 4)
-    requireWellFormedTable(distance > 0 && distance <= filled)
+    requireTableInvariant(distance > 0 && distance <= filled)
     for (const end = filled + length; filled < end; filled++) plain[filled] = plain[filled - distance]!
   }
 
-  requireWellFormedTable(filled === total)
+  requireTableInvariant(filled === total)
   return plain
 }
 

@@ -1,5 +1,5 @@
 /** Measures how much disk space each part of the chain database uses. */
-import { BUCKET, bucketKeyRangeOf, buildBucketKey, encodeUint64, type KeyBucket } from './buckets.ts'
+import { BUCKET, buildBucketKey, encodeUint64, type KeyBucket, keyRangeOfBucket } from './buckets.ts'
 import type { DatabaseMaintenance } from './types.ts'
 
 /** The parts of the database, under the names shown to operators. */
@@ -13,11 +13,11 @@ const KINDS: Readonly<Record<DataKind, KeyBucket>> = {
   state: BUCKET.state,
 }
 
-export async function measureSizesByKind(
+export async function estimateDiskSizeByKind(
   database: DatabaseMaintenance,
 ): Promise<Readonly<Record<DataKind, number>>> {
   const sizes = Object.entries(KINDS).map(
-    async ([kind, bucket]) => [kind, await database.estimateRangeSize(bucketKeyRangeOf(bucket))] as const,
+    async ([kind, bucket]) => [kind, await database.estimateRangeSize(keyRangeOfBucket(bucket))] as const,
   )
   return Object.fromEntries(await Promise.all(sizes)) as Record<DataKind, number>
 }
@@ -26,7 +26,11 @@ export async function measureSizesByKind(
  * Returns the approximate number of bytes on disk used by the blocks from height `from` (inclusive) to `to`
  * (exclusive).
  */
-export function measureBlockSizes(database: DatabaseMaintenance, from: number, to: number): Promise<number> {
+export function estimateBlockRangeSize(
+  database: DatabaseMaintenance,
+  from: number,
+  to: number,
+): Promise<number> {
   return database.estimateRangeSize({
     from: buildBucketKey(BUCKET.block, encodeUint64(from)),
     to: buildBucketKey(BUCKET.block, encodeUint64(to)),

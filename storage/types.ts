@@ -123,7 +123,7 @@ export interface ChainStore {
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /** Changes entries of the saved state durably, all or none. They must still describe the same state. */
-  rewriteState(changes: FinalisedHeight['changes']): Promise<void>
+  writeStateChanges(changes: FinalisedHeight['changes']): Promise<void>
   /** Overwrites the block and certificate of a stored height durably, to mend damage. */
   replaceBlock(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
   /**

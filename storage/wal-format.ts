@@ -118,7 +118,7 @@ function decodeWalFrame(bytes: Uint8Array, at: number): Frame {
       : { type: 'damaged', what: 'a frame does not fit its checksum, and more follows it' }
   }
 
-  const records = decodeWalFrameBody(body)
+  const records = decodeWalFrameRecords(body)
   if (records === undefined) return { type: 'damaged', what: 'the records of a frame do not fill it' }
   return { type: 'intact', records, end }
 }
@@ -147,7 +147,7 @@ function hasIntactWalFrameFrom(bytes: Uint8Array, from: number): boolean {
   return false
 }
 
-function decodeWalFrameBody(body: Uint8Array): readonly Uint8Array[] | undefined {
+function decodeWalFrameRecords(body: Uint8Array): readonly Uint8Array[] | undefined {
   const view = dataViewOf(body)
   const records: Uint8Array[] = []
   let at = 0

@@ -2,7 +2,7 @@
 
 import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
-import { isWebSocket, preferNonWebSocketAddresses } from '../../network/multiaddrs.ts'
+import { isWebSocket, omitWebSocketsIfPossible } from '../../network/multiaddrs.ts'
 import { loadHomeWithKeys, loadKey, type PublicHome, readHome } from '../../node/home/index.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
 import {
@@ -68,7 +68,7 @@ async function ownAddresses(
 ): Promise<readonly string[]> {
   const name =
     peerId ?? (await loadHomeWithKeys(directory, prompter.passphrase(`the keys in ${directory}`))).peerId
-  return preferNonWebSocketAddresses(settings.listen)
+  return omitWebSocketsIfPossible(settings.listen)
     .filter((address) => !/\/tcp\/0(?:\/|$)/.test(address))
     .map((address) => address.replace('/ip4/0.0.0.0/', '/ip4/127.0.0.1/').replace('/ip6/::/', '/ip6/::1/'))
     .map((address) => (address.includes('/p2p/') ? address : `${address}/p2p/${name}`))

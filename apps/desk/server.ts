@@ -153,7 +153,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     // The desk listens until the end, because a second desk would otherwise take over the folder.
     isStopping = true
     await work.stop()
-    await closer.drain()
+    await closer.drainOpenConnections()
 
     // A handler can outlive its connection, and start further work. After `release`, it would write plain files.
     const interrupt = (): Promise<unknown> => Promise.all([work.stop(), connection.stop(), practice.stop()])

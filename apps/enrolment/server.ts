@@ -214,7 +214,7 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   return (request, body) => {
     const held = { host: hostOf(request), end: () => void body.destroy() }
     return readJson(body, isFormType(request.headers['content-type']), (bytes) =>
-      room.reserve(held, bytes),
+      room.tryReserve(held, bytes),
     ).finally(() => room.release(held))
   }
 }

@@ -16,10 +16,10 @@ import {
   eligibleOf,
   findBallotShortage,
   findVacantRegistrarSeatsAt,
+  isActAgreedAsWhole,
   isAdminStandInForRegistrars,
   isSameRegistrarAct,
   isVoterChange,
-  isWholeAct,
   MAKER_SEAT,
   type MadeChange,
   madeChanges,
@@ -145,7 +145,7 @@ async function verifyAgreement(
   const signatures = { signers: [...supporters.keys()], retracted: [] }
   const areEnough = (vacant: readonly number[]): boolean =>
     signed !== undefined &&
-    isWholeAct(signed) &&
+    isActAgreedAsWhole(signed) &&
     countMissingSignatures(then, { act: signed, ...signatures }, vacant) === 0
   if (areEnough([])) return
   const last = acts.at(-1)

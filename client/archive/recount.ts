@@ -15,7 +15,7 @@ import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../netw
 import type { Client } from '../connection/client.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
-import { collectResponse } from '../rpc/query.ts'
+import { fetchResponseChunks } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
 import { pacedParts } from './download-limits.ts'
@@ -169,7 +169,7 @@ async function fetchReplaced(
   ids: readonly Uint8Array[],
   signal: AbortSignal,
 ): Promise<readonly AnyBallot[] | undefined> {
-  const chunks = await collectResponse(transport, peer, {
+  const chunks = await fetchResponseChunks(transport, peer, {
     protocol: 'transactions',
     request: encodeIds(ids),
     chunksMax: ids.length,

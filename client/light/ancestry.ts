@@ -68,13 +68,13 @@ export class AncestryVerifier {
   }
 
   /** Only a trusting period needs a right clock. Without one, the device's clock refuses no header (L3). */
-  #enforcedTrustTiming(): TrustTiming | undefined {
+  #timingIfTrustingPeriodSet(): TrustTiming | undefined {
     return this.#options.trustingPeriodMs === undefined ? undefined : this.currentTrustTiming()
   }
 
   /** Leaves out the trusting period, because the trusted block below a head may be old. */
   #timingWithoutTrustingPeriod(): TrustTiming | undefined {
-    const timing = this.#enforcedTrustTiming()
+    const timing = this.#timingIfTrustingPeriodSet()
     return timing && { now: timing.now }
   }
 
@@ -99,7 +99,7 @@ export class AncestryVerifier {
     }
 
     const from = await this.#fetchCommonAncestor(header.height, peer)
-    const path = from.ok ? await this.#fetchPathTo(signed, from.value, peer) : from
+    const path = from.ok ? await this.#fetchAndVerifyPathTo(signed, from.value, peer) : from
     if (!path.ok) return path
 
     const whole = { ...signed, validators: headOfTrace(path.value).validators }
@@ -107,7 +107,7 @@ export class AncestryVerifier {
     if (!commit.ok) return commit
 
     for (const block of path.value) this.#sources.set(block, peer)
-    await this.storePath(path.value)
+    await this.storePathOrFork(path.value)
     return ok(whole)
   }
 
@@ -122,7 +122,7 @@ export class AncestryVerifier {
       trusted,
       response,
       this.createLightBlockProvider(peer, signal),
-      this.#enforcedTrustTiming(),
+      this.#timingIfTrustingPeriodSet(),
       this.#overlap,
     )
   }
@@ -137,7 +137,7 @@ export class AncestryVerifier {
     const step = fitsCheckpoint.ok ? this.#verifyFromNearestTrusted(target) : fitsCheckpoint
     if (step !== undefined) return step.ok ? ok([target]) : step
     const from = await this.#fetchCommonAncestor(target.header.height, peer, signal)
-    return from.ok ? this.#fetchPathTo(target, from.value, peer, signal) : from
+    return from.ok ? this.#fetchAndVerifyPathTo(target, from.value, peer, signal) : from
   }
 
   /**
@@ -183,14 +183,14 @@ export class AncestryVerifier {
     }
 
     if (fork === undefined) return ok(shared)
-    const path = await this.#fetchPathTo(fork.second, shared, peer, signal)
+    const path = await this.#fetchAndVerifyPathTo(fork.second, shared, peer, signal)
     if (!path.ok) return path
     await this.#store.addFork({ ...fork, second: headOfTrace(path.value) })
     return refuse('not-adjacent', `is on the other side of a fork at height ${fork.first.header.height}`)
   }
 
   /** Asks a peer for the light blocks that lead from a trusted block to `head`, and verifies them. */
-  async #fetchPathTo(
+  async #fetchAndVerifyPathTo(
     { header, id }: SignedHead,
     from: TrustedHead,
     peer: PeerName,
@@ -212,7 +212,7 @@ export class AncestryVerifier {
   }
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
-  async fetchHeaderAtSameHeight(
+  async fetchVerifiedSameHeightHeader(
     peer: PeerName,
     known: SignedHeader,
   ): Promise<Result<SignedHeader, CodedError>> {
@@ -231,7 +231,9 @@ export class AncestryVerifier {
   ): Promise<Result<LightTrace, CodedError>> {
     const from = await this.#fetchBlockAt(peer, lower.header.height)
     if (!from.ok) return from
-    return from.value.id === lower.id ? this.#fetchPathTo(higher, toTrustedHead(from.value), peer) : TWO_HEADS
+    return from.value.id === lower.id
+      ? this.#fetchAndVerifyPathTo(higher, toTrustedHead(from.value), peer)
+      : TWO_HEADS
   }
 
   /** Asks a peer for its light block at a height. Verifies nothing. */
@@ -269,7 +271,7 @@ export class AncestryVerifier {
   }
 
   /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
-  async storePath(path: LightTrace): Promise<void> {
+  async storePathOrFork(path: LightTrace): Promise<void> {
     const store = this.#store
     // The proof of a fork is checked against the stored blocks, so they must stay as they are.
     if (store.fork() !== undefined) return
@@ -294,7 +296,7 @@ export class AncestryVerifier {
   }
 
   /** Whether the stored head follows from a verified block, or is not above it. */
-  isLinkedToStoredHead(lower: LightBlock): boolean {
+  isConsistentWithStoredHead(lower: LightBlock): boolean {
     return this.#listUnlinkedBlocksAbove(lower).at(-1)?.id !== this.#store.newest().blockId
   }
 

@@ -48,7 +48,7 @@ export function encodeCheckpointFile(networkId: Uint8Array, { changes, addresses
 }
 
 /** Reads the file of a checkpoint, and verifies it from the genesis. */
-export function parseCheckpoint(
+export function parseAndVerifyCheckpoint(
   bytes: Uint8Array,
   { genesis, networkId }: TrustRoot,
 ): Result<Checkpoint, CheckpointRejection> {

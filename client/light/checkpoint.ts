@@ -36,13 +36,15 @@ export type CheckpointRejection = CodedError<'checkpoint-invalid'>
 export const NO_CHANGES: Checkpoint = { changes: [], addresses: [] }
 
 /** Returns the last change of validators in a checkpoint, or undefined if there is none. */
-export function lastValidatorChangeOf({ checkpoint }: Pick<TrustRoot, 'checkpoint'>): LightBlock | undefined {
+export function lastCheckpointChangeOf({
+  checkpoint,
+}: Pick<TrustRoot, 'checkpoint'>): LightBlock | undefined {
   return checkpoint?.changes.at(-1)
 }
 
 /** Returns the head from which a client verifies all new heads: the floor, or else the genesis. */
 export function checkpointHeadOrGenesis(trust: TrustRoot): TrustedHead {
-  const floor = lastValidatorChangeOf(trust)
+  const floor = lastCheckpointChangeOf(trust)
   return floor === undefined ? genesisToTrustedHead(trust) : toTrustedHead(floor)
 }
 
@@ -89,7 +91,7 @@ export function countSharedValidatorChanges(first: CheckpointIds, second: Checkp
  * Says how one checkpoint relates to another. It is `older` or `newer` if one of the two begins with all
  * changes of the other. Signatures and addresses do not count, because they differ between honest nodes.
  */
-export function compareCheckpoints(
+export function classifyCheckpointRelation(
   first: CheckpointIds,
   second: CheckpointIds,
 ): 'same' | 'older' | 'newer' | 'conflicting' {

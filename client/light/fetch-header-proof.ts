@@ -30,7 +30,7 @@ import {
  * Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that
  * does.
  */
-export async function fetchHeaderProof(
+export async function fetchHeaderProofIfIncomplete(
   head: SignedHead,
   stored: HeaderProof,
   trust: TrustRoot,

@@ -51,7 +51,10 @@ interface SeenHead {
 /** The requests that a comparison needs. They reject if the peer does not answer. */
 interface Requests {
   /** Returns a peer's verified header at the height of `known`. */
-  fetchHeaderAtSameHeight(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
+  fetchVerifiedSameHeightHeader(
+    peer: PeerName,
+    known: SignedHeader,
+  ): Promise<Result<SignedHeader, CodedError>>
   /** Verifies `higher` from `lower`. */
   verifyDescent(
     peer: PeerName,
@@ -110,7 +113,7 @@ export function createForkDetector(
 
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>> => {
     if (shown.has(`${peer} ${known.id}`)) return ok(undefined)
-    const response = await requests.fetchHeaderAtSameHeight(peer, known)
+    const response = await requests.fetchVerifiedSameHeightHeader(peer, known)
     if (!response.ok) return response
 
     noteShown(response.value, peer)
@@ -251,7 +254,7 @@ export function createForkDetector(
     for (const other of headsOfOthers(peer)) {
       if (shown.has(`${other.peer} ${old.id}`)) return
       const response = await peers
-        .awaitPromptly(requests.fetchHeaderAtSameHeight(other.peer, old))
+        .awaitPromptly(requests.fetchVerifiedSameHeightHeader(other.peer, old))
         .catch(() => undefined)
       if (response?.ok && response.value.id === old.id) return noteShown(old, other.peer)
       if (response?.ok) disputing = other.peer

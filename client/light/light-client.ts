@@ -13,7 +13,7 @@
  * calls, because people must decide which chain is the real one.
  */
 import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
-import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { longestAwakeBlockGapMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
 import type { ClientError } from '../error.ts'
@@ -23,7 +23,7 @@ import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal, hasReplacedValidators } from './checkpoint.ts'
-import { fetchHeaderProof } from './fetch-header-proof.ts'
+import { fetchHeaderProofIfIncomplete } from './fetch-header-proof.ts'
 import { createForkDetector, type ForkDetector } from './fork-detector.ts'
 import {
   type Checkpoint,
@@ -113,8 +113,12 @@ export class HeaderClient {
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
   fetchCompleteHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
-    return fetchHeaderProof(head, this.storedHeaderProof(head), this.#options.trust, this.#peers, (peer) =>
-      this.#ancestry.createLightBlockProvider(peer),
+    return fetchHeaderProofIfIncomplete(
+      head,
+      this.storedHeaderProof(head),
+      this.#options.trust,
+      this.#peers,
+      (peer) => this.#ancestry.createLightBlockProvider(peer),
     )
   }
 
@@ -134,7 +138,9 @@ export class HeaderClient {
   /** Whether a head can still be the newest one at this time, in a network that is awake. */
   #isFresh({ header }: Pick<SignedHead, 'header'>, time: number): boolean {
     const { parameters } = this.#options.trust.genesis
-    return time - header.time <= longestHeartbeatMs(parameters, header.version) + parameters.roundTimeoutMs
+    return (
+      time - header.time <= longestAwakeBlockGapMs(parameters, header.version) + parameters.roundTimeoutMs
+    )
   }
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
@@ -253,7 +259,7 @@ export class HeaderClient {
    * the head with other peers' heads. Pass false only if the peer's response is used for nothing but
    * scheduling the next request.
    */
-  async verifyCurrentHead(
+  async verifyReceivedCurrentHead(
     head: CertifiedHead,
     peer: PeerName,
     isCompared = true,
@@ -276,14 +282,17 @@ export class HeaderClient {
     return verified
   }
 
-  /** Like {@link verifyCurrentHead}, for a block whose height the caller has chosen. That block may be old. */
-  async verifyPastHead(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
+  /**
+   * Like {@link verifyReceivedCurrentHead}, for a block whose height the caller has chosen. That block may be
+   * old.
+   */
+  async verifyReceivedPastHead(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
     const signed = decodeSignedHead(head)
     return signed.ok ? this.#verifyAndCrossCheckHead(signed.value, head, peer, true) : signed
   }
 
   /** Returns the query for the verified header of a block that is known to exist. */
-  headerQuery(height: number): PeerQuery<LightBlock> {
+  createVerifiedHeaderQuery(height: number): PeerQuery<LightBlock> {
     const request = { from: height - 1, to: height }
     return {
       ...createLightBlockQuery(request),
@@ -291,7 +300,7 @@ export class HeaderClient {
         const path = decodeLightTrace(chunks, request)
         if (!path.ok) return path
         const block = headOfTrace(path.value)
-        const verified = await this.verifyPastHead(encodeSignedHead(block), peer)
+        const verified = await this.verifyReceivedPastHead(encodeSignedHead(block), peer)
         return verified.ok ? ok(block) : verified
       },
     }
@@ -301,7 +310,7 @@ export class HeaderClient {
    * Returns all changes of validators that the client trusts. Some may be missing, so do not store the
    * result.
    */
-  buildCheckpointFromStore(): Checkpoint {
+  buildCheckpointOfStoredChanges(): Checkpoint {
     return { changes: this.#store.blocks().filter(changesValidatorSet), addresses: [] }
   }
 

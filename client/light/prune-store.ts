@@ -5,7 +5,7 @@
 import type { TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
 import { type LightBlock, type SignedHeader, type TrustedHead, toTrustedHead } from './light-block.ts'
-import { verifyLinkToTrustedHead } from './verify-header.ts'
+import { verifyDescentFromTrustedHead } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */
 export function selectCheckpointDescendants(
@@ -14,27 +14,27 @@ export function selectCheckpointDescendants(
 ): readonly LightBlock[] {
   let from = checkpointHeadOrGenesis(trust)
   return stored.filter((block) => {
-    if (!isLinkedToTrustedHead(from, block)) return false
+    if (!isDescendantOfTrustedHead(from, block)) return false
     from = toTrustedHead(block)
     return true
   })
 }
 
 /** Whether both headers of a fork follow from the floor, through the blocks that the store keeps. */
-export function isForkAboveCheckpoint(
+export function isForkDescendedFromCheckpoint(
   trust: TrustRoot,
   kept: readonly LightBlock[],
   sides: readonly SignedHeader[],
 ): boolean {
   return sides.every((side) => {
     const below = kept.findLast(({ header }) => header.height < side.header.height)
-    return isLinkedToTrustedHead(
+    return isDescendantOfTrustedHead(
       below === undefined ? checkpointHeadOrGenesis(trust) : toTrustedHead(below),
       side,
     )
   })
 }
 
-function isLinkedToTrustedHead(from: TrustedHead, next: SignedHeader): boolean {
-  return verifyLinkToTrustedHead(from, next, 'quorum').ok
+function isDescendantOfTrustedHead(from: TrustedHead, next: SignedHeader): boolean {
+  return verifyDescentFromTrustedHead(from, next, 'quorum').ok
 }

@@ -53,7 +53,7 @@ export function isLowerButNotOlderHeader(header: BlockHeader, known: BlockHeader
   return isAnnounced && header.height < known.height && header.time >= known.time
 }
 
-/** The parts of a client that {@link queryUpToDatePeers} needs. */
+/** The parts of a client that {@link queryUntilPeerIsUpToDate} needs. */
 export interface CurrentAsker {
   readonly peers: PeerSet
   readonly light: { reachedHeights(): ReachedHeights; forkError(): ClientError | undefined }
@@ -70,7 +70,7 @@ export interface CurrentAsker {
  * The others may be lower, so a peer that is a block late causes no further request. If all are lower, asks
  * again for a few seconds, and then reports them as behind. The caller must check `forkError` afterwards.
  */
-export async function queryUpToDatePeers<T>(
+export async function queryUntilPeerIsUpToDate<T>(
   { peers, light, now, sleep, minHeight = 0, minTime = Infinity }: CurrentAsker,
   query: PeerQuery<T>,
   enough: number,

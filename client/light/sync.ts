@@ -16,7 +16,7 @@ import type { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
-import { type CurrentAsker, isLowerButNotOlderHeader, queryUpToDatePeers } from './reached-heights.ts'
+import { type CurrentAsker, isLowerButNotOlderHeader, queryUntilPeerIsUpToDate } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
 import { createLightBlockQuery, decodeLightTrace, headOfTrace, type LightTrace } from './verify-skipping.ts'
 
@@ -68,13 +68,13 @@ export async function syncToLatest(
     awaitsLate: parts.waitRules.awaitsLate,
     settles: (responses) =>
       parts.waitRules.settles(
-        responses.flatMap(({ target }) => (ancestry.isLinkedToStoredHead(target) ? target : [])),
+        responses.flatMap(({ target }) => (ancestry.isConsistentWithStoredHead(target) ? target : [])),
       ),
     check: async (chunks, peer) => {
       ancestry.countResponseTraffic(chunks)
       const response = decodeLightTrace(chunks, request)
       const shown = response.ok
-        ? await verifyPeerLatestHead(parts, trusted, response.value, peer, signal)
+        ? await verifyReceivedLatestHead(parts, trusted, response.value, peer, signal)
         : response
       if (shown.ok) blocks += shown.value.path.length
       return shown
@@ -84,7 +84,7 @@ export async function syncToLatest(
   // The stored head is the result if a peer's head is lower, and can be on the same chain.
   const stored = store.blocks().at(-1)
   const askPeers = (enough: number): Promise<PeerResponses<ShownHead>> =>
-    queryUpToDatePeers(asker, query, enough, ({ target: { header } }) =>
+    queryUntilPeerIsUpToDate(asker, query, enough, ({ target: { header } }) =>
       stored !== undefined &&
       header.height < trusted.height &&
       !isLowerButNotOlderHeader(header, stored.header)
@@ -94,25 +94,25 @@ export async function syncToLatest(
 
   let found = await askPeers(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
-  const first = sortHighestFirst(found)[0]?.value.target
-  if (first !== undefined && (isHeadStale(parts, first) || !ancestry.isLinkedToStoredHead(first)))
+  const first = sortResponsesHighestFirst(found)[0]?.value.target
+  if (first !== undefined && (isHeadStale(parts, first) || !ancestry.isConsistentWithStoredHead(first)))
     found = await askPeers(LIGHT_PEERS_MAX)
 
   signal?.throwIfAborted()
   const fork = asker.light.forkError()
   if (fork !== undefined) return { ok: false, error: fork }
 
-  const shown = sortHighestFirst(found)
+  const shown = sortResponsesHighestFirst(found)
   const best = shown[0]?.value
   if (best === undefined) return { ok: false, error: createNoResponseError(found) }
-  if (!ancestry.isLinkedToStoredHead(best.target))
+  if (!ancestry.isConsistentWithStoredHead(best.target))
     return refuse(
       'untrusted-answer',
       `the stored head of height ${store.newest().height} does not follow from the peers' head of height ` +
         `${best.target.header.height}; name other peers, or give a checkpoint that you trust`,
     )
 
-  await ancestry.storePath(best.path)
+  await ancestry.storePathOrFork(best.path)
   warnOfLaggingPeers(parts, shown)
   return ok({
     head: store.newest(),
@@ -129,7 +129,7 @@ export async function syncToLatest(
 /**
  * Verifies the path to a peer's newest head, and compares that head with the store and other peers' heads.
  */
-async function verifyPeerLatestHead(
+async function verifyReceivedLatestHead(
   { trust, store, ancestry, forkDetector }: SyncParts,
   trusted: TrustedHead,
   response: LightTrace,
@@ -157,7 +157,7 @@ async function verifyPeerLatestHead(
   return checked.ok ? ok({ target, path: isNewer ? path.value : [] }) : checked
 }
 
-function sortHighestFirst({
+function sortResponsesHighestFirst({
   answers: responses,
 }: PeerResponses<ShownHead>): readonly PeerResponse<ShownHead>[] {
   return [...responses].sort((a, b) => b.value.target.header.height - a.value.target.header.height)

@@ -50,7 +50,7 @@ import {
   toTrustedHead,
   type ValidatorKeys,
 } from './light-block.ts'
-import { isForkAboveCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
+import { isForkDescendedFromCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 
 /**
@@ -147,7 +147,7 @@ export async function openLightStore(
   for await (const [key, value] of database.entries({ from: encodeBlockKey(0), to: Uint8Array.of(2) })) {
     if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX)
       return createDamagedStoreRefusal('it has too many blocks')
-    const block = decodeAndVerifyStoredBlock(value, decodeSentLightBlock, trust)
+    const block = decodeStoredBlockIfCertified(value, decodeSentLightBlock, trust)
     if (block === undefined || !equalBytes(key, encodeBlockKey(block.header.height)))
       return createDamagedStoreRefusal(
         `the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`,
@@ -178,8 +178,8 @@ async function loadFork(
   const [firstBytes, secondBytes] = [await database.get(keys[0]), await database.get(keys[1])]
   if (firstBytes === undefined && secondBytes === undefined) return undefined
   const [first, second] = [
-    decodeAndVerifyStoredBlock(firstBytes, decodeSignedHeader, trust),
-    decodeAndVerifyStoredBlock(secondBytes, decodeSignedHeader, trust),
+    decodeStoredBlockIfCertified(firstBytes, decodeSignedHeader, trust),
+    decodeStoredBlockIfCertified(secondBytes, decodeSignedHeader, trust),
   ]
   return first !== undefined && second !== undefined && isFork({ first, second })
     ? { first, second }
@@ -203,7 +203,7 @@ async function pruneStoreToCheckpoint(
   const isSettled =
     fork !== undefined &&
     !equalBytes((await database.get(FORK_START)) ?? new Uint8Array(), utf8(start.blockId)) &&
-    !isForkAboveCheckpoint(trust, blocks, [fork.first, fork.second])
+    !isForkDescendedFromCheckpoint(trust, blocks, [fork.first, fork.second])
 
   const moves: readonly BatchOperation[] = isSettled
     ? [
@@ -251,7 +251,7 @@ function encodeBlockKey(height: number): Uint8Array {
 /**
  * Decodes a stored block or header. Returns undefined unless a quorum of that block's validators signed it.
  */
-function decodeAndVerifyStoredBlock<T extends SignedHeader>(
+function decodeStoredBlockIfCertified<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, CodedError>,
   { networkId }: TrustRoot,

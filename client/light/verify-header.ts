@@ -93,11 +93,11 @@ export function verifyHeader(
   const commit = verifyHeaderCommit(next, trusted.networkId)
   if (!commit.ok) return commit
   const timely = timing === undefined ? ok(undefined) : verifyTrustPeriodAndDrift(trusted, next, timing)
-  return timely.ok ? verifyLinkToTrustedHead(trusted, next, overlap) : timely
+  return timely.ok ? verifyDescentFromTrustedHead(trusted, next, overlap) : timely
 }
 
 /** Like {@link verifyHeader} without a clock, for a header that has passed {@link verifyHeaderCommit}. */
-export function verifyLinkToTrustedHead(
+export function verifyDescentFromTrustedHead(
   trusted: TrustedHead,
   next: SignedHeader,
   overlap: TrustLevel,

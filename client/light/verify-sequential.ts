@@ -27,7 +27,7 @@ import {
   type ValidatorKeys,
 } from './light-block.ts'
 import type { LightStore } from './trusted-store.ts'
-import { type LightRejection, verifyHeader, verifyLinkToTrustedHead } from './verify-header.ts'
+import { type LightRejection, verifyDescentFromTrustedHead, verifyHeader } from './verify-header.ts'
 
 /** The light blocks and validator keys that link the genesis to a head. */
 export interface HeaderProof {
@@ -106,7 +106,7 @@ function verifySequentialStep(
 
   const start = checkpointHeadOrGenesis(trust)
   if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
-  return trusted.height < start.height ? verifyLinkToTrustedHead(start, next, 'third') : step
+  return trusted.height < start.height ? verifyDescentFromTrustedHead(start, next, 'third') : step
 }
 
 /**

@@ -70,7 +70,10 @@ export async function readBlock(reader: ChainReader, height: number): Promise<Ve
 
 /** Reads the header and the validators of a block. The caller must know that it exists. */
 export async function readHeader(reader: ChainReader, height: number): Promise<LightBlock> {
-  return credibleResponses(reader, await reader.peers.query(reader.light.headerQuery(height), 1))[0]!
+  return credibleResponses(
+    reader,
+    await reader.peers.query(reader.light.createVerifiedHeaderQuery(height), 1),
+  )[0]!
 }
 
 async function queryBlocks(
@@ -113,7 +116,7 @@ async function verifyBlock(
   if (header.height !== height)
     return refuse('bad-proof', `a block of height ${header.height} in place of ${height}`)
   const { certificate } = sent.value
-  const head = await reader.light.verifyPastHead({ header: encodeHeader(header), certificate }, peer)
+  const head = await reader.light.verifyReceivedPastHead({ header: encodeHeader(header), certificate }, peer)
   if (!head.ok) return head
   return equalBytes(header.transactionsRoot, transactionsRoot(transactions))
     ? ok({ height, time: header.time, transactions, head: head.value })

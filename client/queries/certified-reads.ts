@@ -62,7 +62,7 @@ import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import type { SignedHead } from '../light/light-block.ts'
 import type { HeaderClient } from '../light/light-client.ts'
-import { queryUpToDatePeers } from '../light/reached-heights.ts'
+import { queryUntilPeerIsUpToDate } from '../light/reached-heights.ts'
 import {
   CACHED_VOTES_PIECES_MAX,
   READ_AWAY_MS,
@@ -168,7 +168,7 @@ export async function checkProof<P, T>(
   if (!response.ok) return response
   const proof = decode(response.value.proof)
   if (!proof.ok) return proof
-  const head = await reader.light.verifyCurrentHead(response.value.head, peer, matters?.(proof.value))
+  const head = await reader.light.verifyReceivedCurrentHead(response.value.head, peer, matters?.(proof.value))
   if (!head.ok) return head
   const value = verify(head.value, proof.value)
   return value.ok ? ok({ head: head.value, value: value.value, proof: proof.value }) : value
@@ -186,7 +186,7 @@ export function queryCertified<T extends ProvedValue<unknown>>(
 ): Promise<PeerResponses<T>> {
   const timed = { ...query, ...reader.light.createQueryWaitRules<T>(({ head }) => head) }
   if (reader.mayGoBack) return reader.peers.query(timed, enough)
-  return queryUpToDatePeers(reader, timed, enough, ({ head }) => head.header)
+  return queryUntilPeerIsUpToDate(reader, timed, enough, ({ head }) => head.header)
 }
 
 /** Asks two peers and returns the response from the newer block. */

@@ -12,9 +12,9 @@
  */
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
-  computeElectionListingOffset,
   decodeSummaryProof,
   type ElectionSummary,
+  encodeListingFilterAsOffset,
   hasEnded,
   LIVE_FROM,
   NEWEST_MAX,
@@ -82,7 +82,10 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
 }
 
-/** Reads a selection of the list (`computeElectionListingOffset` explains `newest`), and perhaps further elections. */
+/**
+ * Reads a selection of the list (`encodeListingFilterAsOffset` explains `newest`), and perhaps further
+ * elections.
+ */
 export async function fetchSelection(
   reader: ChainReader,
   newest: number,
@@ -95,7 +98,7 @@ export async function fetchSelection(
       isRefused = true
       throw new Error('lists no selection')
     }
-    const query = { ...pageQuery(reader, computeElectionListingOffset(newest) + from), ofOlderNode }
+    const query = { ...pageQuery(reader, encodeListingFilterAsOffset(newest) + from), ofOlderNode }
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)

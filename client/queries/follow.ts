@@ -130,7 +130,7 @@ async function readHeaders(
   range: BlocksRequest,
   signal?: AbortSignal,
 ): Promise<readonly TrustedHead[]> {
-  const query = { ...reader.light.headerQuery(range.from), signal }
+  const query = { ...reader.light.createVerifiedHeaderQuery(range.from), signal }
   const block = credibleResponses(reader, await reader.peers.query(query, 1))[0]!
   const first = toTrustedHead(block)
   // A batch has whole blocks, which are far larger than their headers while people vote.

@@ -6,12 +6,12 @@ import {
   applies,
   areSameTotals,
   companionOf,
-  countUncertainBallots,
+  countUnmatchedAndSealedBallots,
   type ElectionRecord,
   eligibleOf,
   hasFinalTally,
   hasResult,
-  hasUncertainBallots,
+  hasUnmatchedOrSealedBallots,
   isBeforeCount,
   isCancelledAfterCount,
   madeChanges,
@@ -26,7 +26,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
-import { isNamedAsElectorate } from '../../core/ledger/record/electorate.ts'
+import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
 import { splitVotes, statedRules } from '../archive/figures.ts'
 import type { GroupResult } from '../queries/results.ts'
 import { haveSameQuestions } from '../queries/same-questions.ts'
@@ -103,10 +103,10 @@ export function summariseTurnout(record: ElectionRecord): TurnoutSummary {
  */
 function isElectorate(record: ElectionRecord): boolean {
   const { draft, ending } = record
-  if (ending === undefined) return isNamedAsElectorate(draft)
+  if (ending === undefined) return hasElectorateUuidAndName(draft)
   const { corrects = '', rules } = companionOf(record)
   if ((ending.electorates ?? pollIdIn(corrects)) !== undefined) return true
-  return rules !== undefined && isNamedAsElectorate(draft)
+  return rules !== undefined && hasElectorateUuidAndName(draft)
 }
 
 function declaredFigures(record: ElectionRecord): Pick<ElectionFigures, 'finality' | 'lots'> {
@@ -123,7 +123,7 @@ function uncertainFigures(record: ElectionRecord): Partial<ElectionFigures> {
   if (!isReconciled && statusOf(record) === 'declared') return {}
   return {
     ...(isReconciled && { isReconciled }),
-    ...(hasUncertainBallots(record) && { uncertain: countUncertainBallots(record) }),
+    ...(hasUnmatchedOrSealedBallots(record) && { uncertain: countUnmatchedAndSealedBallots(record) }),
     ...(record.reconciliation?.isAccepted && { isAccepted: true }),
     ...(isCancelledAfterCount(record) && { gap: 'voided' }),
   }

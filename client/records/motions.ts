@@ -4,7 +4,7 @@
  * honest peer is enough to find a motion, and no peer can invent one.
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
-import { encodeTransactionIdPrefix } from '../../network/index.ts'
+import { formatIdPrefixQuery } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
 import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
 import { readOldBlocks } from '../queries/blocks.ts'
@@ -17,7 +17,7 @@ export async function readMotionsLike(
   id: Uint8Array,
   upTo: number,
 ): Promise<readonly Uint8Array[]> {
-  const subject = encodeTransactionIdPrefix(id)
+  const subject = formatIdPrefixQuery(id)
   const { named } = await readHeights(reader, { uuid: subject, from: 1 }, LIGHT_PEERS_MAX)
   if (named.size > BLOCKS_WITH_LIKE_IDS_MAX)
     throw errorOf({
@@ -31,5 +31,5 @@ export async function readMotionsLike(
         const decoded = isEncodedBallot(bytes) ? undefined : decodeTransaction(bytes)
         if (decoded?.ok && decoded.value.kind === 'motion') ids.push(transactionId(decoded.value))
       }
-  return ids.filter((one) => encodeTransactionIdPrefix(one) === subject)
+  return ids.filter((one) => formatIdPrefixQuery(one) === subject)
 }

@@ -13,7 +13,7 @@ import {
   hasEndedWithoutResult,
   hasResult,
   isStrikeOffAct,
-  listStruckTickets,
+  listTicketsStruckByTransaction,
   provenCiphertexts,
   provenCredentials,
   strikesWeight,
@@ -73,7 +73,7 @@ export async function readOpened(
     const proven = provenCiphertexts(place, {
       tickets: named,
       lists: lists.filter((list) =>
-        listStruckTickets(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
+        listTicketsStruckByTransaction(list, uuid)?.some((ticket) => isNamed.has(toHex(ticket))),
       ),
       ballots,
       shuffles,

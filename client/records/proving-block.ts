@@ -54,7 +54,7 @@ async function readHeader(
     check: async (chunks, peer) => {
       const shown = decodeLightTrace(chunks, request)
       if (!shown.ok) return shown
-      const head = await reader.light.verifyPastHead(encodeSignedHead(shown.value.at(-1)!), peer)
+      const head = await reader.light.verifyReceivedPastHead(encodeSignedHead(shown.value.at(-1)!), peer)
       return head.ok ? ok(provingBlock(head.value, genesis)) : head
     },
   }

@@ -20,10 +20,10 @@ import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GR
 import { sendHedged } from './hedged-request.ts'
 import {
   type BufferedQuery,
-  collectResponse,
   combineSignals,
+  fetchResponseChunks,
+  fetchResponseIntoReader,
   type PeerQuery,
-  readStreamedResponse,
   type StreamingQuery,
   TOO_SLOW,
 } from './query.ts'
@@ -204,7 +204,12 @@ export function createPeerSet(
   const collect = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
     const { protocol, signal } = query
     const max = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
-    return runInTurn(`${peer} ${protocol}`, max, () => collectResponse(transport, peer, query, now), signal)
+    return runInTurn(
+      `${peer} ${protocol}`,
+      max,
+      () => fetchResponseChunks(transport, peer, query, now),
+      signal,
+    )
   }
 
   const fetchChecked = async <T>(
@@ -250,7 +255,7 @@ export function createPeerSet(
 
       if ('read' in query) onArrival()
       const checked = await ('read' in query
-        ? readStreamedResponse(transport, peer, query)
+        ? fetchResponseIntoReader(transport, peer, query)
         : fetchChecked(peer, query, onArrival))
 
       if (checked.ok) return { kind: 'answer', peer, value: checked.value }

@@ -93,7 +93,7 @@ export interface StreamingQuery<T> extends QueryBase<T> {
 }
 
 /** Collects all chunks of a response. Rejects if the response is missing, too slow or too long. */
-export async function collectResponse(
+export async function fetchResponseChunks(
   transport: Pick<Transport, 'request'>,
   peer: PeerName,
   { protocol, request, chunksMax, bytesMax, signal, timeoutMs }: BufferedQuery,
@@ -121,7 +121,7 @@ export async function collectResponse(
 
 export const TOO_SLOW = 'answers too slowly'
 
-export async function readStreamedResponse<T>(
+export async function fetchResponseIntoReader<T>(
   transport: Transport,
   peer: PeerName,
   { protocol, request, signal, read }: StreamingQuery<T>,

@@ -11,7 +11,7 @@ export function isOfFormerValidators(
   json: string,
   { trust, light }: Pick<ChainReader, 'trust' | 'light'>,
 ): boolean {
-  const verified = verifyReceipt(json, { ...trust, checkpoint: light.buildCheckpointFromStore() })
+  const verified = verifyReceipt(json, { ...trust, checkpoint: light.buildCheckpointOfStoredChanges() })
   return !verified.ok || verified.value.isOld === true
 }
 

@@ -200,7 +200,7 @@ export function longestRestMs(version: number = OLDEST_VERSION): number {
 }
 
 /** Returns the longest time between two blocks of a network that is awake, in milliseconds. */
-export function longestHeartbeatMs(
+export function longestAwakeBlockGapMs(
   { heartbeatMs }: { readonly heartbeatMs: number },
   version: number = OLDEST_VERSION,
 ): number {

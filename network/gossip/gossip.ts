@@ -16,16 +16,16 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import { assert, fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
-import { createFairScheduler } from '../fair-scheduler.ts'
+import { createFairCpuScheduler } from '../fair-scheduler.ts'
 import * as limits from '../limits.ts'
-import { enableDirectValidatorGossip } from '../patches/direct-gossip.ts'
+import { enableOneHopValidatorGossip } from '../patches/direct-gossip.ts'
 import { enableDuplicateValidation } from '../patches/duplicate-validation.ts'
 import { clearCachesOnClockRollback } from '../patches/gossip-clock.ts'
-import { throttleInboundGossipFrames } from '../patches/gossip-frames.ts'
+import { readGossipFramesInFairTurns } from '../patches/gossip-frames.ts'
 import {
   copyMessagesOutOfFrames,
   createValidationReporter,
-  dropMessagesOf,
+  ignoreMessagesOnTopic,
 } from '../patches/gossip-messages.ts'
 import { openGossipStreamsInParallel } from '../patches/gossip-openings.ts'
 import { limitGossipsubTables } from '../patches/gossip-tables.ts'
@@ -58,7 +58,7 @@ const ID_BYTES = 32
  * Converts a message id to its key in gossipsub's tables. An id of the wrong length gets an empty key,
  * because a peer could send a huge id that would take seconds to encode.
  */
-function messageKeyOf(id: Uint8Array): string {
+function messageIdToTableKey(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
 }
 
@@ -129,7 +129,7 @@ function createGossipsubOptions(
   return {
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: ({ topic, data }) => computeMessageIdCached(topic, data),
-    msgIdToStrFn: messageKeyOf,
+    msgIdToStrFn: messageIdToTableKey,
     allowedTopics: [...topics, topicName(networkId, 'direct')],
     asyncValidation: true,
     fallbackToFloodsub: false,
@@ -217,12 +217,12 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
 
   openGossipStreamsInParallel(pubsub)
   limitGossipsubTables(pubsub)
-  const takeTurn = createFairScheduler(isPersistent)
-  throttleInboundGossipFrames(pubsub, takeTurn, onBroken)
+  const takeTurn = createFairCpuScheduler(isPersistent)
+  readGossipFramesInFairTurns(pubsub, takeTurn, onBroken)
   copyMessagesOutOfFrames(pubsub)
-  dropMessagesOf(pubsub, topicName(networkId, 'direct'))
+  ignoreMessagesOnTopic(pubsub, topicName(networkId, 'direct'))
   prioritiseVotesOverBatches(pubsub, topicName(networkId, 'transactions'))
-  if (validators !== undefined) enableDirectValidatorGossip(pubsub, networkId, validators)
+  if (validators !== undefined) enableOneHopValidatorGossip(pubsub, networkId, validators)
   const clockWatch = clearCachesOnClockRollback(pubsub)
   const reportResult = createValidationReporter(pubsub)
   const votesTopic = topicName(networkId, 'consensus')

@@ -13,7 +13,7 @@
  */
 import { assert } from '../../core/base/index.ts'
 import { awaitUnlessAborted, type CreateDeadline, createDeadline } from '../deadline.ts'
-import { createFairScheduler } from '../fair-scheduler.ts'
+import { createFairCpuScheduler } from '../fair-scheduler.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../protocol-limits.ts'
 import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from '../types.ts'
@@ -70,7 +70,7 @@ export function createValidationQueue(
 
   const validateInTurn = async (message: QueuedMessage): Promise<void> => {
     await takeTurn(message.from)
-    queues.noteTurnBegun(message)
+    queues.noteMainThreadTurnBegun(message)
     const validating = validateGossipWithDeadline(handler, message, startDeadline)
     fillSlots()
 
@@ -94,7 +94,7 @@ export function createValidationQueue(
 }
 
 function createDefaultTurnScheduler(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
-  const takeTurn = createFairScheduler(isPersistent)
+  const takeTurn = createFairCpuScheduler(isPersistent)
   return (from) => takeTurn(from, 'consensus')
 }
 
@@ -160,7 +160,7 @@ class PeerQueues {
     return next.waiting.shift()
   }
 
-  noteTurnBegun({ from }: QueuedMessage): void {
+  noteMainThreadTurnBegun({ from }: QueuedMessage): void {
     this.#queueOf(from).awaitsTurn = false
   }
 

@@ -6,23 +6,23 @@ import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
-import type { explainStartError } from '../errors.ts'
+import type { toStartNetworkError } from '../errors.ts'
 import type { createGossip, createGossipService, Gossip } from '../gossip/gossip.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
 import { ConnectionManager } from '../peers/connection-manager.ts'
-import { hostOf } from '../peers/connection-pruning.ts'
+import { hostOfMultiaddr } from '../peers/connection-pruning.ts'
 import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
 import { startPingingPeers } from '../peers/pings.ts'
 import { protocolId } from '../protocol-ids.ts'
-import { createAdmission, rejectRequestAsBusy } from '../rpc/admission.ts'
+import { createRequestAdmission, rejectRequestAsBusy } from '../rpc/admission.ts'
 import { EARLY } from '../rpc/early-streams.ts'
 import { handleRequest, sendRequest } from '../rpc/request-response.ts'
 import type { SlotHolder } from '../rpc/request-slots.ts'
 import { isProtocolViolation, yieldChunksInFairTurns } from '../rpc/response-frames.ts'
-import { monotonicNowMs, protocolLimits } from '../tuning.ts'
+import { monotonicNowMs, tunedLimitsOf } from '../tuning.ts'
 import {
   type FairScheduler,
   type GossipHandler,
@@ -44,14 +44,17 @@ export interface HostPlatform {
   /**
    * Converts the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
    */
-  readonly explainStartError?: typeof explainStartError
+  readonly explainStartError?: typeof toStartNetworkError
   /** The functions that set up gossip. Absent if hosts on this platform take no part in gossip. */
   readonly gossip?:
     | { readonly createService: typeof createGossipService; readonly createGossip: typeof createGossip }
     | undefined
 }
 
-export async function createHost(options: Libp2pOptions, platform: HostPlatform): Promise<Libp2pTransport> {
+export async function createLibp2pHost(
+  options: Libp2pOptions,
+  platform: HostPlatform,
+): Promise<Libp2pTransport> {
   const scores = createPeerScores(options.tuning?.now ?? monotonicNowMs, options.tuning?.scores)
   const book = createAddressBook()
   const bootstrap = book.setConfigured(options.bootstrap)
@@ -228,7 +231,7 @@ class Libp2pHost implements Libp2pTransport {
     await Promise.all(this.#tasks)
     this.#gossip?.stop()
     await this.#node.libp2p.stop()
-    this.#connections.clear()
+    this.#connections.forgetAllPeers()
   }
 
   peers(): readonly Peer[] {
@@ -240,7 +243,7 @@ class Libp2pHost implements Libp2pTransport {
     // A host without gossip does not wait for the peer to identify itself, because `request` waits for that
     // anyway. The first request can then be sent while identification is still running.
     const awaitsIdentity = this.#gossip !== undefined
-    const connection = await this.#connections.dialAddresses(
+    const connection = await this.#connections.dialFastestAddress(
       [parseAddress(address)],
       address,
       signal,
@@ -259,8 +262,8 @@ class Libp2pHost implements Libp2pTransport {
   }
 
   handle(protocol: Protocol, handler: RequestHandler): void {
-    const limits = protocolLimits(this.#options.tuning, protocol)
-    const admission = createAdmission(limits, this.isPersistent)
+    const limits = tunedLimitsOf(this.#options.tuning, protocol)
+    const admission = createRequestAdmission(limits, this.isPersistent)
     const { signal } = this.#stopping
     const id = protocolId(this.#options.networkId, protocol)
 
@@ -270,7 +273,7 @@ class Libp2pHost implements Libp2pTransport {
         async (stream, connection) => {
           const from = connection.remotePeer.toString()
           const displaced = new AbortController()
-          const host = hostOf(connection.remoteAddr)
+          const host = hostOfMultiaddr(connection.remoteAddr)
           const holder: SlotHolder = { host, end: (reason) => displaced.abort(reason) }
           // Count a request towards the limit on concurrent requests only once it has fully arrived.
           // Otherwise a peer could block other requests for a long time by sending its own request slowly.
@@ -311,7 +314,7 @@ class Libp2pHost implements Libp2pTransport {
     signal?: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
     this.#assertStarted()
-    const limits = protocolLimits(this.#options.tuning, protocol)
+    const limits = tunedLimitsOf(this.#options.tuning, protocol)
     const id = protocolId(this.#options.networkId, protocol)
 
     let identifying: Promise<unknown> | undefined

@@ -21,7 +21,7 @@ import { trimIdentifyMessages } from '../patches/identify-limits.ts'
 import { patchByteListToMergeChunks } from '../patches/merged-chunks.ts'
 import { createMuxerFactory } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
-import { createPendingConnectionLimit } from '../peers/connection-pruning.ts'
+import { createPerHostHandshakeLimit } from '../peers/connection-pruning.ts'
 import { networkIdHexPrefix } from '../protocol-ids.ts'
 import { scaleSocketLimit, type TransportTuning } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
@@ -57,7 +57,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
   const protocolPrefix = `psephos/${networkIdHexPrefix(options.networkId)}`
   const { tuning } = options
   const maxConnections = tuning?.maxConnections ?? scaleSocketLimit(tuning, limits.MAX_CONNECTIONS)
-  const pendingLimit = createPendingConnectionLimit(
+  const pendingLimit = createPerHostHandshakeLimit(
     scaleSocketLimit(tuning, limits.MAX_PENDING_CONNECTIONS_PER_HOST),
   )
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())

@@ -2,13 +2,13 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './polyfills.ts'
 import { tcp } from '@libp2p/tcp'
-import { explainStartError } from '../errors.ts'
+import { toStartNetworkError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
 import { createLimitedWebSockets } from '../patches/web-sockets.ts'
 import { createDnsaddrResolvers } from '../peers/dnsaddr.ts'
 import { scaleSocketLimit } from '../tuning.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
-import { createHost } from './libp2p-host.ts'
+import { createLibp2pHost } from './libp2p-host.ts'
 
 /**
  * Creates a host. The gossip code is large and clients do not need it, so it is loaded only if the host takes
@@ -19,10 +19,10 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   // libp2p passes these options on to `net.connect`, although its type names only some of them.
   const dialOpts = { noDelay: true, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }
   const maxSockets = scaleSocketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)
-  return createHost(options, {
+  return createLibp2pHost(options, {
     transports: [tcp({ dialOpts }), createLimitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
     resolvers: createDnsaddrResolvers(),
-    explainStartError,
+    explainStartError: toStartNetworkError,
     gossip: gossip && { createService: gossip.createGossipService, createGossip: gossip.createGossip },
   })
 }

@@ -5,7 +5,7 @@
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
-import { encodeBufferedResponse, encodeResponse, type WholeResponse } from '../rpc/response-frames.ts'
+import { encodeInMemoryResponse, encodeResponse, type WholeResponse } from '../rpc/response-frames.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
 import { encodeLengthPrefix, prefixFramesWithLengths } from './frames.ts'
 
@@ -77,8 +77,8 @@ export async function* encodeStreamedHttpBody(
 }
 
 /** Like {@link encodeStreamedHttpBody}, for a response in memory. Returns the parts that make up the body. */
-export function encodeBufferedHttpBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
-  return encodeBufferedResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
+export function encodeInMemoryHttpBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
+  return encodeInMemoryResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
     encodeLengthPrefix(parts.reduce((sum, { length }) => sum + length, 0)),
     ...parts,
   ])

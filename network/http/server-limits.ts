@@ -29,7 +29,7 @@ export function limitHttpSocketsAndRequests(
   accepting: NetServer = server,
 ): void {
   limitSocketsFairlyByHost(accepting, maxSockets)
-  limitHttpRequests(server)
+  limitHttpPipeliningAndChunks(server)
 }
 
 /**
@@ -40,11 +40,11 @@ export function limitHttpSocketsAndRequests(
  * handler were called sooner, it would never learn that the connection had ended, and the request would stay
  * queued for ever.
  */
-export function limitHttpRequests(server: Server): void {
+export function limitHttpPipeliningAndChunks(server: Server): void {
   // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
   // Those answers would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
-  server.on('checkExpectation', ({ socket }) => destroySocket(socket))
+  server.on('checkExpectation', ({ socket }) => destroySocketAndParser(socket))
 
   const handlers = server.listeners('request')
   const connections = new WeakMap<Socket, ConnectionState>()
@@ -64,7 +64,7 @@ export function limitHttpRequests(server: Server): void {
       if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
     }
     if (isFirst) return callHandlers()
-    if (++connection.waiting > MAX_PIPELINED_REQUESTS) return destroySocket(socket)
+    if (++connection.waiting > MAX_PIPELINED_REQUESTS) return destroySocketAndParser(socket)
     response.once('socket', () => {
       connection.waiting--
       // Defer the start, because Node.js is still assigning the socket to this response.
@@ -87,7 +87,8 @@ function closeSocketOnTinyChunks(request: IncomingMessage, connection: Connectio
   const { socket } = request
   const push = request.push.bind(request)
   request.push = (chunk: Uint8Array | null) => {
-    if (chunk !== null && !connection.admitChunk(chunk.length) && !socket.destroyed) destroySocket(socket)
+    if (chunk !== null && !connection.admitChunk(chunk.length) && !socket.destroyed)
+      destroySocketAndParser(socket)
     return !socket.destroyed && push(chunk)
   }
 }
@@ -95,7 +96,9 @@ function closeSocketOnTinyChunks(request: IncomingMessage, connection: Connectio
 /**
  * Closes a socket and stops its parser, which might otherwise keep parsing thousands of buffered requests.
  */
-function destroySocket(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
+function destroySocketAndParser(
+  socket: Socket & { readonly parser?: { onIncoming: () => number } | null },
+): void {
   // Returning -1 makes llhttp, Node's HTTP parser, stop with an error.
   if (socket.parser) socket.parser.onIncoming = () => -1
   socket.destroy()

@@ -149,7 +149,7 @@ async function* readHttpResponseChunks(
     }
 
     const reader = response.body.getReader()
-    yield* readResponse(splitFrames(receiveBody(reader), maxFrameBytes(limits)), limits, deadline)
+    yield* readResponse(splitFrames(readBodyChunks(reader), maxFrameBytes(limits)), limits, deadline)
     // Read the end of the body, which follows the last frame, so that the connection stays open for the next
     // request.
     deadline.restart()
@@ -162,7 +162,7 @@ async function* readHttpResponseChunks(
 }
 
 /** Yields the chunks of a body. It uses a reader because Safari's streams are not async iterable. */
-async function* receiveBody(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* readBodyChunks(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()
     if (done) return

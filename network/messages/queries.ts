@@ -142,12 +142,12 @@ export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.
  * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
  * their first 4 bytes with `id`.
  */
-export function encodeTransactionIdPrefix(id: Uint8Array): string {
+export function formatIdPrefixQuery(id: Uint8Array): string {
   return `id:${toHex(id.subarray(0, 4))}`
 }
 
-/** Reads the id prefix from a text made by {@link encodeTransactionIdPrefix}. Undefined if the text is a uuid. */
-export function decodeTransactionIdPrefix(subject: string): Uint8Array | undefined {
+/** Reads the id prefix from a text made by {@link formatIdPrefixQuery}. Undefined if the text is a uuid. */
+export function parseIdPrefixQuery(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }
 

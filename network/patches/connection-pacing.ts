@@ -12,7 +12,7 @@ import type { MessageStream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../core/base/index.ts'
 import { CLOSE_TIMEOUT_MS } from '../limits.ts'
-import { hostOf } from '../peers/connection-pruning.ts'
+import { hostOfMultiaddr } from '../peers/connection-pruning.ts'
 import { NetworkError } from '../types.ts'
 import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
@@ -79,7 +79,7 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
     requireLibp2pInternals<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
   patchByteListToMergeChunks(inside.readBuffer)
 
-  const host = hostOf(inside.remoteAddr)
+  const host = hostOfMultiaddr(inside.remoteAddr)
   let work = 0
   let isWaiting = false
   let onTurn: (() => void) | undefined

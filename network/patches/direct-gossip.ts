@@ -43,7 +43,7 @@ interface Routing {
 }
 
 /** Patches a gossipsub service. `validators` returns the current validators. */
-export function enableDirectValidatorGossip(
+export function enableOneHopValidatorGossip(
   service: object,
   networkId: Uint8Array,
   validators: () => GossipValidators,
@@ -91,7 +91,7 @@ export function enableDirectValidatorGossip(
 
   pubsub.addEventListener('gossipsub:heartbeat', () => {
     const others = validatorsOn(votesTopic).length
-    setSubscription(pubsub, directTopic, others > 0 && others + 1 >= validators().quorum)
+    setSubscriptionWithoutMesh(pubsub, directTopic, others > 0 && others + 1 >= validators().quorum)
   })
 
   const select = pubsub.selectPeersToPublish.bind(pubsub)
@@ -141,7 +141,7 @@ function isSmallGossipPayload(data: Uint8Array): boolean {
 }
 
 /** Subscribes or unsubscribes. Unlike gossipsub's `subscribe`, it builds no mesh for the topic. */
-function setSubscription(pubsub: Routing, topic: string, isSubscribed: boolean): void {
+function setSubscriptionWithoutMesh(pubsub: Routing, topic: string, isSubscribed: boolean): void {
   if (pubsub.subscriptions.has(topic) === isSubscribed) return
   if (isSubscribed) pubsub.subscriptions.add(topic)
   else pubsub.subscriptions.delete(topic)

@@ -34,7 +34,7 @@ const MAX_WAITING_STREAMS = 4
  * stream is aborted for a bad frame. A high rate of frames is not penalised, because other peers can make an
  * honest node send many frames, such as IDONTWANT.
  */
-export function throttleInboundGossipFrames(
+export function readGossipFramesInFairTurns(
   service: object,
   takeTurn: FairScheduler,
   onBroken: (from: PeerName, reason: string) => void,
@@ -48,7 +48,7 @@ export function throttleInboundGossipFrames(
   /** For each peer, the streams that are waiting for a turn. */
   const waiting = new Map<PeerName, Set<Stream>>()
 
-  async function* throttleGossipStream(from: PeerName, stream: Stream, frames: Frames): Frames {
+  async function* yieldCheckedFramesInTurns(from: PeerName, stream: Stream, frames: Frames): Frames {
     const abortStream = (reason: string, isFault: boolean): void => {
       stream.abort(new NetworkError('too-large', reason))
       if (isFault) onBroken(from, reason)
@@ -103,13 +103,13 @@ export function throttleInboundGossipFrames(
   pubsub.createInboundStream = (peer, stream) => {
     const from = String(peer)
     const earlier = pubsub.streamsInbound.get(from)
-    const replaced = earlier && rawStreamOf(earlier)
+    const replaced = earlier && unwrapGossipStream(earlier)
     pubsub.pipePeerReadStream = (_, inbound) => {
       const { source } = requireLibp2pInternals<typeof inbound>(inbound, 'gossip stream', {
         source: 'object',
       })
       // Gossipsub compares this object with the peer's current stream, so it must stay the same one.
-      inbound.source = throttleGossipStream(from, stream, source)
+      inbound.source = yieldCheckedFramesInTurns(from, stream, source)
       return read(peer, inbound)
     }
     create(peer, stream)
@@ -119,7 +119,7 @@ export function throttleInboundGossipFrames(
 }
 
 /** Returns the libp2p stream inside one of gossipsub's inbound or outbound streams. */
-export function rawStreamOf(stream: object): Stream {
+export function unwrapGossipStream(stream: object): Stream {
   return requireLibp2pInternals<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' })
     .rawStream
 }

@@ -14,7 +14,7 @@ interface Handling {
 }
 
 /** Drops the messages of a topic before gossipsub stores them. Peers can still subscribe to the topic. */
-export function dropMessagesOf(service: object, topic: string): void {
+export function ignoreMessagesOnTopic(service: object, topic: string): void {
   const pubsub = requireLibp2pInternals<Handling>(service, 'gossipsub', { handleReceivedMessage: 'function' })
   const handle = pubsub.handleReceivedMessage.bind(pubsub)
   pubsub.handleReceivedMessage = (peer, message) =>

@@ -31,15 +31,15 @@ export function requireLibp2pInternals<T extends object>(
   what: string,
   members: ExpectedMembers<T>,
 ): T {
-  assertObjectProperties(object, what, members as AnyMembers)
+  assertMemberTypes(object, what, members as AnyMembers)
   return object as T
 }
 
-function assertObjectProperties(object: unknown, path: string, members: AnyMembers): void {
+function assertMemberTypes(object: unknown, path: string, members: AnyMembers): void {
   if (typeNameOf(object) !== 'object') throw createLibp2pChangedError(path, 'object')
   for (const [name, expected] of Object.entries(members)) {
     const value = (object as Record<string, unknown>)[name]
-    if (typeof expected === 'object') assertObjectProperties(value, `${path}.${name}`, expected)
+    if (typeof expected === 'object') assertMemberTypes(value, `${path}.${name}`, expected)
     else if (expected === 'declared' ? !(name in (object as object)) : typeNameOf(value) !== expected)
       throw createLibp2pChangedError(`${path}.${name}`, expected)
   }

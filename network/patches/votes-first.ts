@@ -7,7 +7,7 @@ import { GossipOutbox, type OutboxMessage } from '../gossip/outbox.ts'
 import { ANNOUNCED_BYTES } from '../limits.ts'
 import { monotonicNowMs } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
-import { rawStreamOf } from './gossip-frames.ts'
+import { unwrapGossipStream } from './gossip-frames.ts'
 import { requireLibp2pInternals } from './internals.ts'
 import { type Muxer, muxerOf } from './muxer.ts'
 
@@ -55,7 +55,7 @@ export function prioritiseVotesOverBatches(service: object, topic: string): void
 
   const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
   const outboxOf = memoize((stream: object) => {
-    const rawStream = rawStreamOf(stream)
+    const rawStream = unwrapGossipStream(stream)
     const connections = pubsub.components.connectionManager.getConnections()
     const connection = connections.find(({ streams }) => streams.includes(rawStream))
     const muxer = connection && muxerOf(connection)

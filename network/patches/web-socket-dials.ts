@@ -50,7 +50,7 @@ interface Transport {
 }
 
 /** Patches a WebSocket transport so that it dials with the `ws` package and applies our limits. */
-export function limitWebSocketDials(transport: object): void {
+export function limitDialledWebSocketBuffers(transport: object): void {
   const inside = requireLibp2pInternals<Transport>(transport, 'WebSocket transport', {
     dial: 'function',
     _connect: 'function',

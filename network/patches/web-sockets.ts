@@ -19,7 +19,7 @@ import {
 } from '../limits.ts'
 import { MAX_UPGRADE_BYTES, MAX_WEBSOCKET_FRAGMENTS, MAX_WEBSOCKET_READS } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
-import { limitWebSocketDials } from './web-socket-dials.ts'
+import { limitDialledWebSocketBuffers } from './web-socket-dials.ts'
 
 type Transport = ReturnType<Libp2pTransports[number]>
 type Listener = ReturnType<Transport['createListener']>
@@ -51,7 +51,7 @@ export function createLimitedWebSockets(
     const createListener = transport.createListener.bind(transport)
     transport.createListener = (options) =>
       limitWebSocketListener(createListener(options), upgradeMs, maxSockets)
-    limitWebSocketDials(transport)
+    limitDialledWebSocketBuffers(transport)
     return transport
   }
 }

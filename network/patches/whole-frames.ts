@@ -32,7 +32,7 @@ const TAG_BYTES = 16
  * Reads a frame's length. Throws for an empty frame, because the library never sends one and empty frames
  * would escape all other limits.
  */
-function decodeFrameLength(data: Uint8ArrayList): number {
+function decodeNoiseFrameLength(data: Uint8ArrayList): number {
   // If the length prefix is incomplete, return 0. The decoder then waits for more bytes, because even a frame
   // of length 0 needs the whole prefix.
   if (data.byteLength < LENGTH_BYTES) return 0
@@ -47,7 +47,7 @@ export function withSingleWritePerFrame(connection: MessageStream): MessageStrea
     stream: 'object',
     decoder: { lengthDecoder: 'function' },
   })
-  encrypted.decoder.lengthDecoder = decodeFrameLength
+  encrypted.decoder.lengthDecoder = decodeNoiseFrameLength
   if ('websocket' in encrypted.stream) return connection
 
   const stream = requireLibp2pInternals<Tcp>(encrypted.stream, 'TCP connection', {

@@ -51,7 +51,7 @@ export function findDialablePeerId(address: string): PeerName | undefined {
  * Returns a validator's dialable addresses. Keeps only the addresses with the same peer id as the first
  * dialable one, so that a validator cannot pose as several peers.
  */
-export function selectDialableAddresses(addresses: readonly string[]): readonly string[] {
+export function selectDialableAddressesOfOnePeer(addresses: readonly string[]): readonly string[] {
   const peers = addresses.map(findDialablePeerId)
   const first = peers.find((peer) => peer !== undefined)
   return addresses.filter((_, i) => first !== undefined && peers[i] === first)
@@ -98,7 +98,7 @@ export function isWebSocket(address: string): boolean {
  * Filters out WebSocket addresses, because Node.js works better with TCP. If no address would remain, returns
  * the list unchanged.
  */
-export function preferNonWebSocketAddresses(addresses: readonly string[]): readonly string[] {
+export function omitWebSocketsIfPossible(addresses: readonly string[]): readonly string[] {
   const others = addresses.filter((address) => !isWebSocket(address))
   return others.length > 0 ? others : addresses
 }

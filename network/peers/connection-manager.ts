@@ -11,7 +11,7 @@
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
-import { explainDialError } from '../errors.ts'
+import { toDialNetworkError } from '../errors.ts'
 import type { Libp2pOptions } from '../hosts/host.ts'
 import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
@@ -27,7 +27,7 @@ import {
   requirePeerIdInAddress,
   toPeerId,
 } from './addresses.ts'
-import { hostOf, isOpen, pickConnectionToPrune } from './connection-pruning.ts'
+import { hostOfMultiaddr, isOpen, pickConnectionToPrune } from './connection-pruning.ts'
 import { createDeduplicatingDialer, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
 import type { PeerScores } from './peer-scoring.ts'
@@ -76,7 +76,7 @@ export class ConnectionManager {
     return [...this.#members.values()].map(({ peer }) => peer)
   }
 
-  clear(): void {
+  forgetAllPeers(): void {
     this.#members.clear()
   }
 
@@ -87,12 +87,12 @@ export class ConnectionManager {
 
   closeUnresponsiveConnection(connection: Connection): void {
     this.#options.log('peer is silent, closing', { peer: connection.remotePeer.toString() }, 'debug')
-    hangUp(connection, 'the peer is silent')
+    abortStreamsAndClose(connection, 'the peer is silent')
   }
 
   disconnect(peer: PeerName): void {
     this.#forget(peer)
-    for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
+    for (const connection of this.#connectionsTo(peer)) abortStreamsAndClose(connection, 'the peer is let go')
   }
 
   /**
@@ -122,14 +122,14 @@ export class ConnectionManager {
     if (addresses.length === 0) {
       throw new NetworkError('unreachable', `${peer}: not connected, and no address is known`)
     }
-    return this.dialAddresses(addresses.map(parseAddress), peer, signal, awaitsIdentity)
+    return this.dialFastestAddress(addresses.map(parseAddress), peer, signal, awaitsIdentity)
   }
 
   /**
    * Connects to whichever of these addresses answers first. If `awaitsIdentity` is true, also waits until the
    * peer has identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
    */
-  async dialAddresses(
+  async dialFastestAddress(
     targets: Multiaddr[],
     what: string,
     signal?: AbortSignal,
@@ -163,7 +163,7 @@ export class ConnectionManager {
       if (answered !== undefined) book.add(name, appendPeerId(answered, name))
       return connection
     } catch (error) {
-      throw deadline.signal.aborted ? deadline.signal.reason : explainDialError(error, what)
+      throw deadline.signal.aborted ? deadline.signal.reason : toDialNetworkError(error, what)
     } finally {
       deadline.stop()
     }
@@ -181,7 +181,8 @@ export class ConnectionManager {
         if (!hasBrokenGossip(this.#connectionsTo(peer), identity)) suspects.delete(peer)
         else if (suspects.delete(peer)) {
           log('gossip stream lost, reconnecting', { peer }, 'debug')
-          for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'its gossip stream broke')
+          for (const connection of this.#connectionsTo(peer))
+            abortStreamsAndClose(connection, 'its gossip stream broke')
         } else suspects.add(peer)
       }
     }
@@ -201,7 +202,13 @@ export class ConnectionManager {
         : (this.#usedAt.get(peer) ?? 0)
       const index = this.#connectionsTo(peer).indexOf(connection)
       const isProtected = isPersistent(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
-      return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent: isProtected, usedAt }
+      return {
+        connection,
+        peer,
+        host: hostOfMultiaddr(connection.remoteAddr),
+        isPersistent: isProtected,
+        usedAt,
+      }
     })
     const pruned = pickConnectionToPrune(
       candidates,
@@ -211,7 +218,7 @@ export class ConnectionManager {
     if (pruned === undefined) return
     log('too many connections, closing one', { peer: pruned.peer }, 'debug')
     this.#leaving.add(pruned.connection)
-    hangUp(pruned.connection, 'others need the place')
+    abortStreamsAndClose(pruned.connection, 'others need the place')
   }
 
   #assertNotDenied(peer: PeerName, what: string): void {
@@ -257,7 +264,7 @@ export class ConnectionManager {
             { address: String(connection.remoteAddr) },
             'debug',
           )
-          hangUp(connection, 'not of this network')
+          abortStreamsAndClose(connection, 'not of this network')
           throw error
         },
       )
@@ -297,7 +304,7 @@ function buildPeerFromIdentify({ listenAddrs, connection }: IdentifyResult): Pee
 }
 
 /** Closes a connection without waiting for the other side. */
-function hangUp(connection: Connection, reason: string): void {
+function abortStreamsAndClose(connection: Connection, reason: string): void {
   const error = new Error(reason)
   for (const stream of connection.streams) stream.abort(error)
   connection

@@ -39,13 +39,13 @@ export function pickConnectionToPrune<T extends PruningCandidate>(
  * Returns the host of an address. An IPv6 /64 network counts as one host, because its owner can use any
  * address in it.
  */
-export function hostOf(address: Multiaddr): string {
+export function hostOfMultiaddr(address: Multiaddr): string {
   return hostOfIp(address.getComponents()[0]?.value ?? '')
 }
 
 /**
- * Like {@link hostOf}, but for an IP address given as a string. Other strings, such as DNS names, are
- * returned unchanged.
+ * Like {@link hostOfMultiaddr}, but for an IP address given as a string. Other strings, such as DNS names,
+ * are returned unchanged.
  */
 export function hostOfIp(value: string): string {
   if (!value.includes(':') || /^::ffff:/i.test(value)) return value
@@ -69,10 +69,10 @@ export interface PendingLimit {
   pass(connection: MultiaddrConnection): void
 }
 
-export function createPendingConnectionLimit(perHost: number): PendingLimit {
+export function createPerHostHandshakeLimit(perHost: number): PendingLimit {
   const waiting = new Map<string, Set<MultiaddrConnection>>()
   const pass = (connection: MultiaddrConnection): void => {
-    const host = hostOf(connection.remoteAddr)
+    const host = hostOfMultiaddr(connection.remoteAddr)
     const ofHost = waiting.get(host)
     ofHost?.delete(connection)
     if (ofHost?.size === 0) waiting.delete(host)
@@ -80,7 +80,7 @@ export function createPendingConnectionLimit(perHost: number): PendingLimit {
   return {
     pass,
     enter: (connection) => {
-      const host = hostOf(connection.remoteAddr)
+      const host = hostOfMultiaddr(connection.remoteAddr)
       const ofHost = waiting.get(host) ?? new Set()
       if (ofHost.size >= perHost) return false
       waiting.set(host, ofHost.add(connection))

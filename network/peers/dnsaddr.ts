@@ -22,7 +22,7 @@ type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (reado
 export function createDnsaddrResolvers(readTexts: ReadTexts = fetchDnsTxtRecords): DnsResolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
     const peer = peerIdOfMultiaddr(address)
-    const records = await readTexts(`_dnsaddr.${dnsNameOf(address)}`, options?.signal)
+    const records = await readTexts(`_dnsaddr.${dnsaddrNameOf(address)}`, options?.signal)
     return records
       .map((strings) => strings.join(''))
       .filter((text) => text.startsWith(PREFIX) && text.length <= MAX_REPORTED_ADDRESS_BYTES)
@@ -31,12 +31,12 @@ export function createDnsaddrResolvers(readTexts: ReadTexts = fetchDnsTxtRecords
       .map((text) => text.slice(PREFIX.length))
       .filter((text) => findDialablePeerId(text) !== undefined)
       .map((text) => multiaddr(text))
-      .filter((listed) => dnsNameOf(listed) === undefined)
+      .filter((listed) => dnsaddrNameOf(listed) === undefined)
   }
-  return { dnsaddr: { canResolve: (address) => dnsNameOf(address) !== undefined, resolve } }
+  return { dnsaddr: { canResolve: (address) => dnsaddrNameOf(address) !== undefined, resolve } }
 }
 
-function dnsNameOf(address: Multiaddr): string | undefined {
+function dnsaddrNameOf(address: Multiaddr): string | undefined {
   return address.getComponents().find(({ name }) => name === 'dnsaddr')?.value
 }
 

@@ -25,7 +25,7 @@ export interface RequestAdmission {
 /** All requests whose host is unknown count as coming from one host. */
 const UNKNOWN: SlotHolder = { host: '', end: () => undefined }
 
-export function createAdmission(
+export function createRequestAdmission(
   limits: ProtocolLimits,
   isPersistent: IsPersistentPeer = () => false,
 ): RequestAdmission {

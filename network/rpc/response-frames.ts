@@ -50,7 +50,7 @@ export interface WholeResponse {
 }
 
 /** Like {@link encodeResponse}, for a response in memory. Returns each frame in parts, to save a copy. */
-export function encodeBufferedResponse(
+export function encodeInMemoryResponse(
   response: WholeResponse,
   limits: ProtocolLimits,
 ): readonly (readonly Uint8Array[])[] {

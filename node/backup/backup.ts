@@ -13,7 +13,7 @@ import { readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
-import { mergeStoredTurnouts } from '../chain/migration.ts'
+import { downgradeStoredTurnouts } from '../chain/migration.ts'
 import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import {
@@ -26,7 +26,7 @@ import {
 import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
 import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
-import { isEmptyDirectory } from '../repair/check-data.ts'
+import { isDirectoryEmptyOrMissing } from '../repair/check-data.ts'
 import { checkHome, listBackupDamage } from '../repair/check-home.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
 import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
@@ -169,7 +169,7 @@ async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Back
 
     // Release 0.7 can restore only a copy without turnouts.
     const { store, count, close } = checked.chain
-    await (store && count === 0 ? mergeStoredTurnouts(store).finally(close) : close())
+    await (store && count === 0 ? downgradeStoredTurnouts(store).finally(close) : close())
 
     const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listBackupDamage(checked)
@@ -221,7 +221,7 @@ function createDamagedCopyError(what: string, { home, out }: BackupOptions): Nod
 
 async function copyChainDatabase(draft: string, options: BackupOptions): Promise<void> {
   const paths = dataPaths(options.home)
-  if (await isEmptyDirectory(paths.database)) return
+  if (await isDirectoryEmptyOrMissing(paths.database)) return
 
   let total = 0
   await removeStaleStagingDirectories(paths.data)

@@ -9,15 +9,15 @@ import { reasonOf } from '../../core/base/index.ts'
 import { decodeHeaderOf, elections, loadStateWithoutEndedLists } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
-  checkLevelTables,
   type Database,
   type DatabaseMaintenance,
   type DataKind,
-  measureBlockSizes,
-  measureSizesByKind,
+  estimateBlockRangeSize,
+  estimateDiskSizeByKind,
   openLevelDatabase,
+  requireWellFormedLevelTables,
 } from '../../storage/index.ts'
-import { mergeStoredTurnouts, openStoredChain } from '../chain/migration.ts'
+import { downgradeStoredTurnouts, openAndMigrateChainStore } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
 import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
 import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
@@ -39,9 +39,9 @@ export interface DatabaseFigures {
 const DAY_MS = 86_400_000
 const GROWTH_DAYS = 30
 
-export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
+export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
   return withHomeDatabase(home, async (database) => {
-    const store = await openStoredChain(database, home.networkId)
+    const store = await openAndMigrateChainStore(database, home.networkId)
     const state = await loadStateWithoutEndedLists(home.genesis, home.networkId, (range) =>
       store.stateEntries(range),
     )
@@ -49,7 +49,7 @@ export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
 
     const records = elections(state.value)
     const bytes = await measureDatabaseSizeOnDisk(home)
-    const kinds = await measureSizesByKind(database)
+    const kinds = await estimateDiskSizeByKind(database)
     const growth = await estimateDatabaseGrowth(database, store, bytes, kinds.blocks)
     const figures = {
       bytes,
@@ -72,7 +72,7 @@ export async function compactDatabase(
 ): Promise<{ readonly before: number; readonly after: number }> {
   const before = await measureDatabaseSizeOnDisk(home)
   await withHomeDatabase(home, async (database) => {
-    await mergeStoredTurnouts(await openStoredChain(database, home.networkId))
+    await downgradeStoredTurnouts(await openAndMigrateChainStore(database, home.networkId))
     await database.compact()
   })
   return { before, after: await measureDatabaseSizeOnDisk(home) }
@@ -86,7 +86,7 @@ async function withHomeDatabase<T>(
   try {
     if (!(await pathExists(path)))
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
-    await checkLevelTables(path)
+    await requireWellFormedLevelTables(path)
     const database = await openLevelDatabase(path)
     try {
       return await use(database)
@@ -141,7 +141,7 @@ async function estimateDatabaseGrowth(
 
   const days = (lastTime - (await loadBlockTime(store, low))) / DAY_MS
   if (days === 0) return undefined
-  const share = (await measureBlockSizes(database, low, height + 1)) / blockBytes
+  const share = (await estimateBlockRangeSize(database, low, height + 1)) / blockBytes
   return { days, bytesPerDay: Math.round((bytes * share) / days) }
 }
 

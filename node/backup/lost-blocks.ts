@@ -12,7 +12,7 @@ import { dataPaths } from '../home/home.ts'
 import { findDamageMessage, type OnHeight } from '../repair/check-chain.ts'
 import type { CheckedDatabase } from '../repair/check-data.ts'
 import { checkHome } from '../repair/check-home.ts'
-import { throwNodeError } from '../system/process/lifetime.ts'
+import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import { loadBackupManifest } from './manifest.ts'
 import { copyAndVerifyBackup } from './restore.ts'
 
@@ -35,7 +35,7 @@ export async function restoreBlocksFromBackup({
   agrees,
 }: Options): Promise<readonly number[]> {
   const manifest = await loadBackupManifest(backup)
-  const { chain } = await checkHome(home, { onHeight }).catch(throwNodeError)
+  const { chain } = await checkHome(home, { onHeight }).catch(rethrowAsNodeError)
 
   let draft: string | undefined
   let saved: CheckedDatabase | undefined

@@ -43,7 +43,7 @@ export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise
 
   const answer = new Promise<boolean>((resolve) => {
     const timer = systemClock.setTimer(PRESENCE_TIMEOUT_MS, () => resolve(false))
-    void detectBackupRemoval(place, directoryIds)
+    void isBackupMissingOnSameDisk(place, directoryIds)
       .catch(() => false)
       .then((isGone) => {
         searches.delete(place)
@@ -55,7 +55,7 @@ export function isBackupGone({ place, directoryIds = [] }: NotedBackup): Promise
   return answer
 }
 
-async function detectBackupRemoval(place: string, ids: readonly string[]): Promise<boolean> {
+async function isBackupMissingOnSameDisk(place: string, ids: readonly string[]): Promise<boolean> {
   let path = join(place, BACKUP_MANIFEST)
   if ((await ignoreMissingFile(stat(path))) !== undefined) return false
 

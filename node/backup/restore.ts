@@ -19,7 +19,7 @@ import { findNodeAhead, planRepair } from '../repair/plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from '../repair/repair-context.ts'
 import { markHomeRestored } from '../repair/restored-home.ts'
 import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
-import { throwNodeError } from '../system/process/lifetime.ts'
+import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import {
   type BackupManifest,
   copyFileKeepingTimes,
@@ -75,7 +75,7 @@ export async function restoreHome(options: RestoreOptions): Promise<RestoredHome
   return createDirectoryAtomically(options.home, 'file-exists', async (draft) => {
     const checked = await copyAndVerifyBackup(manifest, draft, options)
     return markRestoredAndPlanRecovery(manifest, checked, options).finally(checked.chain.close)
-  }).catch(throwNodeError)
+  }).catch(rethrowAsNodeError)
 }
 
 const isChainDatabasePath = (path: string): boolean => path.startsWith('data/')
@@ -121,7 +121,7 @@ export async function copyAndVerifyBackup(
 
   const checked = await checkHome(draft, { onHeight })
   const [damage, ...more] = listBackupDamage(checked)
-  const what = damage?.replaceAll(draft, backup) ?? findManifestMismatch(manifest, checked)
+  const what = damage?.replaceAll(draft, backup) ?? findNetworkOrHeadMismatch(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
   throw createRestoreError(what, checked.chain.count > 0 && more.length === 0)
@@ -133,7 +133,10 @@ function createRestoreError(what: string, isOnlyChain: boolean): NodeError {
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }
 
-function findManifestMismatch(manifest: BackupManifest, { files, chain }: CheckedHome): string | undefined {
+function findNetworkOrHeadMismatch(
+  manifest: BackupManifest,
+  { files, chain }: CheckedHome,
+): string | undefined {
   const network = files.trust === undefined ? null : toHex(files.trust.networkId)
   const blockId = chain.state === undefined ? network : toHex(chain.state.head.id)
   if (network !== manifest.network)

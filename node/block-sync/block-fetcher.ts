@@ -22,7 +22,7 @@ import {
 } from '../../network/index.ts'
 import {
   type BlockImportOptions,
-  commitFetchedBlocks,
+  commitNextBlockOrEmptyRun,
   commitProvenBlock,
   type ProvenBlock,
   verifyCertifiedBlock,
@@ -46,7 +46,7 @@ import type { PeerHeights } from './peer-heights.ts'
 
 export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFailure'> {
   readonly peerHeights: PeerHeights
-  /** Called when `isBehind` may have changed. */
+  /** Called when `isBehindByCertificates` may have changed. */
   readonly onChange: () => void
 }
 
@@ -100,13 +100,13 @@ export class BlockFetcher {
    * This is true for `BLOCKS_TIMEOUT_MS` after the node starts, and again for `BLOCKS_TIMEOUT_MS` whenever a
    * fetched block shows that the node is behind.
    */
-  get mayBeBehind(): boolean {
+  get canTrustHeightClaims(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
   }
 
-  /** Like {@link mayBeBehind}, but only after a fetched block, and not after the start. */
+  /** Like {@link canTrustHeightClaims}, but only after a fetched block, and not after the start. */
   get wasJustBehind(): boolean {
-    return this.#hasLagged && this.mayBeBehind
+    return this.#hasLagged && this.canTrustHeightClaims
   }
 
   /**
@@ -114,7 +114,7 @@ export class BlockFetcher {
    * every block whose certificate it has verified. The heights that peers claim and the timestamps of blocks
    * are ignored, because a faulty validator can choose both freely.
    */
-  get isBehind(): boolean {
+  get isBehindByCertificates(): boolean {
     if (this.#hasImportedAllProven()) this.#isBehind = false
     return this.#isBehind
   }
@@ -133,7 +133,7 @@ export class BlockFetcher {
         this.#wakeUp = new AbortController()
         if (this.#failure !== undefined) throw this.#failure.error
 
-        await this.#dropImportedBlocks()
+        await this.#dropImportedAndCheckFork()
         for (const range of this.#planRanges()) {
           const task = this.#fetchRange(range)
           tasks.add(task)
@@ -142,7 +142,7 @@ export class BlockFetcher {
 
         const blocks = this.#listImportableBlocks()
         if (blocks[0] !== undefined) {
-          await commitFetchedBlocks(blocks, this.#dependencies)
+          await commitNextBlockOrEmptyRun(blocks, this.#dependencies)
           this.#noteWhetherBehind(blocks[0].height)
           onChange()
           logProgress()
@@ -211,7 +211,7 @@ export class BlockFetcher {
     const range = { peer, from, to: from + 1, sinceMs: clock.monotonic(), done: new AbortController() }
 
     const found: ProvenBlock[] = []
-    await this.#receiveBlocks(range, (block) => found.push(block), signal)
+    await this.#requestAndVerifyBlocks(range, (block) => found.push(block), signal)
     for (const block of found) await commitProvenBlock(block, 'certificate', this.#dependencies)
   }
 
@@ -247,7 +247,7 @@ export class BlockFetcher {
     peerHeights.noteBlocksRequested(range.peer)
 
     try {
-      await this.#receiveBlocks(request, (block) => this.#bufferBlock(block))
+      await this.#requestAndVerifyBlocks(request, (block) => this.#bufferBlock(block))
     } catch (error) {
       this.#failure ??= { error }
     } finally {
@@ -256,7 +256,7 @@ export class BlockFetcher {
     }
   }
 
-  async #receiveBlocks(
+  async #requestAndVerifyBlocks(
     range: RangeRequest,
     onBlock: (block: ProvenBlock) => void,
     signal?: AbortSignal,
@@ -339,7 +339,7 @@ export class BlockFetcher {
    * Removes buffered blocks at heights that the chain has already reached. Stops the node if it finds a fork:
    * a buffered block that differs from the chain's last block but has the same height.
    */
-  async #dropImportedBlocks(): Promise<void> {
+  async #dropImportedAndCheckFork(): Promise<void> {
     const { chain } = this.#dependencies
     for (const [height, block] of this.#arrived) {
       if (height > chain.height()) continue

@@ -16,8 +16,9 @@
  * other loop. A poll for the peers' status lasts at most `STATUS_TIMEOUT_MS`.
  *
  * A faulty validator could delay another validator's startup by claiming a much greater height and then
- * supplying old blocks slowly (`BlockFetcher.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`.
- * After that time, a validator votes whenever it has imported all certified blocks that it knows of.
+ * supplying old blocks slowly (`BlockFetcher.canTrustHeightClaims`). This delay is limited to
+ * `BLOCKS_TIMEOUT_MS`. After that time, a validator votes whenever it has imported all certified blocks that
+ * it knows of.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -168,7 +169,7 @@ export class BlockSync {
    */
   get isProvenBehind(): boolean {
     const { chain } = this.#dependencies
-    if (this.#fetcher.isBehind || chain.isBelowCheckpoint()) return true
+    if (this.#fetcher.isBehindByCertificates || chain.isBelowCheckpoint()) return true
     return this.#fetcher.wasJustBehind && this.#peerHeights.listPeersAbove(chain.height() + 1).length > 0
   }
 
@@ -227,16 +228,16 @@ export class BlockSync {
    */
   pollPeersUntilHeight(height: number): void {
     if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined)
-      this.#scheduleExtraStatusPoll(0)
+      this.#repeatExtraStatusPolls(0)
   }
 
-  #scheduleExtraStatusPoll(turn: number): void {
+  #repeatExtraStatusPolls(turn: number): void {
     const { clock } = this.#dependencies
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
-      for (const peer of this.#pickPeers(this.listNodePeers(), OVERDUE_STATUS_PEERS, turn))
+      for (const peer of this.#pickPersistentAndOtherPeers(this.listNodePeers(), OVERDUE_STATUS_PEERS, turn))
         this.#runOncePerPeer(this.#overdueRequests, peer, () => this.#fetchStatus(peer))
-      this.#scheduleExtraStatusPoll(turn + 1)
+      this.#repeatExtraStatusPolls(turn + 1)
     })
   }
 
@@ -287,11 +288,11 @@ export class BlockSync {
   #updateCaughtUp(): void {
     if (this.#stopping.signal.aborted) return
     if (this.#phase === 'fetching-missed') {
-      const mayMissBlocks = this.#fetcher.mayBeBehind && this.#isAnyPeerAhead()
+      const mayMissBlocks = this.#fetcher.canTrustHeightClaims && this.#isAnyPeerAhead()
       if (!mayMissBlocks) this.#phase = 'following'
     }
 
-    const isBehind = this.#fetcher.isBehind || this.#dependencies.chain.isBelowCheckpoint()
+    const isBehind = this.#fetcher.isBehindByCertificates || this.#dependencies.chain.isBelowCheckpoint()
     const isCaughtUp = this.#phase === 'following' && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
     const mayVote = isCaughtUp || (this.#phase === 'fetching-missed' && hasWaited && !isBehind)
@@ -323,16 +324,16 @@ export class BlockSync {
         ? this.#peerHeights.selectPeersToPoll(pauseMs)
         : transport.peers().map(({ id }) => id)
 
-    const asked = this.#pickPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
+    const asked = this.#pickPersistentAndOtherPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
     await Promise.all(asked.map((peer) => this.#fetchStatus(peer)))
   }
 
   /** Picks up to `count` persistent peers, and as many others, so that strangers cannot crowd them out. */
-  #pickPeers(peers: readonly PeerName[], count: number, turn: number): readonly PeerName[] {
+  #pickPersistentAndOtherPeers(peers: readonly PeerName[], count: number, turn: number): readonly PeerName[] {
     const isPersistent = (peer: PeerName): boolean =>
       this.#dependencies.transport.isPersistent?.(peer) === true
     const groups = [peers.filter(isPersistent), peers.filter((peer) => !isPersistent(peer))]
-    return groups.flatMap((group) => pickRoundRobin(group, count, turn))
+    return groups.flatMap((group) => pickRotatingSlice(group, count, turn))
   }
 
   #startForkCheck(peer: PeerName): void {
@@ -385,7 +386,7 @@ export class BlockSync {
 }
 
 /** Picks at most `count` items. Successive turns rotate through the list. */
-function pickRoundRobin<T>(items: readonly T[], count: number, turn: number): readonly T[] {
+function pickRotatingSlice<T>(items: readonly T[], count: number, turn: number): readonly T[] {
   if (items.length <= count) return items
   const first = (turn * count) % items.length
   return [...items.slice(first), ...items.slice(0, first)].slice(0, count)

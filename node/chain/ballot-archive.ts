@@ -77,9 +77,9 @@ export function createBallotArchive(
     for (const { height, index } of await store.findTransactionLocations(id)) {
       const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
       const isSound = block !== undefined && soundBlocks.has(block)
-      let found = findTransactionAt(block, index, id)
+      let found = findTransactionIfIdMatches(block, index, id)
       if (found === undefined && !isSound)
-        found = findTransactionAt(await loadAndCacheBlock(height, checkedStore), index, id)
+        found = findTransactionIfIdMatches(await loadAndCacheBlock(height, checkedStore), index, id)
       if (found !== undefined) return found
     }
     return undefined
@@ -105,7 +105,7 @@ export function createBallotArchive(
     createTextReader: () => {
       let lastPosition: BlockPosition | undefined
       return async (id) => {
-        const next = lastPosition && findBallotJsonAfter(lastPosition, id)
+        const next = lastPosition && findBallotInNextTransactions(lastPosition, id)
         if (next !== undefined) {
           lastPosition = next
           return next.text
@@ -120,7 +120,7 @@ export function createBallotArchive(
 }
 
 /** Returns the transaction at this index of a block, if it or its ballot has this id. */
-function findTransactionAt(
+function findTransactionIfIdMatches(
   block: Block | undefined,
   index: number,
   id: Uint8Array,
@@ -139,7 +139,7 @@ function findTransactionAt(
 }
 
 /** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */
-function findBallotJsonAfter(
+function findBallotInNextTransactions(
   { block, index }: BlockPosition,
   id: Uint8Array,
 ): (BlockPosition & { readonly text: string }) | undefined {

@@ -23,7 +23,7 @@ import { NodeError } from '../error.ts'
 import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock } from './damaged-block.ts'
-import { createInvalidProofError } from './divergence.ts'
+import { createInvalidFinalBallotError } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 import type { StoredBlocks } from './stored-blocks.ts'
 
@@ -146,7 +146,7 @@ export class BallotRecheck {
       for (const [index, { verdict }] of outcomes.entries()) {
         const job = batch[index]
         assert(job !== undefined, 'an outcome is that of a job')
-        if (!verdict.ok) throw createInvalidProofError(height, job.id, verdict.error.code)
+        if (!verdict.ok) throw createInvalidFinalBallotError(height, job.id, verdict.error.code)
       }
     }
     return jobs.length
@@ -171,7 +171,7 @@ export class BallotRecheck {
       if (transaction.kind !== 'ballot' || chain.isTransactionVerified(id)) continue
 
       const election = findElection(transaction.ballot.uuid)
-      if (election === undefined) throw createInvalidProofError(height, id, 'unknown-election')
+      if (election === undefined) throw createInvalidFinalBallotError(height, id, 'unknown-election')
       jobs.push(createBallotVerifyJob(election, decoded.value))
     }
     return jobs

@@ -134,7 +134,7 @@ export async function commitProvenBlock(
  * blocks share one write, because a write takes longer than executing an empty block. Rejects like
  * {@link commitProvenBlock}.
  */
-export async function commitFetchedBlocks(
+export async function commitNextBlockOrEmptyRun(
   blocks: readonly ProvenBlock[],
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {

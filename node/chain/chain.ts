@@ -34,7 +34,7 @@ import {
   evictEndedElectionLists,
   executeWholeBlock,
   type Genesis,
-  listInnerBallotIds,
+  listReplacingBallotBeleniosIds,
   loadStateWithoutEndedLists,
   neededBallots,
   type Rejection,
@@ -247,7 +247,7 @@ export class Chain {
   }
 
   /** Withholds the last block's header and certificate because they are damaged, or sets the sound ones. */
-  replaceHead(head: CertifiedHeader | undefined): void {
+  setCertifiedHeader(head: CertifiedHeader | undefined): void {
     this.#head = head
   }
 
@@ -522,7 +522,7 @@ function toStorableBlock({ height, block, certificate }: CommittedBlock): Finali
     block: block.bytes,
     certificate,
     transactionIds: block.transactions.map(({ hash }) => hash),
-    otherIds: listInnerBallotIds(block.transactions),
+    otherIds: listReplacingBallotBeleniosIds(block.transactions),
     subjects: subjectsOf(block.transactions.map(({ transaction }) => transaction)),
     changes: block.execution.changes,
     areProofsDeferred: block.areProofsDeferred,

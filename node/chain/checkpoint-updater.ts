@@ -6,18 +6,18 @@
 import {
   CHECKPOINT_CHANGES_MAX,
   type Checkpoint,
-  compareCheckpoints,
+  classifyCheckpointRelation,
   decodeSentLightBlock,
   encodeCheckpointFile,
   type LightBlock,
-  lastValidatorChangeOf,
+  lastCheckpointChangeOf,
   NO_CHANGES,
   type TrustRoot,
   verifyAgainstCheckpoint,
 } from '../../client/index.ts'
 import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
 import { genesisAt, type State, setEnds } from '../../core/ledger/index.ts'
-import { loadTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
+import { loadCheckpointIntoTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -44,12 +44,14 @@ export class CheckpointUpdater {
    * Loads the home's checkpoint. A damaged file does not stop the node, which writes it again from its chain.
    */
   static async open(home: PublicHome, logger: Logger): Promise<CheckpointUpdater> {
-    const trust = await loadTrustRoot(home.directory, home).catch((error: unknown): Partial<TrustRoot> => {
-      logger.warn('the checkpoint is damaged, and is written again from the chain', {
-        reason: reasonOf(error),
-      })
-      return {}
-    })
+    const trust = await loadCheckpointIntoTrustRoot(home.directory, home).catch(
+      (error: unknown): Partial<TrustRoot> => {
+        logger.warn('the checkpoint is damaged, and is written again from the chain', {
+          reason: reasonOf(error),
+        })
+        return {}
+      },
+    )
     return new CheckpointUpdater(home, trust.checkpoint ?? NO_CHANGES, logger)
   }
 
@@ -70,7 +72,7 @@ export class CheckpointUpdater {
   createBlockConstraint(): CheckpointPin {
     const trust = { checkpoint: this.#checkpoint }
     return {
-      height: lastValidatorChangeOf(trust)?.header.height ?? 0,
+      height: lastCheckpointChangeOf(trust)?.header.height ?? 0,
       fits: (block) => verifyAgainstCheckpoint(trust, block).ok,
     }
   }
@@ -79,7 +81,7 @@ export class CheckpointUpdater {
    * Adds the chain's further changes, and the validators' present addresses. Rejects with
    * `checkpoint-conflict` if the chain contradicts the file.
    */
-  update(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
+  appendValidatorChanges(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (this.#isStopped) return
 
@@ -95,8 +97,8 @@ export class CheckpointUpdater {
         this.#chainChanges.push(change)
       }
 
-      const fromChain = this.#buildCheckpoint(state)
-      const relation = compareCheckpoints(fromChain, this.#checkpoint)
+      const fromChain = this.#buildCheckpointFromChanges(state)
+      const relation = classifyCheckpointRelation(fromChain, this.#checkpoint)
       const missingChange = this.#checkpoint.changes[fromChain.changes.length]
       const hasMissedChange = missingChange !== undefined && missingChange.header.height <= state.head.height
       if (relation === 'conflicting' || hasMissedChange)
@@ -113,7 +115,7 @@ export class CheckpointUpdater {
   }
 
   /** Builds a checkpoint from the changes that have been read, with the validators' present addresses. */
-  #buildCheckpoint(state: State): Checkpoint {
+  #buildCheckpointFromChanges(state: State): Checkpoint {
     const presentValidators = genesisAt(state, state.head.height + 1).validators
     const lastChangeHeight = this.#chainChanges.at(-1)?.header.height ?? 0
     const addresses = genesisAt(state, lastChangeHeight + 1).validators.map((validator) => {

@@ -166,7 +166,7 @@ export class CountReviewer {
     for (const index of work.missing.slice(0, PIECES_AT_ONCE)) {
       const piece = pieces[index]
       assert(piece !== undefined, 'a missing piece is a part of the output')
-      this.#submitTransaction(piece)
+      this.#addToMempool(piece)
     }
   }
 
@@ -180,10 +180,10 @@ export class CountReviewer {
     const body = { kind: 'finding', validator: publicKeyOf(this.#key), ...about } as const
 
     const finding = signTransaction(state.networkId, body, this.#key)
-    if (checkTransaction(state, finding, state.head.time + 1).ok) this.#submitTransaction(finding)
+    if (checkTransaction(state, finding, state.head.time + 1).ok) this.#addToMempool(finding)
   }
 
-  #submitTransaction(transaction: Transaction): void {
+  #addToMempool(transaction: Transaction): void {
     const { mempool, onFailure } = this.#dependencies
     mempool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
   }

@@ -8,7 +8,7 @@ import { type Logger, SILENT } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { MAX_MERGED_CHANGES, PROGRESS_INTERVAL_MS } from './limits.ts'
 
-export function openStoredChain(
+export function openAndMigrateChainStore(
   database: Database,
   networkId: Uint8Array,
   log?: { readonly clock: Clock; readonly logger: Logger },
@@ -33,13 +33,13 @@ export function openStoredChain(
  * Merges the stored turnouts into their records. It reads both from the store, because the state in memory
  * can be older after a failed write. The store stays valid if this fails or is killed at any point.
  */
-export async function mergeStoredTurnouts(
-  store: Pick<ChainStore, 'stateEntries' | 'rewriteState'>,
+export async function downgradeStoredTurnouts(
+  store: Pick<ChainStore, 'stateEntries' | 'writeStateChanges'>,
 ): Promise<void> {
   const batch: Change[] = []
   for await (const changes of readTurnoutMergeChanges((range) => store.stateEntries(range))) {
     batch.push(...changes)
-    if (batch.length >= MAX_MERGED_CHANGES) await store.rewriteState(batch.splice(0))
+    if (batch.length >= MAX_MERGED_CHANGES) await store.writeStateChanges(batch.splice(0))
   }
-  if (batch.length > 0) await store.rewriteState(batch)
+  if (batch.length > 0) await store.writeStateChanges(batch)
 }

@@ -53,7 +53,7 @@ export class StoredBlocks {
   async start(damagedEarlier: readonly number[] = []): Promise<void> {
     const { chain, onChange } = this.#dependencies
     const head = await catchDamagedBlock(this.loadBlock(chain.height()))
-    if (head === undefined) chain.replaceHead(undefined)
+    if (head === undefined) chain.setCertifiedHeader(undefined)
     else this.#newest.set(chain.height(), head)
 
     for (const height of damagedEarlier) await catchDamagedBlock(this.loadBlock(height))
@@ -120,7 +120,7 @@ export class StoredBlocks {
     await store.replaceBlock(height, certified)
 
     if (height === chain.height())
-      chain.replaceHead({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
+      chain.setCertifiedHeader({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
     logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#damaged.delete(height)
     await catchDamagedBlock(this.loadBlock(height - 1))

@@ -24,7 +24,7 @@ import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../..
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
-import { keepAcceleratorIfSizeFits } from '../mempool/entry.ts'
+import { keepAcceleratorIfFitsBallot } from '../mempool/entry.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep } from '../system/time/clock.ts'
@@ -132,7 +132,7 @@ export class BlockAssembly {
     const isWhole = missingFrom(block, findAnywhere).size === 0
     const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    if (!isWhole) this.#partialBlocks.saveFetchedTransactions(block.id, fetched, senders, isPersistent)
+    if (!isWhole) this.#partialBlocks.cacheFetchedTransactions(block.id, fetched, senders, isPersistent)
     return isWhole ? this.#assemble(block, findAnywhere) : undefined
   }
 
@@ -266,7 +266,7 @@ export class BlockAssembly {
         // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
         // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
-        const accelerator = keepAcceleratorIfSizeFits(decoded.value.transaction, offered.accelerator)
+        const accelerator = keepAcceleratorIfFitsBallot(decoded.value.transaction, offered.accelerator)
         fetched.add(
           accelerator ? { ...decoded.value, accelerator: new Uint8Array(accelerator) } : decoded.value,
         )

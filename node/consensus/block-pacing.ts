@@ -138,7 +138,8 @@ export class BlockPacer {
 
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - sinceCommitMs
-    const earliestAt = (this.#lastBegunAt ?? chain.lastCommittedAt()) + this.#intervalAt(blockTime)
+    const earliestAt =
+      (this.#lastBegunAt ?? chain.lastCommittedAt()) + this.#capIntervalNearDeadline(blockTime)
     const waitMs = Math.max(pauseMs, earliestAt - clock.monotonic(), idleMs)
 
     if (waitMs > 0) {
@@ -156,7 +157,7 @@ export class BlockPacer {
    * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
    * ballots have stretched the interval, and also before a closing and on a node that did not vote.
    */
-  computeBallotSlackMs(): number {
+  computeHarmlessBallotDelayMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
     const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs
@@ -168,7 +169,7 @@ export class BlockPacer {
     return Math.max(0, begunAt + this.#intervalMs - BATCH_LEAD_MS - clock.monotonic())
   }
 
-  #intervalAt(blockTime: number): number {
+  #capIntervalNearDeadline(blockTime: number): number {
     const leftMs = electionsDueAt(this.#dependencies.chain.state()) - blockTime
     const isTurnNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
     const longestMs = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)

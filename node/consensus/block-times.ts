@@ -81,7 +81,7 @@ export class BlockTimes {
    * - Its old timestamp would postpone an election's opening, its closing, or a deadline of its key ceremony.
    *   Or it would date transactions back into a rest, whose remainder would then count as a standstill.
    */
-  isProposalTooOld(block: DatedBlock, round: number): boolean {
+  isProposalHarmfullyOld(block: DatedBlock, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
     if (this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
 
@@ -96,7 +96,7 @@ export class BlockTimes {
   }
 
   /** Records that a block became final. `n` is the number of validators at its height. */
-  noteFinalised(id: BlockId, n: number): void {
+  noteFinalisedBlockAge(id: BlockId, n: number): void {
     const ageMs = this.#ages.get(id)
     if (ageMs === undefined) return
 

@@ -50,7 +50,7 @@ import type { Proposer } from './proposer.ts'
 import { restorePreparesInInput, stripPreparesFromInput } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
-import { decodeWalRecord, encodeWalRecord, hasNoVoteMarker } from './wal-record.ts'
+import { decodeWalRecord, encodeWalRecord, hasDoNotVoteWalRecord } from './wal-record.ts'
 
 export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
   /** Undefined for an observer. */
@@ -122,7 +122,7 @@ export class HeightRun {
   replayWal(records: readonly Uint8Array[]): void {
     this.#logStep('replay', ['R21'])
     for (const [index, bytes] of records.entries()) {
-      if (index === 0 && hasNoVoteMarker(records)) continue
+      if (index === 0 && hasDoNotVoteWalRecord(records)) continue
       const record = decodeWalRecord(bytes)
       if (!record.ok) {
         throw new NodeError('storage-damaged', `journal record ${index}: ${record.error.detail}`)
@@ -202,7 +202,7 @@ export class HeightRun {
     const { signed, prepares } = input.message
 
     if (prepares.length > 0 || chain.height() >= this.height) return false
-    return times.isProposalTooOld(block, signed.statement.round)
+    return times.isProposalHarmfullyOld(block, signed.statement.round)
   }
 
   /** Steps the consensus core, keeps the input's block, and appends both to the WAL if a replay needs them. */
@@ -263,7 +263,7 @@ export class HeightRun {
     this.#resendAndReportEvidence(effects)
     for (;;) {
       if (this.isOver) return
-      const requests = this.#pendingEffects.takeStartable((request) => this.#canStartEffect(request))
+      const requests = this.#pendingEffects.claimStartable((request) => this.#canStartEffect(request))
       if (requests.length === 0) return
 
       if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
@@ -366,7 +366,7 @@ export class HeightRun {
     }
 
     await chain.commit(executed, certificate)
-    times.noteFinalised(certificate.blockId, this.#state.n)
+    times.noteFinalisedBlockAge(certificate.blockId, this.#state.n)
   }
 
   /** Finalises a block whose bytes have just arrived, if its commit certificate arrived earlier. */

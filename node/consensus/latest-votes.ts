@@ -110,7 +110,7 @@ export class LatestVotes {
    * Whether a statement for a height that is already final is still worth verifying. It is if it could show
    * that a recently silent validator is alive. `head` is the height of our last block.
    */
-  isSignOfLife(signed: Signed, head: number): boolean {
+  isNewSignOfLife(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false
 

@@ -39,7 +39,7 @@ export class PartialBlocks {
   readonly #ofPersistent = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_PERSISTENT_PEERS)
   readonly #ofStrangers = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_STRANGERS)
 
-  saveFetchedTransactions(
+  cacheFetchedTransactions(
     blockId: string,
     fetched: FetchedTransactions,
     senders: Iterable<PeerName>,

@@ -37,7 +37,7 @@ export class PendingEffects {
   }
 
   /** Returns the requests that have not started and that `mayStart` allows, oldest first, and marks them. */
-  takeStartable(mayStart: (request: PendingEffect) => boolean): readonly PendingEffect[] {
+  claimStartable(mayStart: (request: PendingEffect) => boolean): readonly PendingEffect[] {
     const startable = this.#requests.filter(({ request, isStarted }) => !isStarted && mayStart(request))
     for (const pending of startable) pending.isStarted = true
     return startable.map(({ request }) => request)

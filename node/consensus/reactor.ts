@@ -101,7 +101,7 @@ export class ConsensusReactor {
     this.#evidence = new EvidenceSubmitter(options, dependencies)
     this.#acceptance = key && new SeatAcceptance(networkId, key, dependencies)
 
-    const find = (id: string): Decoded | undefined => this.findTransaction(id)
+    const find = (id: string): Decoded | undefined => this.findPendingTransaction(id)
     const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
     this.#assembly = new BlockAssembly({
       ...dependencies,
@@ -248,8 +248,8 @@ export class ConsensusReactor {
     const contradicted = this.#knownStatements.findContradicted(signed)
     const isUseful =
       contradicted !== undefined ||
-      this.#twinDetector.isSignedByTwin(signed) ||
-      this.#latestVotes.isSignOfLife(signed, chain.height())
+      this.#twinDetector.isSuspectedTwinStatement(signed) ||
+      this.#latestVotes.isNewSignOfLife(signed, chain.height())
     if (!isUseful) return 'ignore'
 
     const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
@@ -321,7 +321,7 @@ export class ConsensusReactor {
   }
 
   /** Finds a transaction that is not final yet, by id: in the mempool or in a proposed block. */
-  findTransaction(id: string): Decoded | undefined {
+  findPendingTransaction(id: string): Decoded | undefined {
     return this.#dependencies.mempool.find(id) ?? this.#runner.findTransaction(id)
   }
 
@@ -338,8 +338,8 @@ export class ConsensusReactor {
     this.#twinDetector.checkEncodedStatement(bytes)
   }
 
-  computeBallotSlackMs(): number {
-    return this.#runner.computeBallotSlackMs()
+  computeHarmlessBallotDelayMs(): number {
+    return this.#runner.computeHarmlessBallotDelayMs()
   }
 
   highestOwnVote(): Statement | undefined {
@@ -355,7 +355,7 @@ export class ConsensusReactor {
    * Resumes consensus once the WAL and the last-signed record are unlocked. Both start out locked if the
    * node's home directory was restored from a backup.
    */
-  resumeAfterUnlock(): void {
+  resumeAfterWalUnlock(): void {
     const { signer } = this.#options.validatorSets
     const ownVote = signer && this.#latestVotes.highestVoteOf(signer.publicKey)
     // Check our latest known vote now. It could not be checked while the last-signed record was locked.
@@ -366,7 +366,7 @@ export class ConsensusReactor {
     void this.#runner.start()
   }
 
-  latestVoteOf(publicKey: Uint8Array): Signed | undefined {
+  highestVoteOf(publicKey: Uint8Array): Signed | undefined {
     return this.#latestVotes.highestVoteOf(publicKey)
   }
 

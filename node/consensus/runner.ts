@@ -21,7 +21,7 @@ import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
 import { usesShortRoundChanges } from './short-round-change.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
-import { hasNoVoteMarker } from './wal-record.ts'
+import { hasDoNotVoteWalRecord } from './wal-record.ts'
 
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
@@ -99,8 +99,8 @@ export class ConsensusRunner {
     })
   }
 
-  computeBallotSlackMs(): number {
-    return this.#pacer.computeBallotSlackMs()
+  computeHarmlessBallotDelayMs(): number {
+    return this.#pacer.computeHarmlessBallotDelayMs()
   }
 
   get isVotingAllowed(): boolean {
@@ -244,7 +244,7 @@ export class ConsensusRunner {
     if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return
 
-    const run = this.#createHeightRun(height, isRecovered && hasNoVoteMarker(wal.records()))
+    const run = this.#createHeightRun(height, isRecovered && hasDoNotVoteWalRecord(wal.records()))
     this.#run = run
     if (isRecovered && wal.records().length > 0) {
       run.replayWal(wal.records())

@@ -54,11 +54,11 @@ export class TwinDetector {
   /**
    * Whether a statement would show that another process uses our key, assuming that its signature is valid.
    */
-  isSignedByTwin(signed: Signed): boolean {
-    return this.#isSignedWithOurKey(signed) && this.#isUnknownToLastSigned(signed.statement)
+  isSuspectedTwinStatement(signed: Signed): boolean {
+    return this.#hasOurValidatorIndex(signed) && this.#isUnknownToLastSigned(signed.statement)
   }
 
-  #isSignedWithOurKey({ validator, statement }: Signed): boolean {
+  #hasOurValidatorIndex({ validator, statement }: Signed): boolean {
     return this.#options.validatorSets.ownSeatAt(statement.height)?.index === validator
   }
 
@@ -90,7 +90,7 @@ export class TwinDetector {
    * directory.
    */
   checkStatement(signed: Signed): void {
-    if (this.#isSignedWithOurKey(signed)) this.#checkOwnStatement(signed.statement)
+    if (this.#hasOurValidatorIndex(signed)) this.#checkOwnStatement(signed.statement)
   }
 
   /**
@@ -99,7 +99,7 @@ export class TwinDetector {
    * cause.
    */
   stopIfEvidenceAgainstUs({ first }: Evidence): void {
-    if (!this.#isSignedWithOurKey(first)) return
+    if (!this.#hasOurValidatorIndex(first)) return
 
     const last = this.#dependencies.lastSigned.lastSlot()
     const slot = signingSlotOf(first.statement)

@@ -40,8 +40,8 @@ interface SendingTimes {
 }
 
 /**
- * A batch that is resent cycles through this many different encodings (see `padBatchWithDuplicates`). By the time an
- * encoding is used again, the gossip layer has forgotten it.
+ * A batch that is resent cycles through this many different encodings (see `makeResentBatchDistinct`). By the
+ * time an encoding is used again, the gossip layer has forgotten it.
  */
 const REPEAT_CYCLE = 4
 
@@ -125,7 +125,7 @@ export class OwnTransactions {
 
     const pauseMs = Math.min(GOSSIP_BATCH_INTERVAL_MS, batch.length * GOSSIP_BATCH_TRANSACTION_MS)
     this.#nextBatchAt = this.#dependencies.clock.monotonic() + pauseMs
-    this.#dependencies.publish('transactions', encodeTransactionBatch(padBatchWithDuplicates(batch, copies)))
+    this.#dependencies.publish('transactions', encodeTransactionBatch(makeResentBatchDistinct(batch, copies)))
   }
 
   /**
@@ -169,7 +169,7 @@ export class OwnTransactions {
  * Pads a resent batch with copies of its smallest transaction, so that the batch's bytes differ from those
  * sent last time. Otherwise gossip would drop the batch as a message that it has already seen.
  */
-function padBatchWithDuplicates(
+function makeResentBatchDistinct(
   batch: readonly OfferedTransaction[],
   copies: number,
 ): readonly OfferedTransaction[] {

@@ -3,10 +3,10 @@ import { decodeSigned, quorum, SIGNED_BYTES } from '../../consensus/index.ts'
 import { memoize } from '../../core/base/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type GossipValidators, type PeerName } from '../../network/index.ts'
-import { requirePeerIdInAddress, selectDialableAddresses } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 
 const peersAt = memoize((addresses: readonly string[]) =>
-  selectDialableAddresses(addresses).map(requirePeerIdInAddress),
+  selectDialableAddressesOfOnePeer(addresses).map(requirePeerIdInAddress),
 )
 
 /**

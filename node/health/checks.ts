@@ -224,7 +224,7 @@ function formatValidatorNames(validators: readonly ValidatorPresence[]): string 
 const NETWORK_CHECKS: readonly HealthCheckName[] = ['sync', 'progress', 'validators', 'peers']
 
 /** Says which validators this validator waits for. Returns undefined if it has heard from a quorum. */
-function describeMissingQuorum({ isValidator, validators, quorum }: Vitals): string | undefined {
+function describeStartupQuorumWait({ isValidator, validators, quorum }: Vitals): string | undefined {
   const unheard = validators.filter(
     ({ isSelf, lastHeard, pulseAgoMs, standsAt }) =>
       !isSelf && (lastHeard ?? pulseAgoMs ?? standsAt) === undefined,
@@ -268,7 +268,7 @@ export function startLoggingReadiness(
     const isMachineSound = failing.every(({ name }) => NETWORK_CHECKS.includes(name))
 
     const isStarting = wasReady === undefined
-    const missingQuorum = isStarting ? describeMissingQuorum(vitals) : undefined
+    const missingQuorum = isStarting ? describeStartupQuorumWait(vitals) : undefined
     // Validators that have just met need time for their first block.
     const hasJustMet =
       isStarting && waitedAt !== undefined && clock.monotonic() - waitedAt <= vitals.progressLimitMs

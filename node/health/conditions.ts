@@ -73,10 +73,10 @@ const RULES: readonly Rule[] = [
     describe: ({ vitals: { faults } }) => faults?.clockDoubt && describeClockDoubt(faults.clockDoubt),
   },
   { code: 'no-quorum', isWaiting: true, describe: describeMissingQuorum },
-  { code: 'clocks-behind', isWaiting: true, describe: describeClocksBehind },
+  { code: 'clocks-behind', isWaiting: true, describe: describeStallFromChainTime },
   { code: 'stalled', isWaiting: true, describe: describeStall },
   { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
-  { code: 'late-validators', isWaiting: false, describe: describeLateValidators },
+  { code: 'late-validators', isWaiting: false, describe: describeRecentSlowHeight },
 ]
 
 export const CONDITION_CODES: readonly NodeConditionCode[] = [...RULES.map(({ code }) => code), 'machine']
@@ -155,7 +155,7 @@ function describeMissingQuorum({
  * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
  * refuse to vote until their clocks have caught up.
  */
-function describeClocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
+function describeStallFromChainTime({ timing, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, chainLeadMs } = vitals
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isNextBlockOverdue(vitals, timing)) return undefined
   return (
@@ -221,7 +221,7 @@ function describeSilentValidators({
   )
 }
 
-function describeLateValidators({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
+function describeRecentSlowHeight({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
   if (slow === undefined || slow.agoMs > SLOW_HEIGHT_MEMORY_MS) return undefined
   const isSilent = (name: string): boolean =>
     validators.some((validator) => validator.name === name && validator.isSilent)

@@ -17,7 +17,7 @@ import {
   listElectionBriefs,
   liveElections,
   type Measure,
-  measureLifetimeLimitUsage,
+  measureNetworkLifetimeUsage,
   type Phase,
   type State,
   type StatementSlot,
@@ -255,7 +255,7 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     validators: vitals.validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
     quorum: vitals.quorum,
     protocol: sources.upgrades.status(),
-    motions: sync.isCaughtUp ? listWaitingMotions(state, sources) : [],
+    motions: sync.isCaughtUp ? listOpenMotions(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,
     isResting: vitals.isResting,
     proofsVerifiedTo: chain.proofsVerifiedTo(),
@@ -264,11 +264,11 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: doubleSignGate.listLiveCopies().map((copy) => assessLiveCopySync(copy, vitals)),
+    liveCopies: doubleSignGate.listLiveChainCopies().map((copy) => assessLiveCopySync(copy, vitals)),
     awaitsConsent: doubleSignGate.awaitsConsent,
-    nearLimits: measureLifetimeLimitUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
+    nearLimits: measureNetworkLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
-    ...countElectionsByState(state),
+    ...summariseElections(state),
     waitingElections,
     waiting:
       situations.find(({ isWaiting }) => isWaiting)?.text ?? describeWaitingElections(waitingElections),
@@ -307,7 +307,7 @@ function buildValidatorDiagnostics(
   return { ...presence, ...release, ...present({ publicKey: toHex(validator.publicKey), contradiction }) }
 }
 
-function listWaitingMotions(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {
+function listOpenMotions(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {
   const ownKey = self === undefined ? undefined : genesis.validators[self]?.publicKey
   const mayApprove = self !== undefined && ownKey !== undefined && !convictionOf(state, ownKey)
   return governance(state)
@@ -321,7 +321,7 @@ function listWaitingMotions(state: State, { genesis, self }: Sources): readonly 
     .slice(0, MAX_TASKS_OF_A_KIND)
 }
 
-function countElectionsByState(
+function summariseElections(
   state: State,
 ): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
   const phases = { ...NO_ELECTIONS }
@@ -345,7 +345,7 @@ function countElectionsByState(
  * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
  * read the free space over HTTP.
  */
-export function redactDiskSpaceForPeers(report: Diagnostics): Diagnostics {
+export function stripDiskSpaceForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
     return check.name === 'disk' ? rest : check

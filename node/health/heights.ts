@@ -47,7 +47,7 @@ export function createHeightTimingTracker(
     if (begunAt === undefined || report?.height !== height) return
 
     const at = clock.monotonic()
-    const late = findLateValidators(report, round, n).map((index) => validators[index]?.name ?? '')
+    const late = blameValidatorsForTimeouts(report, round, n).map((index) => validators[index]?.name ?? '')
     last = { height, tookMs: at - begunAt, rounds: round + 1, late }
 
     const isSlow = last.tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
@@ -67,7 +67,11 @@ export function createHeightTimingTracker(
  * was possible (more than f). A silent validator is one that neither voted nor asked for the next round. In
  * that case the silent validators are to blame.
  */
-export function findLateValidators(report: HeightReport, lastRound: number, n: number): readonly number[] {
+export function blameValidatorsForTimeouts(
+  report: HeightReport,
+  lastRound: number,
+  n: number,
+): readonly number[] {
   const late = new Set<number>()
   const needed = quorum(n)
   for (let round = 0; round < lastRound; round++) {

@@ -4,7 +4,7 @@ import { present } from '../../core/base/index.ts'
 import { isBackupGone } from '../backup/presence.ts'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
-import { loadBackupFolderSetting, loadHomeNote } from '../home/notes.ts'
+import { loadBackupFolderFromSetup, loadHomeNote } from '../home/notes.ts'
 import { detectStartStopCommands } from '../home/service.ts'
 import { openDecryptionRecords, type WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
@@ -23,7 +23,7 @@ export async function loadHomeFacts({
     loadDecryptionsAwaitingOperator(directory).catch(() => []),
     loadHomeNote(directory, 'damage'),
     loadHomeNote(directory, 'backup'),
-    loadBackupFolderSetting(directory),
+    loadBackupFolderFromSetup(directory),
     genesis.practice === true ? undefined : readLastKeyChangeTime(directory),
     hasCertificate ? loadHomeNote(directory, 'certificate') : undefined,
   ])

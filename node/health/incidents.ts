@@ -44,9 +44,9 @@ export interface IncidentSources {
  * Returns a function that reads the faults, except those of `clock-check.ts`. The health checks call it every
  * few seconds.
  */
-export function createIncidentReader(sources: IncidentSources): () => Incidents {
-  const readLogLoss = createRecentLossReader(sources.droppedLogLines, sources.clock)
-  const readVisitorLoss = createRecentLossReader(sources.refusedVisitors, sources.clock)
+export function createPortAndLogFaultReader(sources: IncidentSources): () => Incidents {
+  const readLogLoss = createCounterGrowthReader(sources.droppedLogLines, sources.clock)
+  const readVisitorLoss = createCounterGrowthReader(sources.refusedVisitors, sources.clock)
   return () =>
     present({
       closedPorts: sources.closedPorts(),
@@ -56,7 +56,7 @@ export function createIncidentReader(sources: IncidentSources): () => Incidents 
     })
 }
 
-function createRecentLossReader(
+function createCounterGrowthReader(
   readCount: () => number,
   clock: Pick<Clock, 'monotonic'>,
 ): () => Loss | undefined {

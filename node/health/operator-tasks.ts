@@ -10,7 +10,7 @@ import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { HomeNotes, NotedBackup } from '../home/notes.ts'
-import { buildInstallCommand } from '../home/service.ts'
+import { buildPackageInstallCommand } from '../home/service.ts'
 import { describeRestoreMarkCause, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
@@ -117,14 +117,14 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   decryption: listDecryptionApprovalTasks,
   damage: listDamageTasks,
   clock: listClockTasks,
-  port: listClosedPortTasks,
+  port: listPortBindFailureTasks,
   certificate: listTlsCertificateTasks,
   backup: listBackupTasks,
   copy: listLiveCopyTasks,
   recovery: listRecoveryTasks,
   release: listInstallReleaseTasks,
   motion: listMotionTasks,
-  protocol: listProtocolUpgradeTasks,
+  protocol: listOutdatedProtocolTasks,
   limit: listLifetimeLimitTasks,
   log: listDroppedLogTasks,
   visitors: listRefusedVisitorTasks,
@@ -241,7 +241,7 @@ function listClockTasks({ node, atHome }: Facts): Tasks {
   return [{ urgency: 'now', text, command: confirm }]
 }
 
-function listClosedPortTasks({ node, atHome }: Facts): Tasks {
+function listPortBindFailureTasks({ node, atHome }: Facts): Tasks {
   return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
     urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
     text: `The node keeps trying, but ${describeClosedPort(closed)}.`,
@@ -389,7 +389,7 @@ function listInstallReleaseTasks({ node }: Facts): Tasks {
     `The node will stop before height ${from}, in about ${durationText(aboutMs)}. ` +
     `Install a release that knows protocol version ${version}, and restart the node.`
   const urgency = aboutMs < URGENT_UPGRADE_MS ? 'now' : 'soon'
-  return [{ urgency, text, command: buildInstallCommand() }]
+  return [{ urgency, text, command: buildPackageInstallCommand() }]
 }
 
 function listMotionTasks({ node, atHome }: Facts): Tasks {
@@ -424,7 +424,7 @@ function listLifetimeLimitTasks({ node, network, atHome }: Facts): Tasks {
   })
 }
 
-function listProtocolUpgradeTasks({ node, network, atHome }: Facts): Tasks {
+function listOutdatedProtocolTasks({ node, network, atHome }: Facts): Tasks {
   // A node that catches up reports a version of the past.
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade, knownTo } = network.protocol

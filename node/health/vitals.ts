@@ -108,7 +108,7 @@ export function measureVitals(sources: VitalsSources): Vitals {
   const { genesis, self, clock, sync, chain, mempool, rest } = sources
   const n = genesis.validators.length
   const nodes = sync.listNodePeers()
-  const claims = collectPeerHeightsAndClocks(sources, nodes)
+  const claims = listReportedHeightsAndClocks(sources, nodes)
   const lead = medianTowardsZero(claims.map(({ clockLeadMs }) => clockLeadMs))
 
   const validators = measureValidatorPresences(sources, nodes)
@@ -196,7 +196,7 @@ interface Claim {
  * only if no validator is connected. Those reports are easy to fake, because anyone can run any number of
  * nodes.
  */
-function collectPeerHeightsAndClocks(
+function listReportedHeightsAndClocks(
   { genesis, sync }: VitalsSources,
   nodes: readonly PeerName[],
 ): readonly Claim[] {

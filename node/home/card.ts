@@ -174,7 +174,7 @@ export function listCardPublicKeys(card: ValidatorFields | OfficeFields): readon
   return card.office === 'validator' ? [card.publicKey, card.trustee] : [card.publicKey]
 }
 
-export function createTrusteeCard(name: string, seed: Uint8Array): TrusteeCard {
+export function createUnsignedTrusteeCard(name: string, seed: Uint8Array): TrusteeCard {
   return { name, publicKey: toHex(deriveTrusteePublicKey(seed)) }
 }
 

@@ -5,7 +5,7 @@ import {
   CHECKPOINT_BYTES_MAX,
   type Checkpoint,
   encodeCheckpointFile,
-  parseCheckpoint,
+  parseAndVerifyCheckpoint,
   type TrustRoot,
 } from '../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../client/site.ts'
@@ -29,19 +29,22 @@ export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Ch
 
   if ((await stat(path).catch(throwUnreadable)).size > CHECKPOINT_BYTES_MAX)
     throw invalidError(`the file has more than ${CHECKPOINT_BYTES_MAX} bytes`)
-  const checkpoint = parseCheckpoint(new Uint8Array(await readFile(path).catch(throwUnreadable)), trust)
+  const checkpoint = parseAndVerifyCheckpoint(
+    new Uint8Array(await readFile(path).catch(throwUnreadable)),
+    trust,
+  )
   if (!checkpoint.ok) throw invalidError(checkpoint.error.detail)
   return checkpoint.value
 }
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
-export async function loadTrustRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
-  const [path, trust] = [checkpointPath(directory), toGenesisTrustRoot(root)]
+export async function loadCheckpointIntoTrustRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
+  const [path, trust] = [checkpointPath(directory), stripTrustRootToGenesis(root)]
   return (await pathExists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
 }
 
 /** Returns only what the genesis file says, without a checkpoint or other fields of a home. */
-export function toGenesisTrustRoot({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
+export function stripTrustRootToGenesis({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
   return hasOtherLineEnds ? { genesis, networkId, hasOtherLineEnds } : { genesis, networkId }
 }
 

@@ -31,7 +31,7 @@ import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey
 import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
 import { decodeSeedAndMonthKey, encodeSeedAndMonthKey } from '../keys/trustee-months.ts'
 import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
-import { createTrusteeCard, encodeCard } from './card.ts'
+import { createUnsignedTrusteeCard, encodeCard } from './card.ts'
 import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
@@ -183,7 +183,7 @@ export async function createHomeWithoutGenesis(
 
   const peerId = await savePeerId(directory, keys.network)
   const cardFile =
-    card ?? (keys.trusteeSeed && encodeCard(createTrusteeCard(settings.name, keys.trusteeSeed)))
+    card ?? (keys.trusteeSeed && encodeCard(createUnsignedTrusteeCard(settings.name, keys.trusteeSeed)))
   if (cardFile !== undefined) await createFileAtomically(cardPath(directory), cardFile, 0o644)
   await createFileAtomically(settingsPath(directory), utf8(text), 0o644)
   return { settings, peerId }

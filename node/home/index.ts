@@ -32,7 +32,7 @@ export {
 export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
 export {
   type Card,
-  createTrusteeCard,
+  createUnsignedTrusteeCard,
   decodeCard,
   decodeTrusteeCard,
   encodeCard,
@@ -47,7 +47,12 @@ export {
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
-export { checkpointPath, loadCheckpoint, loadTrustRoot, toGenesisTrustRoot } from './checkpoint.ts'
+export {
+  checkpointPath,
+  loadCheckpoint,
+  loadCheckpointIntoTrustRoot,
+  stripTrustRootToGenesis,
+} from './checkpoint.ts'
 export {
   cardPath,
   createHome,
@@ -117,7 +122,7 @@ export { describeRestoreMarkCause, SECOND_COUNT_WARNING } from './trustee-advice
 export {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
-  encodeTrusteeBackup,
+  encryptTrusteeBackup,
   type TrusteeBackup,
 } from './trustee-backup.ts'
 export { openDecryptionRecords, type WaitingDecryption } from './trustee-decryptions.ts'
@@ -125,7 +130,7 @@ export {
   type ForgettingRecord,
   keyForgettingRecordPath,
   loadKeyForgettingRecord,
-  savePendingKeyForgetting,
-  settlePendingKeyForgettings,
+  savePendingForgettingRecord,
+  settlePendingForgettingRecords,
 } from './trustee-forgotten.ts'
 export { parseYaml } from './yaml-file.ts'

@@ -117,7 +117,7 @@ export async function loadHomeNote<K extends keyof HomeNotes>(
 }
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
-export async function loadBackupFolderSetting(home: string): Promise<string | undefined> {
+export async function loadBackupFolderFromSetup(home: string): Promise<string | undefined> {
   const bytes = await systemFiles.read(setupChoicesPath(home), MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && z.object({ backup: z.string().refine(isAbsolute) }).safeParse(fromJson(bytes)).data?.backup
 }

@@ -19,7 +19,7 @@ export const pidPath = (home: string): string => join(home, 'node.pid')
 const PACKAGE_DIRECTORY = '/usr/lib/psephos'
 
 /** Returns the command that installs a release in the same way as the program with this file URL. */
-export function buildInstallCommand(program: string = import.meta.url): string {
+export function buildPackageInstallCommand(program: string = import.meta.url): string {
   const isPackaged = program.startsWith(`file://${PACKAGE_DIRECTORY}/`)
   return isPackaged ? 'apt install ./psephos_*_amd64.deb' : 'npm install --global ./psephos-*.tgz'
 }

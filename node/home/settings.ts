@@ -20,7 +20,7 @@ import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import { listBoundSocketAddresses, parseListenAddress } from '../web/listen-address.ts'
+import { expandListenAddress, parseListenAddress } from '../web/listen-address.ts'
 import {
   acmeListenAddressOf,
   findPagesSettingErrors,
@@ -156,7 +156,7 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
 
-  const { value, fault, lineOf } = parseYamlWithLineNumbers(dropOverriddenPagesSetting(text))
+  const { value, fault, lineOf } = parseYamlWithLineNumbers(dropOverriddenTestnetPages(text))
   if (fault !== undefined) return refuseFile(fault)
 
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
@@ -185,7 +185,7 @@ const TESTNET_PAGES =
  * Lets a later `pages` replace the one that `psephos testnet` wrote, because scripts append their own. Lines
  * keep their numbers, and any other repeated key stays an error.
  */
-function dropOverriddenPagesSetting(text: string): string {
+function dropOverriddenTestnetPages(text: string): string {
   return text.replace(TESTNET_PAGES, (written, offset: number) => {
     const later = text
       .slice(offset + written.length)
@@ -235,11 +235,11 @@ function* findSettingConflicts({
 
   const listeners = [
     ...listen.map((address, i) => ({ path: ['listen', i], sockets: [parseListenHostAndPort(address)] })),
-    { path: ['httpListen'], sockets: listBoundSocketAddresses(httpListen) },
-    { path: ['pages', 'listen'], sockets: listBoundSocketAddresses(pages?.listen) },
+    { path: ['httpListen'], sockets: expandListenAddress(httpListen) },
+    { path: ['pages', 'listen'], sockets: expandListenAddress(pages?.listen) },
     {
       path: ['pages', 'acme', 'listen'],
-      sockets: listBoundSocketAddresses(pages && acmeListenAddressOf(pages)),
+      sockets: expandListenAddress(pages && acmeListenAddressOf(pages)),
     },
   ]
   for (const [i, { path, sockets }] of listeners.entries()) {

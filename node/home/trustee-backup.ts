@@ -15,8 +15,8 @@ import * as z from 'zod'
 import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import {
-  decodeStrictJsonFile,
-  encodeStrictJsonFile,
+  decodeCanonicalJsonFile,
+  encodeCanonicalJsonFile,
   type KeyProtection,
   SEALED_FIELDS,
   type SealedSecret,
@@ -30,7 +30,7 @@ import {
   parseMonth,
   type TrusteeKeys,
 } from '../keys/trustee-months.ts'
-import { createTrusteeCard, isValidPartyName } from './card.ts'
+import { createUnsignedTrusteeCard, isValidPartyName } from './card.ts'
 
 const NETWORK_ID_BYTES = 32
 
@@ -64,19 +64,19 @@ const BACKUP: z.ZodType<TrusteeBackup> = z
  * Returns the bytes of a trustee's backup file. The passphrase in `protection` must already have gone through
  * `normalisePassphrase`.
  */
-export async function encodeTrusteeBackup(
+export async function encryptTrusteeBackup(
   trustee: TrusteeKeys & { readonly name: string; readonly networkId: Uint8Array },
   protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
   const { seed, months } = trustee
-  const { name, publicKey } = createTrusteeCard(trustee.name, seed)
+  const { name, publicKey } = createUnsignedTrusteeCard(trustee.name, seed)
   const firstMonth = months && formatMonth(months.month)
   const fields = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
 
   const secret = encodeSeedAndMonthKey({ seed, months: months && { ...months, isBackedUp: true } })
   const sealed = await sealWithPassphrase(secret, buildBackupPurposeTag(fields), protection, random)
-  return encodeStrictJsonFile({
+  return encodeCanonicalJsonFile({
     version: trusteeBackupVersionOf(firstMonth),
     backup: 'trustee',
     ...fields,
@@ -85,7 +85,7 @@ export async function encodeTrusteeBackup(
 }
 
 export function decodeTrusteeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError<'backup-invalid'>> {
-  const backup = decodeStrictJsonFile(file, BACKUP)
+  const backup = decodeCanonicalJsonFile(file, BACKUP)
   return backup === undefined
     ? refuse(
         'backup-invalid',
@@ -110,7 +110,7 @@ export async function decryptTrusteeBackup(
     )
 
   const { seed, months } = decodeSeedAndMonthKey(secret)
-  if (createTrusteeCard(backup.name, seed).publicKey !== backup.publicKey)
+  if (createUnsignedTrusteeCard(backup.name, seed).publicKey !== backup.publicKey)
     return refuse('backup-invalid', 'the seed in it is not the one of the public key that it names')
   if ((months && formatMonth(months.month)) !== backup.firstMonth)
     return refuse('backup-invalid', 'the month key in it is not the one of the month that it names')

@@ -219,7 +219,7 @@ export class DecryptionRecords {
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
-  recordTicketDecryption(batch: TicketDecryption): Promise<void> {
+  recordTicketBatchDecryption(batch: TicketDecryption): Promise<void> {
     return this.#changes.runExclusive(async () => {
       const earlierBatches = (await this.#loadMatchingDecryptions(batch)) as readonly TicketDecryption[]
       if (earlierBatches.some(({ hash }) => hash === batch.hash)) return

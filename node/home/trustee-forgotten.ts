@@ -71,14 +71,14 @@ export function keyForgettingRecordPath(home: string, before: string): string {
 }
 
 /** Saves a record durably, as begun. */
-export async function savePendingKeyForgetting(home: string, record: ForgettingRecord): Promise<void> {
+export async function savePendingForgettingRecord(home: string, record: ForgettingRecord): Promise<void> {
   const path = join(home, FORGOTTEN_FOLDER, `${record.before}${BEGUN}`)
   await systemFiles.prepare(path)
   await systemFiles.replace(path, utf8(`${JSON.stringify(record, null, 2)}\n`))
 }
 
 /** Completes a begun record if the stored key has its month, and deletes any other begun record. */
-export async function settlePendingKeyForgettings(home: string, storedMonth: number): Promise<void> {
+export async function settlePendingForgettingRecords(home: string, storedMonth: number): Promise<void> {
   const [folder, before] = [join(home, FORGOTTEN_FOLDER), formatMonth(storedMonth)]
   for (const name of (await pathExists(folder)) ? await readdir(folder) : []) {
     if (name === `${before}${BEGUN}`)

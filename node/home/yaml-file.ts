@@ -32,11 +32,11 @@ export function parseYaml(typed: string): YamlDocument {
   return { document, lineAt, fault: { line, reason } }
 }
 
-const explainInvalidYamlField = (line: string): string =>
+const explainMalformedYamlLine = (line: string): string =>
   `"${line.slice(0, 60)}" is not a field; write it as "name: value", and a comment after #`
 const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
-  MULTILINE_IMPLICIT_KEY: explainInvalidYamlField,
-  BLOCK_AS_IMPLICIT_KEY: explainInvalidYamlField,
+  MULTILINE_IMPLICIT_KEY: explainMalformedYamlLine,
+  BLOCK_AS_IMPLICIT_KEY: explainMalformedYamlLine,
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 

@@ -19,7 +19,7 @@ import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
-import { isVotingBarred } from '../consensus/wal-record.ts'
+import { isVotingBarredByWal } from '../consensus/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { Timer } from '../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
@@ -155,13 +155,14 @@ export class RestScheduler {
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
 
     if (this.isResting && Number.isFinite(mempool.nextBlockNeededAt())) this.wakeNetworkUntilHeight()
-    if ((this.isResting || this.#isHeartbeatSlowed()) && isVotingBarred(wal, chain.height()))
+    if ((this.isResting || this.#isHeartbeatSlowed()) && isVotingBarredByWal(wal, chain.height()))
       this.wakeNetworkUntilHeight()
-    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepCheckingClocks()
+    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined)
+      this.#scheduleWakeAndPulseChecks()
   }
 
   /** Checks the clocks again and again, because one long timer would miss a step of the wall clock. */
-  #keepCheckingClocks(): void {
+  #scheduleWakeAndPulseChecks(): void {
     if (this.#isStopped) return
     const { chain, clock } = this.#dependencies
     const offset = clock.now() - clock.monotonic()
@@ -174,7 +175,7 @@ export class RestScheduler {
 
       if (this.#isHeartbeatSlowed()) this.#wakeNetworkIfTransactionWaits()
       if (clock.monotonic() >= this.#pulseDueAt) this.#sendPulse()
-      this.#keepCheckingClocks()
+      this.#scheduleWakeAndPulseChecks()
     })
   }
 

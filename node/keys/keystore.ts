@@ -147,15 +147,15 @@ export async function unsealWithPassphrase(
   }
 }
 
-export function encodeStrictJsonFile(content: object): Uint8Array {
+export function encodeCanonicalJsonFile(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content)}\n`)
 }
 
 /**
- * Decodes a file that {@link encodeStrictJsonFile} wrote, even if an editor has changed its encoding or removed its
- * last newline. Returns undefined after any other change.
+ * Decodes a file that {@link encodeCanonicalJsonFile} wrote, even if an editor has changed its encoding or
+ * removed its last newline. Returns undefined after any other change.
  */
-export function decodeStrictJsonFile<T extends object>(
+export function decodeCanonicalJsonFile<T extends object>(
   file: Uint8Array,
   schema: z.ZodType<T>,
 ): T | undefined {
@@ -184,7 +184,7 @@ export async function encryptKey(
   protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
-  return encodeStrictJsonFile({
+  return encodeCanonicalJsonFile({
     version: 1,
     ...(await sealWithPassphrase(key, purposeTagOf(purpose), protection, random)),
   })
@@ -196,7 +196,7 @@ export function isKeystore(file: Uint8Array): boolean {
 }
 
 export function decodeKeystore(file: Uint8Array): Result<Keystore, CodedError<'key-invalid'>> {
-  const keystore = decodeStrictJsonFile(file, KEYSTORE)
+  const keystore = decodeCanonicalJsonFile(file, KEYSTORE)
   return keystore === undefined
     ? refuse('key-invalid', 'it is not a keystore of this version as psephos writes it; it may be damaged')
     : ok(keystore)

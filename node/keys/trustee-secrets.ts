@@ -54,7 +54,7 @@ function formatKeyDerivationContext(
 }
 
 /** Derives the private key of a mandatory trustee (Belenios' `Single`) for one attempt at a key ceremony. */
-export function deriveMandatoryKey(
+export function deriveMandatoryTrusteeKey(
   seed: Uint8Array,
   context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,

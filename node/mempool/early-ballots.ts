@@ -17,7 +17,7 @@ export class EarlyBallots {
   }
 
   /** Counts the ballots of a group or share (`shares.ts`) that wait for the next minute. */
-  countOf(name: string): number {
+  countInGroupOrShare(name: string): number {
     return this.#usage.usedBy(name)?.count ?? 0
   }
 

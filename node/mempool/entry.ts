@@ -60,7 +60,7 @@ export interface MempoolEntry extends Decoded {
  * accelerator of the right length is at most twice as long as its ballot, so the mempool's size limits for
  * transactions also bound the memory used by accelerators.
  */
-export function keepAcceleratorIfSizeFits(
+export function keepAcceleratorIfFitsBallot(
   transaction: Transaction,
   accelerator: Uint8Array | undefined,
 ): Uint8Array | undefined {
@@ -82,7 +82,7 @@ export function canSkipCopyingMessageBytes(entries: readonly MempoolEntry[]): bo
   let usedBytes = 0
   for (const { transaction, bytes, accelerator } of entries) {
     if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
-    usedBytes += bytes.length + (keepAcceleratorIfSizeFits(transaction, accelerator)?.length ?? 0)
+    usedBytes += bytes.length + (keepAcceleratorIfFitsBallot(transaction, accelerator)?.length ?? 0)
   }
 
   const areVotersDistinct = new Set(entries.map(({ slot }) => slot)).size === entries.length
@@ -93,7 +93,10 @@ export function canSkipCopyingMessageBytes(entries: readonly MempoolEntry[]): bo
  * Returns the entry with a copy of this accelerator, or unchanged if it has the accelerator already. Do not
  * pass an entry with `isRepeat` set, because the new entry would lose that field.
  */
-export function withAccelerator(entry: MempoolEntry, accelerator: Uint8Array | undefined): MempoolEntry {
+export function attachAcceleratorToEntry(
+  entry: MempoolEntry,
+  accelerator: Uint8Array | undefined,
+): MempoolEntry {
   if (accelerator === entry.accelerator) return entry
 
   const { transaction, bytes, hash, id, isOurs, slot } = entry

@@ -32,10 +32,10 @@ export function mergeQueuesFairly<T>(
   rules: FairQueueingRules<T>,
 ): Generator<T> {
   const onlyQueue = queues.length === 1 ? queues[0] : undefined
-  return onlyQueue ?? mergeQueuesByCost(queues, rules)
+  return onlyQueue ?? mergeQueuesByCumulativeCost(queues, rules)
 }
 
-function* mergeQueuesByCost<T>(
+function* mergeQueuesByCumulativeCost<T>(
   queues: readonly Iterator<T>[],
   { costOf, lead }: FairQueueingRules<T>,
 ): Generator<T> {

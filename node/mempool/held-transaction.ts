@@ -68,8 +68,8 @@ export async function awaitMempoolOutcomes(
   prechecks: readonly PrecheckResult[],
   chain: Pick<Chain, 'isTransactionFinal'>,
 ): Promise<readonly MempoolOutcome[]> {
-  await Promise.all(new Set(prechecks.map((precheck) => heldTransactionOf(precheck)?.settled)))
-  const outcomes = prechecks.map(mempoolOutcomeOf)
+  await Promise.all(new Set(prechecks.map((precheck) => heldTransactionOfPrecheck(precheck)?.settled)))
+  const outcomes = prechecks.map(mempoolOutcomeOfPrecheck)
 
   for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
     if (unlessFinal !== undefined)
@@ -77,15 +77,15 @@ export async function awaitMempoolOutcomes(
   return outcomes
 }
 
-function heldTransactionOf(precheck: PrecheckResult): HeldTransaction | undefined {
+function heldTransactionOfPrecheck(precheck: PrecheckResult): HeldTransaction | undefined {
   if ('duplicateOf' in precheck) return precheck.duplicateOf
   return 'entry' in precheck ? precheck : undefined
 }
 
-function mempoolOutcomeOf(precheck: PrecheckResult): MempoolOutcome {
+function mempoolOutcomeOfPrecheck(precheck: PrecheckResult): MempoolOutcome {
   if ('code' in precheck) return precheck
 
-  const outcome = heldTransactionOf(precheck)?.outcome
+  const outcome = heldTransactionOfPrecheck(precheck)?.outcome
   assert(outcome !== undefined, 'a verified transaction has an outcome')
   if (!('duplicateOf' in precheck)) return outcome
 

@@ -5,10 +5,10 @@
  * (T10). The mempool tells the chain which ballots it has verified, so a ballot is not verified again when it
  * is proposed or executed.
  *
- * A transaction goes through `addMany`, `#precheck`, `verification.ts` and `#admitOrRefuse`, and then waits in
- * `transaction-store.ts`. `onAdded` tells `../consensus/runner.ts` that a block is due. The proposer takes the
- * transaction with `selectBlockTransactions`, and `afterCommit` removes it once `../chain/chain.ts` has stored the
- * block.
+ * A transaction goes through `addMany`, `#precheck`, `verification.ts` and `#admitOrRefuseVerified`, and then
+ * waits in `transaction-store.ts`. `onAdded` tells `../consensus/runner.ts` that a block is due. The proposer
+ * takes the transaction with `selectBlockTransactions`, and `afterCommit` removes it once `../chain/chain.ts`
+ * has stored the block.
  */
 import { assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -20,15 +20,15 @@ import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
 import { selectBlockTransactions } from './block-candidates.ts'
 import {
+  attachAcceleratorToEntry,
   canSkipCopyingMessageBytes,
   copyMempoolEntry,
   isAlwaysInvalidCode,
-  keepAcceleratorIfSizeFits,
+  keepAcceleratorIfFitsBallot,
   type MempoolEntry,
   type MempoolOutcome,
   mempoolSlotOf,
   type QuotaClaim,
-  withAccelerator,
 } from './entry.ts'
 import {
   awaitMempoolOutcomes,
@@ -144,7 +144,7 @@ export class Mempool {
    */
   countFreePlacesInShare({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
-    return this.#space.shares.countFreePlaces(share, group, max) + this.#store.countEarlyBallots(share)
+    return this.#space.shares.countFreePlaces(share, group, max) + this.#store.countNextMinuteBallots(share)
   }
 
   hasGuaranteedRoom({ group }: QuotaClaim, from: TransactionSender): boolean {
@@ -191,7 +191,7 @@ export class Mempool {
     const { entry } = held
     held.copy ??= copyMempoolEntry(
       entry,
-      keepAcceleratorIfSizeFits(entry.transaction, entry.accelerator),
+      keepAcceleratorIfFitsBallot(entry.transaction, entry.accelerator),
       this.#findElection,
     )
     return held.copy
@@ -289,7 +289,7 @@ export class Mempool {
     // the ballot's result.
     for (const { entries, done } of verifyMempoolEntries(toVerify, from, this.#dependencies)) {
       const settled = done
-        .then((results) => this.#admitBatch(entries, results, from))
+        .then((results) => this.#admitVerifiedBatch(entries, results, from))
         .finally(() => this.#store.endVerification(entries, from))
       for (const held of entries) held.settled = settled
     }
@@ -314,7 +314,7 @@ export class Mempool {
     const hasRoom = isWithinRate && this.#space.hasRoomToVerify(transaction, bytes.length, from, isOurs)
     const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
     if (minimumGroup !== undefined) {
-      const refusal = this.#claimGuaranteedRoom(transaction, minimumGroup, origin)
+      const refusal = this.#checkGuaranteedRoomAndRate(transaction, minimumGroup, origin)
       if (refusal !== undefined) return refusal
     }
 
@@ -327,7 +327,7 @@ export class Mempool {
    * Lets a transaction without common room use its group's guaranteed minimum (`space.ts`). Returns the
    * refusal if that is used up, too.
    */
-  #claimGuaranteedRoom(
+  #checkGuaranteedRoomAndRate(
     transaction: Transaction,
     group: string,
     { from, isWithinRate }: BatchOrigin,
@@ -385,7 +385,7 @@ export class Mempool {
     return held
   }
 
-  #admitBatch(
+  #admitVerifiedBatch(
     batch: readonly HeldTransaction[],
     results: readonly TransactionVerification[],
     from: string | undefined,
@@ -398,12 +398,12 @@ export class Mempool {
     for (const [i, held] of batch.entries()) {
       const result = results[i]
       assert(result !== undefined, 'each transaction has a result')
-      held.outcome = this.#admitOrRefuse(held, result, from, keepsMessageBuffer)
+      held.outcome = this.#admitOrRefuseVerified(held, result, from, keepsMessageBuffer)
     }
   }
 
   /** Lets a transaction wait for a block if it is valid and still fits. Returns its outcome. */
-  #admitOrRefuse(
+  #admitOrRefuseVerified(
     held: HeldTransaction,
     verification: TransactionVerification,
     from: TransactionSender,
@@ -415,13 +415,14 @@ export class Mempool {
 
     const hasNewBlock = this.#chain.height() !== held.height
     const admission = fault ?? (hasNewBlock ? this.#store.checkAdmission(entry) : held.admission)
-    const outcome = admission.code === 'accepted' ? this.#store.recheckCapacity(entry, admission) : admission
+    const outcome =
+      admission.code === 'accepted' ? this.#store.checkRoomAfterVerification(entry, admission) : admission
     if (outcome === EARLY) this.#store.deferToNextMinute(entry)
 
     if (outcome.code === 'accepted') {
       const accelerator = verification.accelerator === 'right' ? entry.accelerator : verification.made
       const kept = keepsMessageBuffer
-        ? withAccelerator(entry, accelerator)
+        ? attachAcceleratorToEntry(entry, accelerator)
         : copyMempoolEntry(entry, accelerator, this.#findElection)
       this.#store.addVerified(held, kept)
     }

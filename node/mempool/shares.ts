@@ -114,7 +114,7 @@ export class MempoolShares {
   }
 
   /** Returns the space that a group's waiting transactions use, or undefined if it has none. */
-  spaceUsedBy(group: string): SpaceUsed | undefined {
+  spaceUsedByGroup(group: string): SpaceUsed | undefined {
     return this.#groups.get(group)
   }
 

@@ -53,7 +53,7 @@ export class MempoolSpace {
 
   /** Whether the common space has room to verify one more transaction from this sender. */
   hasRoomToVerify(transaction: Transaction, size: number, from: TransactionSender, isOurs: boolean): boolean {
-    const free = this.#freeSpaceFor(transaction)
+    const free = this.#computeFreeSpace(transaction)
     let { count, bytes } = free
     if (from !== undefined) {
       // The limit for ballots from this node's clients (`isOurs`) is lower than the limit for ballots from
@@ -92,17 +92,17 @@ export class MempoolSpace {
   hasRoomForVerified({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
     const { shares } = this
     return (
-      shares.hasRoom(transaction, bytes.length, this.#freeSpaceFor(transaction), isRepeat) ||
+      shares.hasRoom(transaction, bytes.length, this.#computeFreeSpace(transaction), isRepeat) ||
       this.#isBelowGuaranteedSpace(shares.groupOf(transaction))
     )
   }
 
   #isBelowGuaranteedSpace(group: string): boolean {
-    return isBelowSpaceLimit(this.shares.spaceUsedBy(group), this.minimum)
+    return isBelowSpaceLimit(this.shares.spaceUsedByGroup(group), this.minimum)
   }
 
   /** Returns the free common space for a transaction of this kind. */
-  #freeSpaceFor(transaction: Transaction): SpaceUsed {
+  #computeFreeSpace(transaction: Transaction): SpaceUsed {
     const usable = isGovernanceOrEvidence(transaction) ? 1 : 1 - VALIDATORS_RESERVE
     return {
       count: Math.ceil(usable * this.limits.maxTransactions) - this.#waiting.count,

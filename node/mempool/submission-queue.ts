@@ -110,7 +110,7 @@ export class SubmissionQueue {
       let isServed = this.#timer === undefined && this.#offerNextChunkToMempool(submission)
       while (submission.offered < batch.length && clock.monotonic() < deadline) {
         if (!isServed) await this.#waitForMempoolRoom(submission, signal)
-        if (!(await this.#waitForMainThreadTurn(from, signal))) break
+        if (!(await this.#waitForClientFairTurn(from, signal))) break
         isServed = this.#offerNextChunkToMempool(submission)
       }
     } finally {
@@ -122,7 +122,7 @@ export class SubmissionQueue {
   }
 
   /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
-  async #waitForMainThreadTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+  async #waitForClientFairTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
     await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
     return signal?.aborted !== true
   }
@@ -131,7 +131,7 @@ export class SubmissionQueue {
    * Returns how many more transactions the mempool can take from clients. Waiting ballots count against the
    * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
    */
-  #countFreePlaces(): number {
+  #countFreeMempoolPlaces(): number {
     const { mempool } = this.#dependencies
     return (
       Math.min(this.#maxWaitingBallots - mempool.waitingBallotCount, MAX_VERIFYING) - mempool.verifyingCount
@@ -158,7 +158,7 @@ export class SubmissionQueue {
   #offerNextChunkToMempool(submission: Submission): boolean {
     const { mempool } = this.#dependencies
     const { batch, offered, from } = submission
-    const freePlaces = this.#countFreePlaces()
+    const freePlaces = this.#countFreeMempoolPlaces()
     if (freePlaces <= 0) {
       const next = batch[offered]
       submission.claim ??= next && mempool.findQuotaGroupAndShare(next.bytes)
@@ -207,7 +207,7 @@ export class SubmissionQueue {
       this.#timer = undefined
 
       // Each request needs a place, so waking more of them would only cost turns.
-      let freePlaces = this.#countFreePlaces()
+      let freePlaces = this.#countFreeMempoolPlaces()
       const now = clock.monotonic()
       for (const [submission, wake] of this.#sleeping)
         if (freePlaces-- > 0 || submission.deadline <= now || this.#mayEnterCrowdedMempool(submission)) wake()

@@ -76,8 +76,8 @@ export class MempoolStore {
   }
 
   /** Counts the ballots of a share (`shares.ts`) that wait for the next minute (`EARLY`). */
-  countEarlyBallots(share: string): number {
-    return this.#early.countOf(share)
+  countNextMinuteBallots(share: string): number {
+    return this.#early.countInGroupOrShare(share)
   }
 
   /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
@@ -149,18 +149,20 @@ export class MempoolStore {
   checkSlotLimits(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
-    return isFull || !this.#hasRoomForEarlyBallot(entry) ? COME_LATER : undefined
+    return isFull || !this.#canDeferToNextMinute(entry) ? COME_LATER : undefined
   }
 
-  #hasRoomForEarlyBallot({ transaction }: MempoolEntry): boolean {
-    return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
+  #canDeferToNextMinute({ transaction }: MempoolEntry): boolean {
+    return (
+      this.#early.countInGroupOrShare(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
+    )
   }
 
   /**
    * Returns the outcome for a transaction that has passed verification. Checks again that there is space for
    * it, because other transactions may have taken the space during the verification.
    */
-  recheckCapacity(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
+  checkRoomAfterVerification(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
     if (!this.space.hasRoomForVerified(entry)) return BUSY
     return this.checkSlotLimits(entry, admission) ?? admission
   }
@@ -201,7 +203,7 @@ export class MempoolStore {
     for (const entry of [...this.space.slots.waitingIn(voter)]) {
       const admission = this.checkAdmission(entry)
       this.#early.delete(entry.id)
-      if (admission === EARLY && this.#hasRoomForEarlyBallot(entry)) this.deferToNextMinute(entry)
+      if (admission === EARLY && this.#canDeferToNextMinute(entry)) this.deferToNextMinute(entry)
       else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
     }
   }

@@ -7,7 +7,7 @@ import type { ConsensusStep, Meter } from './meter.ts'
 
 const MS_PER_SECOND = 1000
 
-export function createMeter(instruments: Instruments, now: () => number): Meter {
+export function createNodeEventMeter(instruments: Instruments, now: () => number): Meter {
   const steps = instruments.histogram(
     'consensus_step_duration_seconds',
     'How long agreement stayed at a step. Bad: above 1 means slow proposers or links at ' +

@@ -11,7 +11,7 @@ import { createJsonResponse, type OperatorEndpoint } from '../operator-api/serve
 import type { HistorySample, MetricsHistory } from '../operator-api/types.ts'
 import { measureResidentBytes } from '../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
-import { countBallots } from './readings.ts'
+import { countBallotsOnBoards } from './readings.ts'
 
 export interface RunningHistory {
   readonly endpoint: OperatorEndpoint
@@ -56,7 +56,7 @@ export function startMetricsHistory(sources: Sources): RunningHistory {
 }
 
 /** A resting node keeps its state, so it need not visit all elections for each sample. */
-const countAllBallots = memoize((state: State) => countBallots(listElectionBriefs(state)))
+const countAllBallots = memoize((state: State) => countBallotsOnBoards(listElectionBriefs(state)))
 
 async function takeMetricsSample({
   node,
@@ -72,10 +72,10 @@ async function takeMetricsSample({
   }
 
   const [blocks, rounds, steps, traffic] = await Promise.all([
-    collectMetricValues(registry, 'psephos_consensus_blocks_total'),
-    collectMetricValues(registry, 'psephos_consensus_rounds_total'),
-    collectMetricValues(registry, 'psephos_consensus_step_duration_seconds'),
-    collectMetricValues(hostRegistry, 'libp2p_data_transfer_bytes_total'),
+    collectSeriesOfMetric(registry, 'psephos_consensus_blocks_total'),
+    collectSeriesOfMetric(registry, 'psephos_consensus_rounds_total'),
+    collectSeriesOfMetric(registry, 'psephos_consensus_step_duration_seconds'),
+    collectSeriesOfMetric(hostRegistry, 'libp2p_data_transfer_bytes_total'),
   ])
   const working = steps.filter(
     ({ metricName, labels }) => metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work',
@@ -98,7 +98,7 @@ interface Series {
   readonly value: number
 }
 
-async function collectMetricValues(registry: Registry, name: string): Promise<readonly Series[]> {
+async function collectSeriesOfMetric(registry: Registry, name: string): Promise<readonly Series[]> {
   return (await registry.getSingleMetric(name)?.get())?.values ?? []
 }
 

@@ -13,7 +13,12 @@ import type { HomeFacts } from '../health/operator-tasks.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import type { OperatorEndpoint } from '../operator-api/server.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { createMeter, instrumentDatabase, instrumentTransport, registerBlockMetrics } from './events.ts'
+import {
+  createNodeEventMeter,
+  instrumentDatabase,
+  instrumentTransport,
+  registerBlockMetrics,
+} from './events.ts'
 import { type RunningHistory, startMetricsHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { Meter } from './meter.ts'
@@ -50,7 +55,7 @@ export function createMetrics(): Metrics {
       'it.',
     'topic',
   )
-  const meter = createMeter(instruments, () => performance.now())
+  const meter = createNodeEventMeter(instruments, () => performance.now())
 
   return {
     meter,

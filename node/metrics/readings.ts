@@ -73,7 +73,7 @@ const findMinOrMaxPeerHeight = (
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Counts the ballots on the boards of these elections, replaced ones included. */
-export function countBallots(elections: readonly ElectionBrief[]): number {
+export function countBallotsOnBoards(elections: readonly ElectionBrief[]): number {
   return sum(elections.map(({ ballots }) => ballots))
 }
 
@@ -257,7 +257,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
   elections_ballots: defineUnlabelledGauge(
     'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
-    ({ elections }) => countBallots(elections),
+    ({ elections }) => countBallotsOnBoards(elections),
   ),
   elections_voted: defineUnlabelledGauge(
     'Voters with a ballot that counts, in all elections.',

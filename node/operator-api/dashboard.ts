@@ -6,10 +6,10 @@ import type { EndpointResponse, OperatorEndpoint } from './server.ts'
 /** Where the page is: next to the built `psephos` command, or in a checkout's `dist/`. */
 const PAGE_PATHS = ['../operator/index.html', '../../dist/operator/index.html'] as const
 
-export const DASHBOARD: OperatorEndpoint = { path: '/', answer: loadDashboard }
+export const DASHBOARD: OperatorEndpoint = { path: '/', answer: loadDashboardResponse }
 
 /** Reads the page. Its policy allows only its own script and style, and requests only to this port. */
-async function loadDashboard(): Promise<EndpointResponse> {
+async function loadDashboardResponse(): Promise<EndpointResponse> {
   const readPage = (path: string): Promise<string> => readFile(new URL(path, import.meta.url), 'utf8')
   const body = await readPage(PAGE_PATHS[0]).catch(() => readPage(PAGE_PATHS[1]))
   const hashInlineElement = (tag: string): string => {

@@ -66,7 +66,7 @@ function buildConsensusReport({
   waiting,
   waitingElections,
 }: Diagnostics): ConsensusStatus {
-  const currentHeight = consensus && replaceValidatorIndexesByNames(consensus, validators)
+  const currentHeight = consensus && nameValidatorsInHeightReport(consensus, validators)
   return present({
     finalised: height,
     waiting,
@@ -79,7 +79,7 @@ function buildConsensusReport({
 }
 
 /** Replaces the validators' indexes in the report by their names. */
-function replaceValidatorIndexesByNames(
+function nameValidatorsInHeightReport(
   report: HeightReport,
   validators: Diagnostics['validators'],
 ): Pick<ConsensusStatus, 'height' | 'round' | 'phase' | 'proposer' | 'rounds'> {

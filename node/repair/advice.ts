@@ -62,19 +62,19 @@ export function buildRepairAdvice(plan: RepairPlan, context: RepairContext): Rep
   if (plan.next === 'repair') {
     const ahead = findNodeAhead(context)
     return {
-      lines: describeOtherNodes(context),
+      lines: describeOtherNodeChains(context),
       ...buildCommandAdvice('Then look again:', buildRepairCommand(context, ahead)),
     }
   }
   if (plan.isLoss) {
     const backUp = shell`psephos backup --home ${context.home} --into ${context.backupFolder}`
     return {
-      ...assessBlockLoss(context),
+      ...assessAndDescribeBlockLoss(context),
       ...buildCommandAdvice('Start the node, and make a new backup:', context.start, backUp),
     }
   }
 
-  const lines = describeOtherNodes(context)
+  const lines = describeOtherNodeChains(context)
   return {
     lines: context.isKeyInUse ? [STOP_THE_OTHER, ...lines] : lines,
     ...buildCommandAdvice(formatStartInstruction(plan.steps, context), context.start),
@@ -141,11 +141,13 @@ function buildRepairCommand({ home }: RepairContext, peer?: Pick<OtherNode, 'add
 const formatUtcTime = (time: number): string =>
   `${new Date(time).toISOString().slice(0, 19).replace('T', ' ')} UTC`
 
-function describeOtherNodes({ others, database }: RepairContext): readonly string[] {
-  return others.map((other) => `${other.address} ${describeOtherNode(other, databaseHeightOf(database))}.`)
+function describeOtherNodeChains({ others, database }: RepairContext): readonly string[] {
+  return others.map(
+    (other) => `${other.address} ${describeOtherNodeChain(other, databaseHeightOf(database))}.`,
+  )
 }
 
-function describeOtherNode(other: OtherNode, height: number): string {
+function describeOtherNodeChain(other: OtherNode, height: number): string {
   if (!('height' in other))
     return other.is === 'silent' ? 'does not answer' : "shows no chain that fits this home's checkpoint"
   if (other.is === 'other-chain') return `has another block ${Math.min(other.height, height)} than this home`
@@ -166,7 +168,7 @@ function buildCatchUpAdvice(context: RepairContext): RepairAdvice {
 
   const isWhole = rival === undefined && peer.validators.length > 1
   const lines = [
-    ...describeOtherNodes(context),
+    ...describeOtherNodeChains(context),
     `By then, the network has ${describeNodeValidators(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
   ]
   const way = buildCommandAdvice(
@@ -187,7 +189,7 @@ function buildBlockLossForFork({ database, elections }: RepairContext): BlockLos
 }
 
 /** Says what is lost if the validator signs again from its own chain. */
-function assessBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
+function assessAndDescribeBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
   const { database, guards, members, time, elections, others } = context
   const after = databaseHeightOf(database)
   const final = (guards && inferFinalHeightFromGuards(database, guards)) ?? 0
@@ -201,7 +203,7 @@ function assessBlockLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | '
   ]
   if (members.isJoinDecided) lines.push('This chain has decided that another validator joins.')
   if (others.length === 0) lines.push('No other node is known.')
-  lines.push(...describeOtherNodes(context), '', ...formatBlockLossWarning(loss))
+  lines.push(...describeOtherNodeChains(context), '', ...formatBlockLossWarning(loss))
   return { lines, loss }
 }
 
@@ -246,7 +248,7 @@ function buildBlockLossAdvice(context: RepairContext): RepairAdvice {
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
     `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
-    ...assessBlockLoss(context),
+    ...assessAndDescribeBlockLoss(context),
     next: [...restore.next, ...copy.next, ...ask.next],
     way: [...restore.way, ...copy.way, ...ask.way, ...giveUp.way],
     error: { code: 'others-too-few', detail },
@@ -286,7 +288,7 @@ function buildDamagedFileAdvice({ faults, home, fileBackup }: RepairContext): Re
 
 function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairContext): RepairAdvice {
   const refuseWith = (code: string, detail: string): RepairAdvice => ({
-    lines: describeOtherNodes(context),
+    lines: describeOtherNodeChains(context),
     next: [],
     way: [],
     error: { code, detail },
@@ -312,7 +314,7 @@ function buildRepairObstacleAdvice(obstacle: RepairObstacle, context: RepairCont
       return {
         ...refuseWith('fork', `${rival.address} has another chain than this home: keep this node stopped`),
         lines: [
-          ...describeOtherNodes(context),
+          ...describeOtherNodeChains(context),
           `That chain has ${describeNodeValidators(rival)}.`,
           FORK_LOSS,
         ],

@@ -21,7 +21,7 @@ import {
   genesisAt,
   genesisState,
   listElectionBriefs,
-  listInnerBallotIds,
+  listReplacingBallotBeleniosIds,
   loadElectionLists,
   loadStateWithoutEndedLists,
   type StartCacheItem,
@@ -37,7 +37,7 @@ import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-im
 import { matchesTransactionsRoot } from '../chain/chain.ts'
 import { NodeError } from '../error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
-import { type ComparedHistory, isElectionInHistory } from './verified-history.ts'
+import { type ComparedHistory, isElectionInHashedHistory } from './verified-history.ts'
 
 /** Is called after each checked block. */
 export type OnHeight = (height: number, total: number) => void
@@ -135,7 +135,7 @@ async function checkEndedElectionLists(
   tryCheck: TryCheck,
 ): Promise<void> {
   for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
-    if (isElectionInHistory(unchanged, index) || !areElectionListsEvicted(state, uuid)) continue
+    if (isElectionInHashedHistory(unchanged, index) || !areElectionListsEvicted(state, uuid)) continue
     await tryCheck(async () => {
       const lists = await loadElectionLists(state, uuid, (range) => store.stateEntries(range))
       if (!lists.ok) throw createDatabaseDamageError(`the stored state: ${lists.error.detail}`)
@@ -174,7 +174,7 @@ async function checkCertificateAndIndexes(
   const { transactions } = block.value
   for (const [index, hash] of [
     ...transactions.map(({ hash }) => hash).entries(),
-    ...listInnerBallotIds(transactions),
+    ...listReplacingBallotBeleniosIds(transactions),
   ])
     await tryCheck(async () => {
       const locations = await store.findTransactionLocations(hash)

@@ -4,17 +4,17 @@ import type { TrustRoot } from '../../client/index.ts'
 import type { StartCacheItem, State } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
-  checkLevelTables,
   type Database,
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
   openLevelDatabase,
   readLastSigned,
   readWal,
+  requireWellFormedLevelTables,
   type SignedSlot,
   StorageError,
 } from '../../storage/index.ts'
-import { openStoredChain } from '../chain/migration.ts'
+import { openAndMigrateChainStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
@@ -86,16 +86,16 @@ export async function checkDatabase(
   },
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
-  if (await isEmptyDirectory(path)) return NO_DATABASE
+  if (await isDirectoryEmptyOrMissing(path)) return NO_DATABASE
 
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()
   try {
-    await checkLevelTables(path, since?.soundTables)
+    await requireWellFormedLevelTables(path, since?.soundTables)
     const opened = await openLevelDatabase(path)
     database = opened
 
-    const store = await openStoredChain(database, trust.networkId)
+    const store = await openAndMigrateChainStore(database, trust.networkId)
     const compare = since && ((state: State) => hashAndCompareChainHistory(opened, state, since.verified))
     return { ...(await checkStoredChain(store, trust, onHeight, compare, since?.cache)), store, close }
   } catch (error) {
@@ -167,7 +167,7 @@ async function catchStorageDamage<T>(check: () => Promise<T>, onDamage: (what: s
   }
 }
 
-export async function isEmptyDirectory(path: string): Promise<boolean> {
+export async function isDirectoryEmptyOrMissing(path: string): Promise<boolean> {
   const names = await readdir(path).catch((error: unknown) => {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return []
     throw new StorageError('failed', `${path} cannot be read: check the disk's health and permissions`, error)

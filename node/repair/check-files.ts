@@ -12,7 +12,7 @@ import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { isAllowedBackupPath } from '../backup/manifest.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
-import { checkpointPath, loadTrustRoot } from '../home/checkpoint.ts'
+import { checkpointPath, loadCheckpointIntoTrustRoot } from '../home/checkpoint.ts'
 import {
   cardPath,
   dataPaths,
@@ -102,13 +102,15 @@ export async function inspectHomeFiles(
   if (peerId && keys.peerId !== peerId)
     faults.push({ path: 'peer-id', kind: 'file', what: `${peerIdPath(directory)} is not ${keys.peerId}` })
 
-  if (settings !== undefined) await checkHttpTokenFile(directory, settings, tryRead)
+  if (settings !== undefined) await checkHttpTokenContent(directory, settings, tryRead)
   faults.push(...(await checkTrusteeRecords(directory)))
   const compared = await findDamageAgainstBackup(options.original ?? directory)
   faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
 
   const hasValidatorKey = await pathExists(homeKeyFiles(directory).validator.path)
-  const trust = network && (await tryRead(checkpointPath(directory), () => loadTrustRoot(directory, network)))
+  const trust =
+    network &&
+    (await tryRead(checkpointPath(directory), () => loadCheckpointIntoTrustRoot(directory, network)))
   const checkpointFault = network && trust === undefined && hasValidatorKey ? faults.pop() : undefined
 
   const distinct = faults.filter(
@@ -160,7 +162,7 @@ function inferKeyClaimsWithoutCard(peerId: string | undefined, network: TrustRoo
 }
 
 /** Checks the token file if it lies in the home. `psephos config check` finds wrong permissions. */
-async function checkHttpTokenFile(
+async function checkHttpTokenContent(
   directory: string,
   settings: NodeSettings,
   tryRead: TryRead,

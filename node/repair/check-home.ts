@@ -2,10 +2,10 @@
  * The one check of a home, behind `backup`, `restore`, `repair`, `db check` and `doctor`. It reads the files,
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
-import { checkpointHeadOrGenesis, lastValidatorChangeOf, type TrustRoot } from '../../client/index.ts'
+import { checkpointHeadOrGenesis, lastCheckpointChangeOf, type TrustRoot } from '../../client/index.ts'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
-import { selectDialableAddresses } from '../../network/multiaddrs.ts'
+import { selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import { dataPaths, genesisPath, pathExists } from '../home/home.ts'
 import type { OnHeight } from './check-chain.ts'
 import {
@@ -58,7 +58,7 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
 
   try {
     const isUnchecked = trust === undefined && (await pathExists(paths.database))
-    const signatory = trust && files.hasValidatorKey ? buildWalReplayContext(trust, files, chain) : undefined
+    const signatory = trust && files.hasValidatorKey ? buildWalSignerContext(trust, files, chain) : undefined
     const findings: DataConditions = {
       faults: [...files.faults, ...findDamageRevealedByChain(directory, files, chain)],
       database: isUnchecked ? { is: 'unchecked' } : toDatabaseCondition(chain),
@@ -66,7 +66,7 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
       isRestored: await isHomeMarkedRestored(paths),
       isKeyInUse: await pathExists(paths.keyInUse),
     }
-    return { directory, files, chain, findings, members: findKnownValidators(files, chain) }
+    return { directory, files, chain, findings, members: summariseKnownValidators(files, chain) }
   } catch (error) {
     await chain.close().catch(() => undefined)
     throw error
@@ -95,7 +95,7 @@ function findDamageRevealedByChain(
 }
 
 /** If the chain is not sound, the validators are assumed to be those in the genesis file. */
-function buildWalReplayContext(
+function buildWalSignerContext(
   { genesis, networkId }: TrustRoot,
   files: CheckedFiles,
   chain: CheckedDatabase,
@@ -111,7 +111,7 @@ function buildWalReplayContext(
 }
 
 /** Takes the validators from the newest of the chain, the checkpoint and the genesis file. */
-function findKnownValidators(
+function summariseKnownValidators(
   { trust, validator, hasValidatorKey }: CheckedFiles,
   chain: CheckedDatabase,
 ): KnownValidators {
@@ -119,7 +119,7 @@ function findKnownValidators(
 
   const { validators } = chain.sets?.genesisAt(chain.height + 1) ?? trust.genesis
   const isCheckpointNewer =
-    (lastValidatorChangeOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
+    (lastCheckpointChangeOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
   const keys = isCheckpointNewer
     ? checkpointHeadOrGenesis(trust).validators
     : validators.map(({ publicKey }) => publicKey)
@@ -137,7 +137,7 @@ function findKnownValidators(
     count: keys.length,
     isLone: keys.length === 1 && keys.every(isOwn),
     isJoinDecided: joining.length > 0,
-    addresses: addressLists.flatMap(selectDialableAddresses),
+    addresses: addressLists.flatMap(selectDialableAddressesOfOnePeer),
   }
 }
 

@@ -77,7 +77,7 @@ export async function checkHomeKeys(
     const [path, claim] = [relative(directory, file.path), claims[role]]
     const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
     const key = await runAsRootIfPathNamed(source, () =>
-      inspectKeyFile({ ...file, path: source }, options.ask),
+      tryDecryptKeyFile({ ...file, path: source }, options.ask),
     )
     conditions.push(key)
 
@@ -113,7 +113,7 @@ type KeyCondition =
   | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
   | { readonly is: 'damaged' | 'refused'; readonly what: string }
 
-async function inspectKeyFile(
+async function tryDecryptKeyFile(
   { path, purpose }: KeyFile,
   ask: PassphraseProvider | undefined,
 ): Promise<KeyCondition> {

@@ -62,7 +62,7 @@ export function formatShortBlockName(height: number, blockId: string): string {
   return `${height}-${blockId.slice(0, 8)}`
 }
 
-export function listLiveElections(state: State, now: number): readonly LiveElection[] {
+export function listElectionsTakingBallots(state: State, now: number): readonly LiveElection[] {
   return elections(state)
     .filter((record) => ['frozen', 'open', 'on-hold'].includes(statusOf(record)))
     .map((record) => {

@@ -29,7 +29,7 @@ import { assert, listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { computeHeartbeatMs, type Genesis } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { requirePeerIdInAddress, selectDialableAddresses } from '../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../network/multiaddrs.ts'
 import type { SigningSlot } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
 import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
@@ -38,10 +38,10 @@ import { signingSlotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { createKeyInUseError } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import { isVotingBarred } from '../consensus/wal-record.ts'
+import { isVotingBarredByWal } from '../consensus/wal-record.ts'
 import { isPeerOfValidator } from '../gossip/validator-peers.ts'
 import type { DecryptionRecords, MarkCause } from '../home/trustee-decryptions.ts'
-import { type ConsentWait, formatShortBlockName, listLiveElections } from './consent.ts'
+import { type ConsentWait, formatShortBlockName, listElectionsTakingBallots } from './consent.ts'
 import { MAX_NAMED_ELECTIONS, MAX_UNEXPLAINED_GROWTHS, PATIENCE_MS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
@@ -61,7 +61,7 @@ interface Dependencies extends CommonDependencies {
     | 'checkVoteForTwin'
     | 'highestOwnVote'
     | 'abandonCurrentHeight'
-    | 'resumeAfterUnlock'
+    | 'resumeAfterWalUnlock'
   >
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
@@ -108,19 +108,19 @@ export class DoubleSignGate {
     if (guards === undefined) return
 
     this.#wait = await guards.consent.loadRequest()
-    if (this.listLiveCopies().length > 0 || (copies.isOnlyValidator && guards.isLocked))
-      await this.#checkForTwin(guards)
+    if (this.listLiveChainCopies().length > 0 || (copies.isOnlyValidator && guards.isLocked))
+      await this.#dialOwnAddressesForTwin(guards)
 
     if (!guards.isLocked) return
     logger.warn('this home was restored: no vote until it knows the last block')
     this.#beginRecovery(guards)
   }
 
-  async #checkForTwin(guards: HomeGuards): Promise<void> {
+  async #dialOwnAddressesForTwin(guards: HomeGuards): Promise<void> {
     const { findRunning, transport } = this.#dependencies
     const [validator] = this.#validators
     assert(validator !== undefined, 'a network has a validator')
-    const published = selectDialableAddresses(validator.addresses)
+    const published = selectDialableAddressesOfOnePeer(validator.addresses)
     const twin = await findRunning?.(
       published.filter((address) => requirePeerIdInAddress(address) === transport.self),
     )
@@ -135,7 +135,7 @@ export class DoubleSignGate {
     await this.#mutex.waitForUnlock()
   }
 
-  listLiveCopies(): readonly LiveCopy[] {
+  listLiveChainCopies(): readonly LiveCopy[] {
     return this.#dependencies.copies.list()
   }
 
@@ -146,43 +146,45 @@ export class DoubleSignGate {
 
   /** Whether the peers must be polled even during a rest. */
   get needsPeerPolling(): boolean {
-    return this.#dependencies.guards?.isLocked === true || !this.#isOpen || this.listLiveCopies().length > 0
+    return (
+      this.#dependencies.guards?.isLocked === true || !this.#isOpen || this.listLiveChainCopies().length > 0
+    )
   }
 
   /** Whether the validator waits for something that `psephos repair --confirm-block` can replace. */
   get awaitsConsent(): boolean {
     const isShown = this.#run !== undefined && this.#wait?.height === this.#dependencies.chain.height()
-    return isShown && (this.#describeWaitForCopies() !== undefined || this.#isStalledWhileBarred)
+    return isShown && (this.#describeWaitForChainCopies() !== undefined || this.#isStalledWhileBarred)
   }
 
   /** Says why the validator has no vote, unless it only waits for its first peer. */
   get waitReason(): string | undefined {
     const { guards } = this.#dependencies
-    const waitForCopies = this.#describeWaitForCopies()
+    const waitForCopies = this.#describeWaitForChainCopies()
     if (waitForCopies !== undefined) return waitForCopies
 
     if (guards?.isLocked !== true)
       return this.#isStalledWhileBarred
         ? 'this validator may have signed after its last block, and no block comes'
         : undefined
-    if (this.#standstill === undefined && this.listLiveCopies().length === 0)
+    if (this.#standstill === undefined && this.listLiveChainCopies().length === 0)
       return this.#recovery?.waitReason
     return 'this home was restored: it votes again in a moment, unless another machine signs with its key'
   }
 
   /** Says why the live copies cannot end the wait, if they cannot. */
-  #describeWaitForCopies(): string | undefined {
-    if (this.#isOpen || this.listLiveCopies().length === 0) return undefined
-    const missing = this.#listUnconfirmedCopies()
+  #describeWaitForChainCopies(): string | undefined {
+    if (this.#isOpen || this.listLiveChainCopies().length === 0) return undefined
+    const missing = this.#listChainCopiesYetToConfirm()
       .filter(({ hasOtherChain, silentMs }) => hasOtherChain || silentMs >= PATIENCE_MS)
       .map(({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`)
 
     if (missing.length > 0)
       return `no vote until the live copy has confirmed that this disk is not an old one: ${listText(missing)}`
-    if (this.#listUnconfirmedCopies().length > 0 || this.#recovery === undefined) return undefined
+    if (this.#listChainCopiesYetToConfirm().length > 0 || this.#recovery === undefined) return undefined
     if (this.#highestMissingFinalHeight !== undefined)
       return 'this validator has signed blocks that its live copy lacks'
-    return this.#haveAllCopiesLagged
+    return this.#haveAllChainCopiesLagged
       ? 'this validator may have signed blocks that its live copy lacks'
       : undefined
   }
@@ -191,11 +193,12 @@ export class DoubleSignGate {
   get #isStalledWhileBarred(): boolean {
     const { guards, chain, clock, copies } = this.#dependencies
     const { validatorSets } = this.#options
-    if (guards === undefined || !this.#isCaughtUp || !isVotingBarred(guards.wal, chain.height())) return false
+    if (guards === undefined || !this.#isCaughtUp || !isVotingBarredByWal(guards.wal, chain.height()))
+      return false
     if (validatorSets.ownSeatAt(chain.height() + 1) === undefined) return false
     if (
       copies.isOnlyValidator
-        ? guards.isLocked && this.listLiveCopies().length > 0
+        ? guards.isLocked && this.listLiveChainCopies().length > 0
         : this.#firstAnswerAt > clock.monotonic()
     )
       return false
@@ -224,7 +227,7 @@ export class DoubleSignGate {
   }
 
   #lockGuardsAndBeginRecovery(guards: HomeGuards): void {
-    guards.lockSigning()
+    guards.lockSigningInMemory()
     this.#isCleared = false
     this.#isMarking = true
     this.#beginRecovery(guards)
@@ -262,7 +265,11 @@ export class DoubleSignGate {
     this.#updateMayAct()
 
     if (guards === undefined) return
-    if (!copies.isOnlyValidator && this.#wait === undefined && !isVotingBarred(guards.wal, chain.height()))
+    if (
+      !copies.isOnlyValidator &&
+      this.#wait === undefined &&
+      !isVotingBarredByWal(guards.wal, chain.height())
+    )
       return
 
     this.#enqueue(async () => {
@@ -319,20 +326,21 @@ export class DoubleSignGate {
     return upTo > chain.height() ? upTo : undefined
   }
 
-  #listUnconfirmedCopies(): readonly LiveCopy[] {
-    return this.listLiveCopies().filter(({ height, isAhead }) => height === undefined || isAhead)
+  #listChainCopiesYetToConfirm(): readonly LiveCopy[] {
+    return this.listLiveChainCopies().filter(({ height, isAhead }) => height === undefined || isAhead)
   }
 
-  #listLaggedCopies(): readonly string[] {
+  #listLaggedChainCopies(): readonly string[] {
     const { copies } = this.#dependencies
-    return this.listLiveCopies()
-      .filter(({ peer, address }) => copies.hasLagged(peer) || this.#wait?.lagged?.includes(address))
+    return this.listLiveChainCopies()
+      .filter(({ peer, address }) => copies.mayHaveLostBlocks(peer) || this.#wait?.lagged?.includes(address))
       .map(({ address }) => address)
   }
 
-  get #haveAllCopiesLagged(): boolean {
+  get #haveAllChainCopiesLagged(): boolean {
     return (
-      this.listLiveCopies().length > 0 && this.#listLaggedCopies().length === this.listLiveCopies().length
+      this.listLiveChainCopies().length > 0 &&
+      this.#listLaggedChainCopies().length === this.listLiveChainCopies().length
     )
   }
 
@@ -344,10 +352,10 @@ export class DoubleSignGate {
     const awaitsCopies = copies.isOnlyValidator && !this.#isOpen
     const hasConsent = await this.#pollOperatorConsent(guards, awaitsCopies)
     if (hasConsent) await this.#markTrusteeRestored(awaitsCopies ? 'without-copy' : 'restored')
-    if (awaitsCopies && !(await this.#tryEndWaitForLiveCopies(guards, hasConsent))) return
+    if (awaitsCopies && !(await this.#tryEndChainCopyWait(guards, hasConsent))) return
 
     // The new recovery has no answers yet. Those of validators that make no blocks would only bar it again.
-    if (hasConsent && !guards.isLocked && isVotingBarred(guards.wal, chain.height())) {
+    if (hasConsent && !guards.isLocked && isVotingBarredByWal(guards.wal, chain.height())) {
       this.#lockGuardsAndBeginRecovery(guards)
       await this.#markHomeRestored(guards, 'restored')
     }
@@ -365,12 +373,12 @@ export class DoubleSignGate {
   }
 
   /** Rule 3: returns whether the node has all that its copies can give. */
-  async #tryEndWaitForLiveCopies(guards: HomeGuards, hasConsent: boolean): Promise<boolean> {
+  async #tryEndChainCopyWait(guards: HomeGuards, hasConsent: boolean): Promise<boolean> {
     // A consent gives up no block that a copy offers.
     const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
       !hasConsent || (isAhead && silentMs < PATIENCE_MS)
-    if (!this.#isCaughtUp || this.#listUnconfirmedCopies().some(isAwaited)) return false
-    if (!this.#haveAllCopiesLagged || hasConsent) return true
+    if (!this.#isCaughtUp || this.#listChainCopiesYetToConfirm().some(isAwaited)) return false
+    if (!this.#haveAllChainCopiesLagged || hasConsent) return true
     if (guards.isLocked) return false
 
     this.#dependencies.logger.warn('the live copy was behind this disk: the trustee asks before it decrypts')
@@ -381,10 +389,11 @@ export class DoubleSignGate {
   /** Returns the start that the other validators or the copies prove, or else the one after a consent. */
   #findVotingStart(hasConsent: boolean): VotingStart | undefined {
     const resumed = planVotingAfterBlock(this.#dependencies.chain.height(), this.#signedSlots)
-    const isProvedByCopies = this.listLiveCopies().length > 0 && this.#highestMissingFinalHeight === undefined
+    const isProvedByCopies =
+      this.listLiveChainCopies().length > 0 && this.#highestMissingFinalHeight === undefined
     const proved = isProvedByCopies ? resumed : this.#recovery?.findVotingStart(this.#signedSlots)
     if (hasConsent) return proved ?? resumed
-    return proved && (canOthersFormQuorum(this.#validators.length) || this.#checkChainStandstill())
+    return proved && (canOthersFormQuorum(this.#validators.length) || this.#checkStandstillRulesOutTwin())
       ? proved
       : undefined
   }
@@ -392,7 +401,7 @@ export class DoubleSignGate {
   /** Returns whether the operator has confirmed the last block, and the peers were polled again since then. */
   async #pollOperatorConsent(guards: HomeGuards, awaitsCopies: boolean): Promise<boolean> {
     const { clock, chain } = this.#dependencies
-    const hasCopies = awaitsCopies && (this.listLiveCopies().length > 0 || this.#wait !== undefined)
+    const hasCopies = awaitsCopies && (this.listLiveChainCopies().length > 0 || this.#wait !== undefined)
     const wait =
       hasCopies || this.#isStalledWhileBarred ? await this.#updateConsentRequest(guards) : undefined
     const isGiven =
@@ -405,7 +414,7 @@ export class DoubleSignGate {
   /** Keeps the wait on disk up to date, and returns it. */
   async #updateConsentRequest({ consent }: HomeGuards): Promise<ConsentWait> {
     const { chain, clock, random, logger } = this.#dependencies
-    const copyAddresses = this.listLiveCopies().map(({ address }) => address)
+    const copyAddresses = this.listLiveChainCopies().map(({ address }) => address)
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
     if (this.#wait?.copies.some((address) => !copyAddresses.includes(address)))
       await this.#markTrusteeRestored('without-copy')
@@ -416,14 +425,14 @@ export class DoubleSignGate {
     this.#run ??= toHex(random(16))
     const wait = {
       run: `${this.#run} ${block} ${this.#highestMissingFinalHeight ?? 0}`,
-      copies: this.#listUnconfirmedCopies().map(({ address }) => address),
-      lagged: this.#listLaggedCopies(),
+      copies: this.#listChainCopiesYetToConfirm().map(({ address }) => address),
+      lagged: this.#listLaggedChainCopies(),
       height,
       time,
       block,
       validators: this.#validators.filter((_, index) => index !== self).map(({ name }) => name),
       lostUpTo: this.#highestMissingFinalHeight,
-      elections: listLiveElections(chain.state(), clock.now()).slice(0, MAX_NAMED_ELECTIONS),
+      elections: listElectionsTakingBallots(chain.state(), clock.now()).slice(0, MAX_NAMED_ELECTIONS),
     }
     if (JSON.stringify(wait) !== JSON.stringify(this.#wait)) await consent.saveRequest(wait)
     this.#wait = wait
@@ -435,11 +444,11 @@ export class DoubleSignGate {
     return wait
   }
 
-  #beginRecovery({ votesFirstAfterRestore }: HomeGuards): void {
+  #beginRecovery({ isFirstToResumeVoting }: HomeGuards): void {
     const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.checkVoteForTwin(bytes)
     this.#recovery = new SigningRecovery(this.#options, {
       ...this.#dependencies,
-      goesFirst: votesFirstAfterRestore,
+      goesFirst: isFirstToResumeVoting,
       onOwnVote,
     })
   }
@@ -450,12 +459,12 @@ export class DoubleSignGate {
     // The chain's time is up to date now.
     if (this.#isOld || copies.isOnlyValidator)
       await this.#markTrusteeRestored(this.#isOld ? 'rolled-back' : 'restored')
-    await guards.unlockSigning(start)
+    await guards.saveGuardsAndUnlockSigning(start)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
     this.#updateMayAct()
 
-    consensus.resumeAfterUnlock()
+    consensus.resumeAfterWalUnlock()
     onUnlocked()
 
     const { height, round } = start.recorded.slot
@@ -463,7 +472,7 @@ export class DoubleSignGate {
     logger.info('this validator votes again above everything that it may have signed', fields)
   }
 
-  #checkChainStandstill(): boolean {
+  #checkStandstillRulesOutTwin(): boolean {
     const { chain, clock, onFailure } = this.#dependencies
     if (!this.#isCaughtUp) return false
 

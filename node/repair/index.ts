@@ -1,13 +1,13 @@
 /** Exports the work on a home's data: backups, checks, repairs, and the database's maintenance. */
 
 export { type Backup, backupHome } from '../backup/backup.ts'
-export { compactDatabase, type DatabaseFigures, measureDatabase } from '../backup/database-maintenance.ts'
+export { compactDatabase, type DatabaseFigures, loadDatabaseStats } from '../backup/database-maintenance.ts'
 export { listFilesInSettings } from '../backup/inventory.ts'
 export { restoreBlocksFromBackup } from '../backup/lost-blocks.ts'
 export { type BackupManifest, loadBackupManifest } from '../backup/manifest.ts'
 export { copyAndVerifyBackup, restoreHome } from '../backup/restore.ts'
 export { formatDatedBackupName } from '../backup/rotation.ts'
-export { openStoredChain } from '../chain/migration.ts'
+export { openAndMigrateChainStore } from '../chain/migration.ts'
 export { describeRepairSteps, formatConsentWarning, type RepairAdvice, STOP_THE_OLD } from './advice.ts'
 export { loadCheckedState } from './check-chain.ts'
 export { type DataConditions, describeDataConditions } from './check-data.ts'
@@ -21,5 +21,5 @@ export {
   prepareRepair,
   type Repair,
   type RepairOptions,
-  requireLastBlockConfirmed,
+  requireOperatorNamedLastBlock,
 } from './repair.ts'

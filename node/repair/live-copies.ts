@@ -115,7 +115,7 @@ export class LiveCopies {
   recordHead(peer: PeerName, head: PeerHead): void {
     if (!this.list().some((copy) => copy.peer === peer)) return
 
-    const state = this.#stateOf(peer)
+    const state = this.#trackedStateOf(peer)
     state.heardAt = this.#dependencies.clock.monotonic()
     state.claim = head
     this.recordMissingBlock(peer, head.height + 1)
@@ -127,17 +127,17 @@ export class LiveCopies {
     const confirmed = lastStop?.height === this.#startHeight ? lastStop.copies[peer] : undefined
     const expected = confirmed ?? this.#startHeight
     if (height + MAX_COPY_LAG <= expected && this.list().some((copy) => copy.peer === peer))
-      this.#stateOf(peer).hasLagged = true
+      this.#trackedStateOf(peer).hasLagged = true
   }
 
-  #stateOf(copy: PeerName): CopyState {
+  #trackedStateOf(copy: PeerName): CopyState {
     const state = this.#states.get(copy)
     assert(state !== undefined, 'each listed copy has a state')
     return state
   }
 
   /** Whether a copy may have lost blocks (`clean-stop.ts`). It then cannot tell what came after this disk. */
-  hasLagged(peer: PeerName): boolean {
+  mayHaveLostBlocks(peer: PeerName): boolean {
     return this.#states.get(peer)?.hasLagged === true
   }
 
@@ -174,7 +174,7 @@ export class LiveCopies {
   }
 
   /** Tells whether all copies have the chain as it was at the first call with this name. */
-  pollReplicationStatus(name: string): CopyStatus {
+  checkCopiesCaughtUp(name: string): CopyStatus {
     const { chain, clock } = this.#dependencies
     const awaited = this.#awaited.get(name) ?? { height: chain.height(), at: clock.monotonic() }
     this.#awaited.set(name, awaited)

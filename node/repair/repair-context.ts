@@ -5,11 +5,11 @@ import { shell, toHex } from '../../core/base/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
 import { findFileHashInManifest, loadBackupManifest } from '../backup/manifest.ts'
 import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
-import { loadBackupFolderSetting, loadHomeNote } from '../home/notes.ts'
+import { loadBackupFolderFromSetup, loadHomeNote } from '../home/notes.ts'
 import { detectStartStopCommands } from '../home/service.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
-import { formatShortBlockName, listLiveElections } from './consent.ts'
+import { formatShortBlockName, listElectionsTakingBallots } from './consent.ts'
 import { selectLiveCopyAddresses } from './live-copies.ts'
 import { fetchOtherNodeHeads } from './peer-heads.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
@@ -45,7 +45,7 @@ export async function gatherRepairContext(
   const { home } = options
   const { good, keyless } = (await loadHomeNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
-  const folder = good === undefined ? await loadBackupFolderSetting(directory) : dirname(good.place)
+  const folder = good === undefined ? await loadBackupFolderFromSetup(directory) : dirname(good.place)
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await pathExists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId
@@ -64,7 +64,7 @@ export async function gatherRepairContext(
     fileBackup: good && (await hasAllMissingKeysInBackup(good.place, checked)) ? good.place : 'BACKUP',
     block: lastId && formatShortBlockName(chain.height, toHex(lastId)),
     time: chain.height > 0 ? chain.state?.head.time : undefined,
-    elections: chain.state === undefined ? [] : listLiveElections(chain.state, options.now),
+    elections: chain.state === undefined ? [] : listElectionsTakingBallots(chain.state, options.now),
   }
   if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return context
 

@@ -26,7 +26,7 @@ import { loadHomeNote, removeHomeNote, saveHomeNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
-import { throwNodeError } from '../system/process/lifetime.ts'
+import { rethrowAsNodeError } from '../system/process/lifetime.ts'
 import { buildRepairAdvice, type RepairAdvice, type RepairContext } from './advice.ts'
 import type { OnHeight } from './check-chain.ts'
 import { checkDatabase } from './check-data.ts'
@@ -43,7 +43,7 @@ import {
 } from './plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
 import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
-import { markHomeRestored, markHomeVotesFirst, unmarkHomeRestored } from './restored-home.ts'
+import { markFirstToResumeVoting, markHomeRestored, unmarkHomeRestored } from './restored-home.ts'
 import { canOthersFormQuorum } from './signing-recovery.ts'
 
 export interface RepairOptions
@@ -78,12 +78,12 @@ export async function loadPendingConsentRequest(home: string): Promise<ConsentWa
     await (await openLevelDatabase(dataPaths(home).database)).close()
     return undefined
   } catch (error) {
-    return error instanceof StorageError && error.code === 'locked' ? wait : throwNodeError(error)
+    return error instanceof StorageError && error.code === 'locked' ? wait : rethrowAsNodeError(error)
   }
 }
 
 /** Throws `other-block` unless the operator has named the home's last block. */
-export function requireLastBlockConfirmed(confirmed: string, last: string | undefined): void {
+export function requireOperatorNamedLastBlock(confirmed: string, last: string | undefined): void {
   if (confirmed === last) return
   const detail = `the last block of this home is ${last ?? 'unknown'}, not ${confirmed}: compare again`
   throw new NodeError('other-block', detail)
@@ -94,7 +94,7 @@ export function prepareRepair(options: RepairOptions): Promise<Repair> {
   return checkHomeAndPlanRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch(
     (error: unknown) => {
       const isRunning = error instanceof StorageError && error.code === 'locked'
-      if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
+      if (!isRunning || options.confirmBlock === undefined) return rethrowAsNodeError(error)
       throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
     },
   )
@@ -114,7 +114,7 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
 
     if (confirmBlock !== undefined && canOthersFormQuorum(context.members.count))
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
-    if (confirmBlock !== undefined) requireLastBlockConfirmed(confirmBlock, context.block)
+    if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, context.block)
 
     const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
     const plan = planRepair(context, { ...choices, giveUpAfter })
@@ -132,7 +132,7 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
       advice: { ...advice, lines: [...advice.lines, ...(replacements?.lines ?? [])] },
       isLocked: checked.files.isLocked,
       carryOut: () =>
-        executeRepairPlan(plan, { ...options, checked, context, replacements }).catch(throwNodeError),
+        executeRepairPlan(plan, { ...options, checked, context, replacements }).catch(rethrowAsNodeError),
       close: checked.chain.close,
     }
   } catch (error) {
@@ -228,7 +228,7 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
       await markHomeRestored(paths, 'Repaired. It is not known what this validator signed last.')
       return setDamagedGuardsAside(keepAside, work)
     case 'go-first':
-      return markHomeVotesFirst(paths)
+      return markFirstToResumeVoting(paths)
     case 'try-on-copy':
       // `carryOut` has done this before all other steps.
       return

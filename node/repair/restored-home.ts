@@ -42,7 +42,7 @@ export interface VotingStart {
 }
 
 /** Returns a `VotingStart` that also keeps the validator silent at the first height after `recorded`. */
-export function planVotingAfterSilentHeight(recorded: SignedSlot): VotingStart {
+export function planVotingAfterSkippingHeight(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
@@ -95,7 +95,7 @@ export class HomeGuards implements Guards {
   }
 
   /** Whether the operator has decided that this validator votes before the other restored validators. */
-  get votesFirstAfterRestore(): boolean {
+  get isFirstToResumeVoting(): boolean {
     return this.#goesFirst
   }
 
@@ -136,8 +136,11 @@ export class HomeGuards implements Guards {
     return this.#inner
   }
 
-  /** Refuses all signatures from now on. The running height may still write to the WAL until `unlockSigning`. */
-  lockSigning(): void {
+  /**
+   * Refuses all signatures from now on. The running height may still write to the WAL until
+   * `saveGuardsAndUnlockSigning`.
+   */
+  lockSigningInMemory(): void {
     this.#lastSignedSlotAtLock = this.#openedGuards.lastSigned.lastSlot()
     this.#isLocked = true
   }
@@ -170,7 +173,7 @@ export class HomeGuards implements Guards {
    * Writes a last-signed record that covers everything the validator may have signed, and a WAL for the
    * height at which it resumes. A start without silence must already take account of `lastSignedSlotAtLock`.
    */
-  unlockSigning(start: VotingStart): Promise<void> {
+  saveGuardsAndUnlockSigning(start: VotingStart): Promise<void> {
     const [paths, files] = [this.#paths, this.#files]
     return this.#writes.runExclusive(async () => {
       await this.#inner?.wal.close()
@@ -182,7 +185,7 @@ export class HomeGuards implements Guards {
       const known = (await readLastSigned(paths.lastSigned, files))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
       const { recorded, height, isSilent } =
-        isHigher && start.isSilent ? planVotingAfterSilentHeight(known) : start
+        isHigher && start.isSilent ? planVotingAfterSkippingHeight(known) : start
 
       await saveLastSigned(paths.lastSigned, recorded, files)
       await saveWal(paths.journal, height, isSilent ? [SILENCE] : [], files)
@@ -210,7 +213,7 @@ export function isHomeMarkedRestored({ restored }: DataPaths): Promise<boolean> 
 }
 
 /** Durably records the operator's decision that this validator votes before the other restored validators. */
-export async function markHomeVotesFirst(
+export async function markFirstToResumeVoting(
   { goesFirst }: DataPaths,
   files: DurableFiles = systemFiles,
 ): Promise<void> {

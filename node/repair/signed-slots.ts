@@ -18,7 +18,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
 import { signingSlotOf } from '../consensus/consensus-message.ts'
-import { decodeWalRecord, hasNoVoteMarker } from '../consensus/wal-record.ts'
+import { decodeWalRecord, hasDoNotVoteWalRecord } from '../consensus/wal-record.ts'
 
 export interface Signatory {
   readonly networkId: Uint8Array
@@ -60,7 +60,7 @@ export function deriveLastSignedFromWal(
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
-  if (hasNoVoteMarker(records)) return createSigningBarrier(height)
+  if (hasDoNotVoteWalRecord(records)) return createSigningBarrier(height)
 
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }

@@ -64,7 +64,7 @@ import type { Chain } from '../chain/chain.ts'
 import { PENALTY_BAD_STATEMENT } from '../consensus/limits.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { planVotingAfterSilentHeight, type VotingStart } from './restored-home.ts'
+import { planVotingAfterSkippingHeight, type VotingStart } from './restored-home.ts'
 import { createSigningBarrier } from './signed-slots.ts'
 
 /** Whether a validator's last signature is at most one height above its last block. */
@@ -150,7 +150,7 @@ export class SigningRecovery {
     const { n, answered } = this.#countHeightReports()
     const { highestFinalHeight } = this
     if (answered >= quorum(n))
-      return planVotingAfterSilentHeight(createSigningBarrier(highestFinalHeight + 2))
+      return planVotingAfterSkippingHeight(createSigningBarrier(highestFinalHeight + 2))
 
     const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1
     const isAhead = signed.some(

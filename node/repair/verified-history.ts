@@ -50,7 +50,7 @@ export async function hashAndCompareChainHistory(
       JSON.stringify([extent.height, extent.elections, extent.except, blocksDigest]),
     )
     for (const [index, digest] of [...lists].sort(([a], [b]) => a - b))
-      if (isElectionInHistory(extent, index)) hash.update(digest)
+      if (isElectionInHashedHistory(extent, index)) hash.update(digest)
     return hash.digest('hex')
   }
 
@@ -61,7 +61,7 @@ export async function hashAndCompareChainHistory(
 }
 
 /** Whether a history includes the roll and the board of the election with this index. */
-export function isElectionInHistory(history: HistoryExtent | undefined, index: number): boolean {
+export function isElectionInHashedHistory(history: HistoryExtent | undefined, index: number): boolean {
   return history !== undefined && index < history.elections && !history.except.includes(index)
 }
 

@@ -15,13 +15,13 @@ import {
   decodeReachedRequest,
   decodeStatementRequest,
   decodeTransactionBatch,
-  decodeTransactionIdPrefix,
   encodeCertifiedBlock,
   encodeHeights,
   encodeOutcomes,
   encodeReached,
   encodeStatus,
   MAX_ACT_HEIGHTS,
+  parseIdPrefixQuery,
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
@@ -31,7 +31,7 @@ import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { type Diagnostics, redactDiskSpaceForPeers } from '../health/diagnostics.ts'
+import { type Diagnostics, stripDiskSpaceForPeers } from '../health/diagnostics.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { LiveCopies } from '../repair/live-copies.ts'
@@ -44,7 +44,7 @@ import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
 import { streamTransactionBatches } from './offered.ts'
-import { createEnvelopeRelayHandler, createNeighbourRelayHandler, type RelayDependencies } from './relay.ts'
+import { createEnvelopeRelayHandler, createHeightQueryRelayHandler, type RelayDependencies } from './relay.ts'
 import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
@@ -125,14 +125,14 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
 
   transport.handle('transactions', async function* (_from, request, signal) {
     for (const id of iterateRequestedIds(request, signal)) {
-      const found = consensus.findTransaction(toHex(id))?.bytes ?? (await ballots.loadTransaction(id))
+      const found = consensus.findPendingTransaction(toHex(id))?.bytes ?? (await ballots.loadTransaction(id))
       if (found !== undefined) yield found
     }
   })
 
   transport.handle('offered', async function* (_from, request, signal) {
     yield* streamTransactionBatches(iterateRequestedIds(request, signal), async (id) => {
-      const waiting = consensus.findTransaction(toHex(id))
+      const waiting = consensus.findPendingTransaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.loadTransaction(id)
       return bytes && { bytes }
@@ -151,7 +151,11 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
   })
   transport.handle(
     'cast',
-    createCastHandler({ ...dependencies, submissions, slackMs: () => consensus.computeBallotSlackMs() }),
+    createCastHandler({
+      ...dependencies,
+      submissions,
+      slackMs: () => consensus.computeHarmlessBallotDelayMs(),
+    }),
   )
 
   transport.handle('acts', async function* (_from, request) {
@@ -169,7 +173,7 @@ async function loadBlockHeightsForSubject(
   subject: string,
   from: number,
 ): Promise<readonly number[]> {
-  const idPrefix = decodeTransactionIdPrefix(subject)
+  const idPrefix = parseIdPrefixQuery(subject)
   if (idPrefix === undefined) return store.findHeightsBySubject(subjectOf(subject), from, MAX_ACT_HEIGHTS)
 
   const heights = await store.findHeightsByIdPrefix(idPrefix, MAX_ACT_HEIGHTS)
@@ -197,7 +201,7 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
   })
 
   transport.handle('statement', async function* (_from, request) {
-    const signed = consensus.latestVoteOf(requireWellFormed(decodeStatementRequest(request)).validator)
+    const signed = consensus.highestVoteOf(requireWellFormed(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
 
@@ -224,8 +228,8 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
     yield encodeReached({ validator: self.index, signature, certificate })
   })
 
-  transport.handle('around', createNeighbourRelayHandler(dependencies))
+  transport.handle('around', createHeightQueryRelayHandler(dependencies))
   transport.handle('diagnostics', async function* () {
-    yield new TextEncoder().encode(JSON.stringify(redactDiskSpaceForPeers(diagnostics())))
+    yield new TextEncoder().encode(JSON.stringify(stripDiskSpaceForPeers(diagnostics())))
   })
 }

@@ -43,7 +43,7 @@ export interface RelayDependencies {
 }
 
 /** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
-export function createNeighbourRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
+export function createHeightQueryRelayHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
 
   return async function* (from, request, signal) {

@@ -46,9 +46,9 @@ export function createElectionWatchHandler({
 
     const due = new Set<Waiter>()
     for (const { uuid, isCourseChanged } of findChangedElections(previousState, state)) {
-      for (const waiter of scopes.record.recordChange(uuid, state.head.height)) due.add(waiter)
+      for (const waiter of scopes.record.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
       if (!isCourseChanged) continue
-      for (const waiter of scopes.course.recordChange(uuid, state.head.height)) due.add(waiter)
+      for (const waiter of scopes.course.recordChangeAndListWaiters(uuid, state.head.height)) due.add(waiter)
     }
     wakeVoterWatchesFirst([...due], clock)
   })
@@ -108,7 +108,7 @@ class RecentChanges {
   }
 
   /** Records a change, and returns the requests that wait for it. */
-  recordChange(uuid: string, height: number): readonly Waiter[] {
+  recordChangeAndListWaiters(uuid: string, height: number): readonly Waiter[] {
     this.#heights.delete(uuid)
     this.#heights.set(uuid, height)
 

@@ -2,9 +2,9 @@
 
 export { NodeError } from '../error.ts'
 export {
-  createChunkWriter,
   createDirectoryAtomically,
   createFileAtomically,
+  createSequentialFileWriter,
   moveDurably,
   type PendingFile,
   renameWithRetries,
@@ -25,12 +25,12 @@ export {
   SILENT,
 } from './log/logger.ts'
 export { collectGarbageIfCountLarge, keepHeapSmall } from './process/garbage-collection.ts'
-export { delayJit, scheduleEndOfJitDelay } from './process/jit-delay.ts'
+export { delayJit, endJitDelayAfterTransactions } from './process/jit-delay.ts'
 export {
-  createLifetime,
+  createServiceStopHandle,
+  rethrowAsNodeError,
   type ServiceLifetime,
   stopOnAbort,
-  throwNodeError,
   toNodeErrorWithAdvice,
 } from './process/lifetime.ts'
 export { tryEnableNativeHasher } from './process/native-hasher.ts'

@@ -151,7 +151,7 @@ export class DecryptionGate {
 
     const coming = (board.live?.() ?? []).filter(
       (record) =>
-        isAwaitingTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
+        hasUpcomingDecryption(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
     )
     // A count reports an unreadable record.
     const mark = await this.#loadRestoreMark().catch(() => undefined)
@@ -225,7 +225,7 @@ export class DecryptionGate {
    * trustee must also decrypt, or an empty list if the election does not shuffle ballots. Returns undefined
    * if the trustee is not allowed to decrypt now.
    */
-  async authoriseDecryption(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
+  async checkAndRecordDecryption(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, board, decryptions, onChange } = this.#dependencies
     const { uuid } = election.record.draft
@@ -422,7 +422,7 @@ function earliestClosingTimeOf(record: ElectionRecord): number {
 }
 
 /** Whether the election has its key, and the data to be decrypted is not fixed yet. */
-function isAwaitingTally(record: ElectionRecord): boolean {
+function hasUpcomingDecryption(record: ElectionRecord): boolean {
   if (isDraft(record) || hasEnded(record)) return false
   return statusOf(record) !== 'decrypting' || (record.mixing?.turn ?? 0) !== 0
 }

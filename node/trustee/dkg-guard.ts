@@ -72,7 +72,7 @@ export class DkgGuard {
   }
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
-  async checkKeyAndDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
+  async checkKeyAndRecordDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
     const view = hashCeremonyStepInputs(this.#actor.networkId, 'decryption', election)
     const secrets = this.#ownCeremonies.has(view)
       ? undefined

@@ -18,7 +18,7 @@ import {
   type CeremonyKeyContext,
   type DealingKeyContext,
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
 } from '../keys/trustee-secrets.ts'
@@ -148,7 +148,7 @@ function deriveCeremonySecretsFromRoot(
           attempt,
           trusteeThreshold,
         )
-      : [deriveMandatoryKey(root, isEarlier ? earlier : bound, attempt)]
+      : [deriveMandatoryTrusteeKey(root, isEarlier ? earlier : bound, attempt)]
   const secret = deriveCurrentOrLegacySecret(
     deriveSecret,
     (candidate) =>

@@ -105,7 +105,7 @@ export function isStandbyDecryption({ record, ceremony }: ElectionWithCeremony, 
 }
 
 /** Whether the work for this duty is final, and waits for the validators' findings. */
-export function isMixWorkAwaitingReview(
+export function isAwaitingValidatorReview(
   { record, ceremony }: ElectionWithCeremony,
   { index }: TrusteeDuty,
 ): boolean {

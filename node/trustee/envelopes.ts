@@ -157,12 +157,12 @@ export class EnvelopeHandler {
 
     const administrator = toHex(record.administrator)
     const latest = this.#latest.get(administrator)?.get(toHex(id))
-    if (latest === undefined) return this.#sealForOlderBallot(seal, host, signal)
-    return latest.answer ?? this.#sealForLatestBallot(seal, latest, administrator, signal)
+    if (latest === undefined) return this.#sealUncachedForOldBallot(seal, host, signal)
+    return latest.answer ?? this.#sealCachedForRecentBallot(seal, latest, administrator, signal)
   }
 
   /** Queues each request, also a second one for the same ballot, because each holds a slot of a port. */
-  async #sealForLatestBallot(
+  async #sealCachedForRecentBallot(
     seal: Seal,
     latest: LatestBallot,
     administrator: string,
@@ -182,7 +182,7 @@ export class EnvelopeHandler {
     }
   }
 
-  async #sealForOlderBallot(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
+  async #sealUncachedForOldBallot(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
     const hosts = this.#olderHosts
     const waitingOfHost = hosts.filter((other) => other === host).length
     if (hosts.length >= limits.MAX_OLDER_REQUESTS || waitingOfHost >= limits.MAX_OLDER_HOST_REQUESTS)

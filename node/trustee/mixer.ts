@@ -34,7 +34,7 @@ export const runMixJobOnThread: Mixer = async (job, signal) => {
   const stop = (): void => void worker.terminate()
   signal.addEventListener('abort', stop)
   try {
-    const output = await waitForOutput(worker)
+    const output = await waitForWorkerOutputAndExit(worker)
     if (output.generators.length > generators.length) generators = copyToSharedMemory(output.generators)
     // A review returns the ciphertexts for the next jobs.
     return job.kind === 'review' ? copyToSharedMemory(output.made) : output.made
@@ -44,7 +44,7 @@ export const runMixJobOnThread: Mixer = async (job, signal) => {
 }
 
 /** Resolves only when the thread has ended, so that its memory is free for the next job. */
-async function waitForOutput(worker: Worker): Promise<MixerOutput> {
+async function waitForWorkerOutputAndExit(worker: Worker): Promise<MixerOutput> {
   let output: MixerOutput | undefined
   worker.once('message', (message: MixerOutput) => {
     output = message

@@ -133,7 +133,7 @@ export class MixnetPublications {
   }
 
   /** Returns the part that announces work for review, or undefined while the work is being computed. */
-  buildReviewAnnouncement(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
+  buildOutputAnnouncement(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
     const work = this.#works.get(key)
     if (work?.output === undefined) return undefined
     work.announced = announcementOf(record, ceremony, this.#publicKey, work.output)
@@ -141,7 +141,7 @@ export class MixnetPublications {
   }
 
   /** Returns the next pieces to publish, or undefined if the record lacks the announcement of this work. */
-  findNextPiecesToPublish(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
+  findMissingAnnouncedPieces(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
     const announced = this.#works.get(key)?.announced
     const isAnnouncedWork = ({ pieces, owner }: ReviewedWork): boolean =>
       owner === announced?.pieces[0]?.owner && equalBytes(concatAll(pieces), announced.part.content)
@@ -165,7 +165,7 @@ export class MixnetPublications {
 }
 
 /** Creates the mixer's job that shuffles or decrypts these ciphertexts. */
-export async function createMixJob(
+export async function createShuffleOrDecryptionJob(
   actor: TrusteeIdentity,
   duty: TrusteeDuty,
   election: ElectionWithCeremony,

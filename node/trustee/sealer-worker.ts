@@ -3,10 +3,10 @@ import { getPriority, setPriority } from 'node:os'
 import { parentPort } from 'node:worker_threads'
 import { systemRandom } from '../system/random.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
-import { createEnvelopeSealer, type SealJob } from './sealer.ts'
+import { createInlineEnvelopeSealer, type SealJob } from './sealer.ts'
 
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NICENESS, 19))
 
-const seal = createEnvelopeSealer(systemRandom)
+const seal = createInlineEnvelopeSealer(systemRandom)
 parentPort?.on('message', (job: SealJob) => parentPort?.postMessage(seal(job)))

@@ -25,7 +25,7 @@ export interface Sealer {
 }
 
 /** Returns a function that runs jobs. It caches elections, because their keys have tables of multiples. */
-export function createEnvelopeSealer(random: Random): (job: SealJob) => Uint8Array {
+export function createInlineEnvelopeSealer(random: Random): (job: SealJob) => Uint8Array {
   const elections = new LruMap<Election>(MAX_SEALER_ELECTIONS)
   return ({ networkId, election: json, ballot, index, share }) => {
     const election = elections.get(json) ?? unwrap(parseElection(json))

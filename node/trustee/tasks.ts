@@ -11,12 +11,12 @@ import type { DkgGuard } from './dkg-guard.ts'
 import {
   findDueOrUpcomingDuty,
   findDueTrusteeDuty,
+  isAwaitingValidatorReview,
   isDecryptionWithoutShuffles,
-  isMixWorkAwaitingReview,
   isStandbyDecryption,
   type TrusteeDuty,
 } from './duty.ts'
-import { createMixJob, type MixnetPublications } from './publications.ts'
+import { createShuffleOrDecryptionJob, type MixnetPublications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { createDutyTransaction, type DutyResult, type TrusteeIdentity } from './transactions.ts'
 import { hashDutyInputs, hashValuesToHex, memoizeByElection } from './view-hashes.ts'
@@ -95,7 +95,7 @@ export class TrusteeTasks {
     if (!duty) return []
 
     const work = hashDutyInputs(this.#actor.networkId, duty, election)
-    return [{ election, work, isSent: isMixWorkAwaitingReview(election, duty) }]
+    return [{ election, work, isSent: isAwaitingValidatorReview(election, duty) }]
   })
 
   /** Returns the current duty with its task and the hash of its work, or false if there is none. */
@@ -132,7 +132,7 @@ export class TrusteeTasks {
     const { record, ceremony } = election
     const { mixing } = duty
 
-    const pieces = this.#publications.findNextPiecesToPublish(work, record)
+    const pieces = this.#publications.findMissingAnnouncedPieces(work, record)
     if (pieces === undefined) {
       if (mixing === undefined) return [task]
       // A pause forbids only a new announcement. The pieces of the latest one are still due.
@@ -182,7 +182,7 @@ export class TrusteeTasks {
     election: ElectionWithCeremony,
     logger: Logger,
   ): Promise<DutyResult | undefined> {
-    const admitted = await this.#dkgGuard.checkKeyAndDraft(duty.index, election)
+    const admitted = await this.#dkgGuard.checkKeyAndRecordDraft(duty.index, election)
     if (!admitted.ok) return admitted
 
     if (this.#publications.isRunning(work)) return undefined
@@ -190,13 +190,13 @@ export class TrusteeTasks {
     const rows =
       duty.kind === 'shuffle'
         ? gate.checks.pollVerifiedCiphertexts(election)
-        : await gate.authoriseDecryption(election)
+        : await gate.checkAndRecordDecryption(election)
     if (rows === undefined) return undefined
     if (duty.mixing === undefined) return await createDutyTransaction(actor, duty, election)
 
     const isReviewed = election.record.review !== undefined
     if (!this.#publications.hasJob(work)) {
-      const job = await createMixJob(actor, duty, election, rows)
+      const job = await createShuffleOrDecryptionJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
       this.#publications.startJob(
@@ -208,7 +208,7 @@ export class TrusteeTasks {
     }
 
     const part = isReviewed
-      ? this.#publications.buildReviewAnnouncement(work, election)
+      ? this.#publications.buildOutputAnnouncement(work, election)
       : this.#publications.findNextPartToPublish(work, duty.mixing.before)
     if (part === undefined) return undefined
 

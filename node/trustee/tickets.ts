@@ -61,8 +61,8 @@ import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from './view-hashe
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'mayDecryptTickets'>
-  readonly decryptions: Pick<DecryptionRecords, 'recordTicketDecryption'>
-  readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndDraft' | 'recordDraft'>
+  readonly decryptions: Pick<DecryptionRecords, 'recordTicketBatchDecryption'>
+  readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndRecordDraft' | 'recordDraft'>
   readonly mixer: Mixer
 }
 
@@ -125,7 +125,7 @@ export class TicketOpener {
   ): Promise<DutyResult | undefined> {
     try {
       const { dkgGuard } = this.#dependencies
-      const admitted = await dkgGuard.checkKeyAndDraft(duty.index, open.exchange)
+      const admitted = await dkgGuard.checkKeyAndRecordDraft(duty.index, open.exchange)
       if (!admitted.ok) return admitted
 
       // Also compare the election's draft with the recorded draft, because the draft names the registrars who
@@ -201,7 +201,7 @@ export class TicketOpener {
   /** Rejects if a ticket was decrypted in another batch, or if the disk fails. */
   async #recordBatch({ election, batch }: OpenBatch): Promise<void> {
     const { decryptions, clock } = this.#dependencies
-    await decryptions.recordTicketDecryption({
+    await decryptions.recordTicketBatchDecryption({
       network: toHex(this.#actor.networkId),
       election: election.draft.uuid,
       trustee: toHex(this.#publicKey),

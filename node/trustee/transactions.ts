@@ -161,7 +161,7 @@ class DutyTransactions {
 
   createCertificateTransaction(): Transaction {
     const context = contextOf(this.#record.draft, this.#ceremony)
-    const certificate = createCertificate(context, this.#memberNumber + 1, this.#keys, this.#actor.random)
+    const certificate = createCertificate(context, this.#ownMemberIndex + 1, this.#keys, this.#actor.random)
     const encoded = encodeTrusteeCertificate(certificate)
     return this.#sign({ kind: 'ceremonyCertificate', ...this.#step, certificate: encoded })
   }
@@ -179,7 +179,7 @@ class DutyTransactions {
     const { random, pause } = this.#actor
     const certificates = this.#ceremony.members.map(certificateOf)
     const context = contextOf(this.#record.draft, this.#ceremony)
-    const dealingContext = { context, certificates, index: this.#memberNumber + 1 }
+    const dealingContext = { context, certificates, index: this.#ownMemberIndex + 1 }
     const polynomial = createPublicPolynomial(dealingContext, this.#keys, this.#secret, random)
 
     const shares: Uint8Array[] = []
@@ -231,7 +231,7 @@ class DutyTransactions {
       : refuse('other-seed', 'the shares of this election do not open with the keys of this seed')
   }
 
-  get #memberNumber(): number {
+  get #ownMemberIndex(): number {
     const number = memberNumber(this.#ceremony, this.#trusteeIndex)
     assert(number !== undefined, "a duty in a ceremony is a member's")
     return number
@@ -248,10 +248,10 @@ class DutyTransactions {
    */
   async #sumReceivedShares(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
-    const ownMember = members[this.#memberNumber]
+    const ownMember = members[this.#ownMemberIndex]
     assert(ownMember !== undefined, "a member's number is an index of the members")
     const recipient = certificateOf(ownMember)
-    const index = this.#memberNumber + 1
+    const index = this.#ownMemberIndex + 1
 
     let sum = 0n
     for (const [dealer, member] of members.entries()) {
@@ -268,7 +268,7 @@ class DutyTransactions {
       const shareContext = { dealer: certificateOf(member), recipient, index, coefficients }
       const opened = openShare(
         shareContext,
-        this.#decodeShareDealtToSelf(dealt.shares),
+        this.#decodeOwnEncryptedShare(dealt.shares),
         this.#keys.decryption,
       )
       await this.#actor.pause()
@@ -278,8 +278,8 @@ class DutyTransactions {
     return modOrder(sum)
   }
 
-  #decodeShareDealtToSelf(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
-    const share = decodeShare(shares[this.#memberNumber] ?? new Uint8Array(0))
+  #decodeOwnEncryptedShare(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
+    const share = decodeShare(shares[this.#ownMemberIndex] ?? new Uint8Array(0))
     assert(share.ok, 'finalised shares have points of the group')
     return share.value
   }
@@ -313,11 +313,11 @@ class DutyTransactions {
   #createComplaintTransaction({ dealer, dealt: { shares } }: BadShare): Transaction {
     const complaint = createComplaint(
       this.#keys.decryption,
-      this.#decodeShareDealtToSelf(shares),
+      this.#decodeOwnEncryptedShare(shares),
       this.#actor.random,
     )
     const member = this.#ceremony.members[dealer]
-    const share = shares[this.#memberNumber]
+    const share = shares[this.#ownMemberIndex]
     assert(member !== undefined && share !== undefined, 'a bad share was dealt by a member to this trustee')
 
     return this.#sign({
@@ -325,7 +325,7 @@ class DutyTransactions {
       ...this.#step,
       dealer: member.place,
       share,
-      branch: proveShare(shares, this.#memberNumber),
+      branch: proveShare(shares, this.#ownMemberIndex),
       complaint: encodeComplaint(complaint),
     })
   }

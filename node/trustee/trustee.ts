@@ -151,7 +151,7 @@ export class Trustee {
       try {
         await this.#readTasksAndStartPasses()
       } catch (error) {
-        this.#fail(error)
+        this.#stopOnFatalError(error)
       }
     })
   }
@@ -165,7 +165,7 @@ export class Trustee {
     else this.refreshDuties()
   }
 
-  #fail(error: unknown): void {
+  #stopOnFatalError(error: unknown): void {
     if (this.#isStopped) return
     this.#isStopped = true
     this.#timer?.cancel()
@@ -209,7 +209,7 @@ export class Trustee {
     this.#dueTasks.delete(administrator)
 
     const pass = this.#runPass(administrator, tasks)
-      .catch((error: unknown) => this.#fail(error))
+      .catch((error: unknown) => this.#stopOnFatalError(error))
       .then(() => {
         this.#passes.delete(administrator)
         if (this.#outdated.delete(administrator)) this.refreshDuties()
@@ -252,18 +252,21 @@ export class Trustee {
     }
 
     for (const [task, submission] of batch)
-      await this.#lanes.run(administrator, async () => this.#isDue(task) && this.#submit(task, submission))
+      await this.#lanes.run(
+        administrator,
+        async () => this.#isTaskStillNeeded(task) && this.#submit(task, submission),
+      )
     await this.#gate.finishAndSaveWaitingList(administrator)
   }
 
-  #isDue({ key }: TrusteeTask): boolean {
+  #isTaskStillNeeded({ key }: TrusteeTask): boolean {
     return this.#isActive() && this.#taskKeys.has(key)
   }
 
   /** Returns the transaction for a duty, unless it must wait or an earlier submission may still succeed. */
   async #prepareSubmission(task: TrusteeTask): Promise<Submission | undefined> {
     const { clock, board, logger } = this.#dependencies
-    if (!this.#isDue(task)) return undefined
+    if (!this.#isTaskStillNeeded(task)) return undefined
 
     const previous = this.#submissions.get(task.key)
     if (previous === undefined)

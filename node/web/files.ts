@@ -56,8 +56,8 @@ export const SITE_WITH_GENESIS_BYTES_MAX = 32_768
 
 /** Returns the files of a site by name, each with its headers. */
 export async function loadSiteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
-  const { site, genesis, checkpoint, address, directory = findPagesDirectory() } = options
-  const built = await readAllFiles(directory)
+  const { site, genesis, checkpoint, address, directory = requirePagesDirectory() } = options
+  const built = await readFilesInDirectory(directory)
   const contents = new Map([
     ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
     [SITE_FILE, encodeSiteSettingsJson(options)] as const,
@@ -99,7 +99,7 @@ function encodeSiteSettingsJson({ site, genesis, checkpoint }: SiteOptions): Uin
 }
 
 /** Looks for the built pages next to the built `psephos` command, and in a checkout's `dist/`. */
-function findPagesDirectory(): string {
+function requirePagesDirectory(): string {
   const candidates = ['../pages', '../../dist/pages'].map((path) =>
     fileURLToPath(new URL(path, import.meta.url)),
   )
@@ -111,7 +111,7 @@ function findPagesDirectory(): string {
   )
 }
 
-async function readAllFiles(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
+async function readFilesInDirectory(directory: string): Promise<ReadonlyMap<string, Uint8Array>> {
   const names = (await readdir(directory)).sort()
   const files = names.map(
     async (name) => [name, new Uint8Array(await readFile(join(directory, name)))] as const,

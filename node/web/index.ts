@@ -18,7 +18,7 @@ export {
   type AcmeSettings,
   acmeListenAddressOf,
   findPagesSettingErrors,
-  hostOf,
+  hostnameOfUrl,
   LETS_ENCRYPT,
   PAGES_SETTINGS,
   type PagesSettings,

@@ -34,13 +34,13 @@ export function parseListenAddressOrThrow(text: string): HttpAddress {
  * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
  * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function listBoundSocketAddresses(listenAddress: string | undefined): readonly SocketAddress[] {
+export function expandListenAddress(listenAddress: string | undefined): readonly SocketAddress[] {
   const address = listenAddress === undefined ? undefined : parseListenAddress(listenAddress)
   if (address === undefined) return []
-  return expandHostToBoundAddresses(address.host).map((host) => ({ host, port: address.port }))
+  return expandDualStackHost(address.host).map((host) => ({ host, port: address.port }))
 }
 
-function expandHostToBoundAddresses(host: string): readonly string[] {
+function expandDualStackHost(host: string): readonly string[] {
   // Unlike libp2p, an HTTP server that listens on `::` also listens on all IPv4 addresses.
   if (host === '::') return ['::', '0.0.0.0']
   return host === 'localhost' ? ['127.0.0.1', '::1'] : [host]

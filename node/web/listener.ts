@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { assert } from '../../core/base/index.ts'
-import { limitHttpRequests } from '../../network/index.ts'
+import { limitHttpPipeliningAndChunks } from '../../network/index.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -78,7 +78,7 @@ export async function startHttpListener(
   server.on('request', (request, response) =>
     table.dispatchRequest(connectionOf(request.socket), createHttp1CallAdapter(request, response)),
   )
-  limitHttpRequests(server)
+  limitHttpPipeliningAndChunks(server)
 
   const closer = new ServerCloser(server, () => table.listCalls().forEach(sendBusyResponse))
   if (tls !== undefined)

@@ -178,7 +178,7 @@ export class MemoryQuota {
    * - The requesting host would exceed its limit.
    * - Too few bytes are free, and the requesting host would use at least as many bytes as any other host.
    */
-  reserve(request: HeldBytes, bytes: number): boolean {
+  tryReserve(request: HeldBytes, bytes: number): boolean {
     const usage = this.#hosts.get(request.host) ?? { requests: new Map<HeldBytes, number>(), bytes: 0 }
     if (usage.bytes + bytes > this.#maxHostBytes) return false
 

@@ -48,7 +48,7 @@ export class ResponseCache<T> {
 
     const loading = load().then(
       (response) => {
-        this.#storeResponse(query, entry, response)
+        this.#storeResponseIfRoom(query, entry, response)
         return response
       },
       (error) => {
@@ -61,7 +61,7 @@ export class ResponseCache<T> {
     return loading
   }
 
-  #storeResponse(query: string, entry: CacheEntry<T>, response: T): void {
+  #storeResponseIfRoom(query: string, entry: CacheEntry<T>, response: T): void {
     // The cache may have been cleared while the response was being loaded.
     if (this.#entries.get(query) !== entry) return
     const bytes = query.length + this.#bytesOf(response)

@@ -69,7 +69,7 @@ export function createRouter(site: ServedSite): CallHandler {
       return countRequest('file', 'invalid')
     }
 
-    const path = toRelativePath(basePath, call.url)
+    const path = stripBasePathAndQuery(basePath, call.url)
     const protocol = protocols.get(path)
     if (protocol !== undefined)
       return countWhenDone(
@@ -116,7 +116,7 @@ function isGetOrHead({ method }: HttpCall): boolean {
 }
 
 /** Removes the query from a URL, and the base path unless a proxy has already done so. */
-function toRelativePath(basePath: string, url: string): string {
+function stripBasePathAndQuery(basePath: string, url: string): string {
   const path = url.replace(/[?#].*$/s, '')
   return path.startsWith(basePath) ? path.slice(basePath.length) : path.replace(/^\//, '')
 }

@@ -6,8 +6,8 @@
 
 import { toHex } from '../../core/base/index.ts'
 import {
-  encodeBufferedHttpBody,
   encodeIds,
+  encodeInMemoryHttpBody,
   encodeStreamedHttpBody,
   type HttpResponder,
   MAX_HOLD_MS,
@@ -117,7 +117,7 @@ export class WebRpc {
       call.abort()
     }
     const held = { host, end: displace }
-    const reserve = (bytes: number): boolean => !isDisplaced && this.#requestMemory.reserve(held, bytes)
+    const reserve = (bytes: number): boolean => !isDisplaced && this.#requestMemory.tryReserve(held, bytes)
 
     try {
       const body = await readAndDecodeRpcBody(call, PROTOCOL_LIMITS[protocol].requestBytes, reserve)
@@ -204,12 +204,14 @@ export class WebRpc {
     const cached = cacheKey === undefined ? undefined : this.#sharedResponses.get(cacheKey)
     if (cached !== undefined) return cached
 
-    const releaseSlot = await this.#enterQueue(query)
+    const releaseSlot = await this.#acquireQueueSlot(query)
     if (releaseSlot === undefined) return undefined
 
     try {
       if (cacheKey !== undefined) {
-        const shared = await this.#sharedResponses.getOrLoad(cacheKey, () => this.#fetchSharedResponse(query))
+        const shared = await this.#sharedResponses.getOrLoad(cacheKey, () =>
+          this.#fetchShareableResponse(query),
+        )
         if (shared !== undefined) return shared
       }
       if (call.isClosed) return undefined
@@ -218,14 +220,14 @@ export class WebRpc {
       call.onClose(cancel)
       call.hasBallot = QUEUE_BY_PROTOCOL[protocol] === 'ballots'
       call.endsVisit = protocol === 'cast'
-      return encodeResponseBody(protocol, await answer)
+      return encodeBufferedRpcResponse(protocol, await answer)
     } finally {
       call.hasBallot = false
       releaseSlot()
     }
   }
 
-  #enterQueue({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
+  #acquireQueueSlot({ protocol, host, call }: RpcRequest): ReleaseSlot | Promise<ReleaseSlot | undefined> {
     const name = QUEUE_BY_PROTOCOL[protocol] ?? 'short'
     const queue = this.#queues[name]
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
@@ -238,11 +240,13 @@ export class WebRpc {
    * Asks in the name of all clients, so the query goes on if this client leaves. Returns undefined for a
    * refusal, which is not shared because it may be untrue a moment later.
    */
-  async #fetchSharedResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
+  async #fetchShareableResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, body } = query
     const response = await this.#bridge.askWhole(protocol, EVERYBODY, body).answer
     const isMissing = isSingleTransactionQuery(query) && response.chunks.length === 0
-    return response.error === undefined && !isMissing ? encodeResponseBody(protocol, response) : undefined
+    return response.error === undefined && !isMissing
+      ? encodeBufferedRpcResponse(protocol, response)
+      : undefined
   }
 }
 
@@ -258,8 +262,8 @@ function isSingleTransactionQuery({ protocol, body }: RpcRequest): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
 
-function encodeResponseBody(protocol: Protocol, response: WholeResponse): Uint8Array {
-  return Buffer.concat(encodeBufferedHttpBody(protocol, response))
+function encodeBufferedRpcResponse(protocol: Protocol, response: WholeResponse): Uint8Array {
+  return Buffer.concat(encodeInMemoryHttpBody(protocol, response))
 }
 
 function createCloseSignal(call: HttpCall): AbortSignal {

@@ -60,11 +60,14 @@ export class ServerCloser {
 
   /** Resolves when all connections are closed. A further call can shorten the grace period. */
   async close(graceMs: number = STOP_GRACE_MS): Promise<void> {
-    await Promise.all([new Promise((resolve) => this.#server.close(resolve)), this.drain(graceMs)])
+    await Promise.all([
+      new Promise((resolve) => this.#server.close(resolve)),
+      this.drainOpenConnections(graceMs),
+    ])
   }
 
   /** Closes the present connections in the same way, but goes on listening. */
-  async drain(graceMs: number = STOP_GRACE_MS): Promise<void> {
+  async drainOpenConnections(graceMs: number = STOP_GRACE_MS): Promise<void> {
     const closed = [...this.#connections.keys()].map(
       (socket) => new Promise((resolve) => socket.once('close', resolve)),
     )

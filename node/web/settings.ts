@@ -95,7 +95,7 @@ export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
 })
 
 /** Returns the name or the IP address in a web address, without brackets. */
-export function hostOf(address: string): string {
+export function hostnameOfUrl(address: string): string {
   return new URL(address).hostname.replace(/^\[|\]$/g, '')
 }
 
@@ -120,7 +120,7 @@ export function* findPagesSettingErrors({
     yield [['key'], 'is missing: name the file with the private key of the certificate']
   if (acme !== undefined && certificate !== undefined)
     yield [['acme'], 'gets a certificate by itself: remove either acme, or certificate and key']
-  if (acme !== undefined && address !== undefined && isIP(hostOf(address)) !== 0)
+  if (acme !== undefined && address !== undefined && isIP(hostnameOfUrl(address)) !== 0)
     yield [['address'], 'acme needs a name, like https://vote.town.example/, and not an IP address']
 
   const hasTls = address?.toLowerCase().startsWith('https:') === true

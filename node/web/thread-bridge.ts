@@ -154,7 +154,7 @@ type PieceReceiver = (piece: BridgeResponse | undefined) => void
 
 /** Creates the web thread's end of the bridge. */
 export function createThreadBridgeClient(
-  outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'sendThrottled'>,
+  outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'sendWithBatchDelay'>,
 ): BridgeClient {
   /** The receiver of each running query. */
   const receivers = new Map<number, PieceReceiver>()
@@ -164,7 +164,7 @@ export function createThreadBridgeClient(
     const id = nextId++
     const body = new Uint8Array(request)
     const message: BridgeRequest = { kind: 'ask', id, protocol, from, body }
-    if (BATCHED_PROTOCOLS.has(protocol)) outbox.sendThrottled(message, body)
+    if (BATCHED_PROTOCOLS.has(protocol)) outbox.sendWithBatchDelay(message, body)
     else outbox.send(message, body)
     return id
   }
@@ -174,7 +174,7 @@ export function createThreadBridgeClient(
     if (receive === undefined) return
 
     receivers.delete(id)
-    outbox.sendThrottled({ kind: 'cancel', id })
+    outbox.sendWithBatchDelay({ kind: 'cancel', id })
     receive(undefined)
   }
 
@@ -190,9 +190,9 @@ export function createThreadBridgeClient(
       for (;;) {
         const piece = await new Promise<BridgeResponse | undefined>((resolve) => receivers.set(id, resolve))
         if (piece === undefined) throw signal.reason
-        yield* splitBridgeResponseChunks(piece)
+        yield* unpackResponseChunks(piece)
         if (piece.end === 'done') return
-        if (piece.end !== undefined) throw createResponseError(piece.end)
+        if (piece.end !== undefined) throw toRefusalOrFailureError(piece.end)
 
         signal.throwIfAborted()
         outbox.send({ kind: 'more', id })
@@ -212,10 +212,10 @@ export function createThreadBridgeClient(
     const answer = new Promise<WholeResponse>((resolve) =>
       receivers.set(id, (piece) => {
         if (piece === undefined) return resolve({ chunks, error: CANCELLED })
-        chunks.push(...splitBridgeResponseChunks(piece))
+        chunks.push(...unpackResponseChunks(piece))
         length += piece.bytes.length
         if (piece.end === 'done') return resolve({ chunks })
-        if (piece.end !== undefined) return resolve({ chunks, error: createResponseError(piece.end) })
+        if (piece.end !== undefined) return resolve({ chunks, error: toRefusalOrFailureError(piece.end) })
 
         const isWithinLimits = length <= limits.responseBytes && chunks.length <= limits.chunks
         if (isWithinLimits) return outbox.send({ kind: 'more', id })
@@ -236,7 +236,7 @@ export function createThreadBridgeClient(
   return { ask, askWhole, handlePiece }
 }
 
-function splitBridgeResponseChunks({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
+function unpackResponseChunks({ bytes, lengths }: BridgeResponse): readonly Uint8Array[] {
   let offset = 0
   const chunks = lengths.map((length) => {
     offset += length
@@ -246,6 +246,6 @@ function splitBridgeResponseChunks({ bytes, lengths }: BridgeResponse): readonly
   return chunks
 }
 
-function createResponseError(end: 'failed' | { readonly refused: string }): Error {
+function toRefusalOrFailureError(end: 'failed' | { readonly refused: string }): Error {
   return end === 'failed' ? new Error('the node failed to answer') : new NetworkError('refused', end.refused)
 }

@@ -26,7 +26,7 @@ export class ThreadOutbox<T> {
   }
 
   /** Like `send`, but if such messages keep coming, they cross only every `GATHER_MS`. */
-  sendThrottled(message: T, bytes?: Uint8Array): void {
+  sendWithBatchDelay(message: T, bytes?: Uint8Array): void {
     if (this.#throttleTimer !== undefined) return void this.#addToBatch(message, bytes)
 
     this.send(message, bytes)

@@ -7,7 +7,7 @@ import { createSecureContext } from 'node:tls'
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { HomeNotes } from '../home/notes.ts'
 import type { ClosedPort } from './closed-port.ts'
-import { type AcmeSettings, hostOf, type PagesSettings } from './settings.ts'
+import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from './settings.ts'
 
 export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
 
@@ -83,7 +83,7 @@ export async function readAndCheckTlsCertificate(
       `is valid from ${formatDate(beginsAt)} on: use an older one, or set the clock of this machine`,
     )
 
-  const host = hostOf(address)
+  const host = hostnameOfUrl(address)
   const matchingName = isIP(host) === 0 ? leaf.checkHost(host) : leaf.checkIP(host)
   if (matchingName === undefined)
     return refuseFile(

@@ -16,7 +16,7 @@ export class UnreadResponses {
     if (bytes <= SMALL_RESPONSE_BYTES) return true
 
     const held = { host, end: call.abort }
-    if (!this.#quota.reserve(held, Math.min(bytes, MAX_UNREAD_HOST_BYTES))) return false
+    if (!this.#quota.tryReserve(held, Math.min(bytes, MAX_UNREAD_HOST_BYTES))) return false
 
     const timer = setTimeout(call.abort, READING_MS)
     call.onClose(() => {

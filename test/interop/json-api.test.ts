@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
-import { encodeCheckpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint, type TrustRoot } from '../../client/index.ts'
 import { toSentLightBlock } from '../../client/light/light-block.ts'
 import { verifySequential } from '../../client/light/verify-sequential.ts'
 import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
@@ -145,7 +145,7 @@ describe('the chain as JSON', () => {
 
   /** Verifies a header from the genesis file, through the changes of the node's checkpoint below `height`. */
   async function certified(height: number, { header, signatures }: HeaderCertificate): Promise<BlockHeader> {
-    const { changes } = unwrap(parseCheckpoint(await get('checkpoint.json'), trust))
+    const { changes } = unwrap(parseAndVerifyCheckpoint(await get('checkpoint.json'), trust))
     const path = changes.filter((one) => one.header.height < height).map(toSentLightBlock)
     const head = { header: fromBase64(header)!, certificate: fromBase64(signatures)! }
     return unwrap(verifySequential({ path, validators: [] }, head, trust)).header

@@ -1,7 +1,7 @@
 /** `psephos doctor`: checks a node as voters and other nodes see it, and says what to do about each fault. */
 
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { requirePeerIdInAddress, selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { loadHomeNote, type PublicHome, readHome } from '../../../node/home/index.ts'
 import { listRuntimeWarnings } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -77,7 +77,7 @@ async function targetOf(
   const typedId = options.network?.replace(/\s/g, '').toLowerCase()
   if (typedId !== undefined && fromHex(typedId, 32) === undefined)
     throw usageError('--network takes the whole network id, which has 64 hexadecimal digits')
-  if (options.peer !== undefined && selectDialableAddresses([options.peer]).length === 0)
+  if (options.peer !== undefined && selectDialableAddressesOfOnePeer([options.peer]).length === 0)
     throw usageError('--peer takes a multiaddr, like /dns4/vote.athens.example/tcp/7000/p2p/12D3KooW...')
   const home = options.home === undefined ? undefined : await readHome(options.home)
   const network = home === undefined ? typedId : toHex(home.networkId)

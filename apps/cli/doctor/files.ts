@@ -11,7 +11,7 @@ import {
   loadBackupManifest,
 } from '../../../node/repair/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
-import { AcmeStore, hostOf } from '../../../node/web/index.ts'
+import { AcmeStore, hostnameOfUrl } from '../../../node/web/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
@@ -42,7 +42,7 @@ async function renewalFindings({
   settings: { pages },
 }: PublicHome): Promise<readonly DoctorResult[]> {
   if (pages?.acme === undefined) return []
-  const failures = await new AcmeStore(directory, hostOf(pages.address!), pages.acme).loadFailures()
+  const failures = await new AcmeStore(directory, hostnameOfUrl(pages.address!), pages.acme).loadFailures()
   const last = failures.findLast(({ reason }) => reason !== undefined)
   if (last === undefined) return []
   const text = `getting a certificate failed ${durationText(Date.now() - last.at)} ago: ${last.reason}`

@@ -3,9 +3,9 @@ import { listValidatorPageUrls, type TrustRoot } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import {
-  preferNonWebSocketAddresses,
+  omitWebSocketsIfPossible,
   requirePeerIdInAddress,
-  selectDialableAddresses,
+  selectDialableAddressesOfOnePeer,
 } from '../../../network/multiaddrs.ts'
 import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/health/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
@@ -44,7 +44,9 @@ export function publishedAddresses(
   }
   const [first = [], ...others] = validators
     .filter((one) => peerId !== undefined || listValidatorPageUrls([one]).every((own) => own === page))
-    .map(({ addresses }) => preferNonWebSocketAddresses(selectDialableAddresses(addresses)).filter(fits))
+    .map(({ addresses }) =>
+      omitWebSocketsIfPossible(selectDialableAddressesOfOnePeer(addresses)).filter(fits),
+    )
     .filter((addresses) => addresses.length > 0)
   return others.length === 0 ? first.slice(0, ADDRESSES_MAX) : []
 }

@@ -6,7 +6,7 @@ import { networkInterfaces } from 'node:os'
 import { connect as connectTls } from 'node:tls'
 import { durationText } from '../../../core/base/index.ts'
 import { rateTlsRenewalUrgency } from '../../../node/health/index.ts'
-import { hostOf } from '../../../node/web/index.ts'
+import { hostnameOfUrl } from '../../../node/web/index.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
@@ -24,7 +24,7 @@ const CERTIFICATE = resultMakers('certificate')
 
 /** Tries each IP address of a web address, because a browser or an authority may choose any of them. */
 export async function checkReach(address: string): Promise<Reachability> {
-  const name = hostOf(address)
+  const name = hostnameOfUrl(address)
   const found = await lookup(name, { all: true }).catch(() => [])
   const all = [...new Set(found.map((one) => one.address))]
   const ips = all.slice(0, ADDRESSES_MAX)
@@ -57,7 +57,7 @@ async function checkIp(url: URL, ip: string): Promise<Omit<Reachability, 'hosts'
   const fault = await portFault(ip, port)
   if (fault !== undefined) return { findings: [closedPort(ip, port, fault)], isOpen: false }
   const certificate = hasTls
-    ? await checkCertificate(hostOf(url.href), ip, port)
+    ? await checkCertificate(hostnameOfUrl(url.href), ip, port)
     : CERTIFICATE.notChecked('the address has no TLS', 'set pages.acme or pages.certificate for real voters')
   const plain = port === 443 ? [await checkPlainPort(ip)] : []
   const findings = [PORTS.ok(`port ${port} of ${ip} is open`), ...plain, certificate]

@@ -6,7 +6,7 @@
 import { multiaddrToPageUrl } from '../../../client/index.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import type { Genesis, Measure } from '../../../core/ledger/index.ts'
-import { requirePeerIdInAddress, selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /** Returns one line for each address in a measure. */
@@ -19,7 +19,7 @@ export function addressLines(measure: Measure): readonly string[] {
 
 /** Finds an address that nodes cannot use. Any address but the first may be that of the web pages. */
 export function unusableOf(addresses: readonly string[]): string | undefined {
-  const usable = selectDialableAddresses(addresses)
+  const usable = selectDialableAddressesOfOnePeer(addresses)
   return addresses.find(
     (address, i) => !usable.includes(address) && (i === 0 || multiaddrToPageUrl(address) === undefined),
   )
@@ -40,11 +40,13 @@ export function requireUsableAddresses(measure: Measure, { validators }: Pick<Ge
         `nodes cannot use the address ${unusable} of "${joining.name}": ` +
           'each address needs a host, a TCP port and the same valid peer id; ask for a new card',
       )
-    const peers = selectDialableAddresses(joining.addresses).map(requirePeerIdInAddress)
+    const peers = selectDialableAddressesOfOnePeer(joining.addresses).map(requirePeerIdInAddress)
     const owner = validators
       .filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
       .find(({ addresses }) =>
-        selectDialableAddresses(addresses).some((one) => peers.includes(requirePeerIdInAddress(one))),
+        selectDialableAddressesOfOnePeer(addresses).some((one) =>
+          peers.includes(requirePeerIdInAddress(one)),
+        ),
       )
     if (owner !== undefined)
       throw new OfficeError(

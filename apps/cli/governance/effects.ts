@@ -3,7 +3,7 @@
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   applies,
-  checkMeasureNotTooFarAhead,
+  checkMaxOfficeChangeLead,
   type ElectionRecord,
   findVacantRegistrarSeatsAt,
   hasEnded,
@@ -45,7 +45,7 @@ async function officesLines(
   state: GovernanceState,
   isPlanned: boolean,
 ): Promise<readonly string[]> {
-  orFail(checkMeasureNotTooFarAhead(state.network, measure, state.read.height + 1))
+  orFail(checkMaxOfficeChangeLead(state.network, measure, state.read.height + 1))
   const lines = [...overtakenLines(measure, state)]
   const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
   if (blocked !== '') {

@@ -9,7 +9,7 @@ import {
   type BlockHeader,
   DEFAULT_PARAMETERS,
   decodeHeader,
-  longestHeartbeatMs,
+  longestAwakeBlockGapMs,
 } from '../../../core/ledger/index.ts'
 import {
   buildProtocolUrlPath,
@@ -72,7 +72,7 @@ export class PageSession {
    */
   async compare(node: URL, answer: Buffer): Promise<void> {
     const { height, time, version } = headerIn(answer)
-    const freshMs = longestHeartbeatMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
+    const freshMs = longestAwakeBlockGapMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
     this.#freshUntil = Math.max(this.#freshUntil, time + freshMs)
     this.#shown.add(`${node.host} ${height}`)
     const [other] = [...this.#newest].filter(([one]) => one !== node).sort((a, b) => b[1] - a[1])

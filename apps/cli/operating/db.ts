@@ -9,9 +9,9 @@ import {
   type DatabaseFigures,
   inferFinalHeightFromGuards,
   isNewHome,
-  measureDatabase,
+  loadDatabaseStats,
 } from '../../../node/repair/index.ts'
-import { throwNodeError } from '../../../node/system/index.ts'
+import { rethrowAsNodeError } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { pairs } from '../../office/format/text.ts'
@@ -23,7 +23,7 @@ export interface DbOptions {
 
 /** Checks the whole home. If it is damaged, lists the faults and fails with an error that names `repair`. */
 export async function runDbCheck({ home }: DbOptions, context: CommandContext): Promise<void> {
-  const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(throwNodeError)
+  const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(rethrowAsNodeError)
   const { chain } = checked
   await chain.close()
   const others = [...checked.findings.faults.map(({ what }) => what), ...guardFaults(checked)]
@@ -73,7 +73,7 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
 }
 
 export async function runDbStat(options: DbOptions, context: CommandContext): Promise<void> {
-  const figures = await measureDatabase(await readHome(options.home))
+  const figures = await loadDatabaseStats(await readHome(options.home))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
     ['height', String(height)],

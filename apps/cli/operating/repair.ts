@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import { MAX_PEER_ADDRESSES, memoizePassphraseProvider } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
@@ -20,7 +20,7 @@ import {
   type RepairAdvice,
   type RepairChoices,
   type RepairOptions,
-  requireLastBlockConfirmed,
+  requireOperatorNamedLastBlock,
   restoreBlocksFromBackup,
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
@@ -54,7 +54,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
   if (wait !== undefined) {
     // A node of an older release tells only its height.
     const last = wait.block ?? confirmBlock?.replace(/^\d+/, `${wait.height}`)
-    if (confirmBlock !== undefined) requireLastBlockConfirmed(confirmBlock, last)
+    if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, last)
     return giveConsent(home, wait, context)
   }
 
@@ -175,7 +175,10 @@ export function peerCheckOptions(
   { peer: peers = [] }: Pick<Options, 'peer'>,
   context: CommandContext,
 ): Required<Pick<RepairOptions, 'peers' | 'now' | 'onAsk' | 'onHeight'>> {
-  if (peers.length > MAX_PEER_ADDRESSES || peers.some((peer) => selectDialableAddresses([peer]).length === 0))
+  if (
+    peers.length > MAX_PEER_ADDRESSES ||
+    peers.some((peer) => selectDialableAddressesOfOnePeer([peer]).length === 0)
+  )
     throw usageError(
       `--peer takes at most ${MAX_PEER_ADDRESSES} multiaddrs, like /dns4/copy.example/tcp/7000/p2p/PEER`,
     )

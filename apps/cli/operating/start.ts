@@ -14,9 +14,9 @@ import { startDaemon } from '../../../node/index.ts'
 import {
   createLogger,
   delayJit,
+  endJitDelayAfterTransactions,
   type LogLevel,
   type RootLogger,
-  scheduleEndOfJitDelay,
 } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
@@ -58,7 +58,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const daemon = await starting
   collectWithoutHelpers()
   delayJit('daemon')
-  scheduleEndOfJitDelay(daemon)
+  endJitDelayAfterTransactions(daemon)
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings

@@ -1,6 +1,6 @@
 /** Implements `psephos invite`. */
 
-import { lastValidatorChangeOf, type TrustRoot } from '../../../client/index.ts'
+import { lastCheckpointChangeOf, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { genesisPath, readSettings } from '../../../node/home/index.ts'
@@ -37,7 +37,7 @@ export async function invitationOf(home: string, members: Genesis): Promise<Uint
 }
 
 export function invitationLines(home: string, path: string, trust: TrustRoot): readonly string[] {
-  const floor = lastValidatorChangeOf(trust)
+  const floor = lastCheckpointChangeOf(trust)
   return [
     `1. Send ${path}. It holds no secret.`,
     '   A clerk opens it at the desk, and an institution with psephos setup join.',

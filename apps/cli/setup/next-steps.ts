@@ -10,7 +10,7 @@ import {
   logPath,
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
-import { hostOf } from '../../../node/web/index.ts'
+import { hostnameOfUrl } from '../../../node/web/index.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { heightText } from '../governance/intent.ts'
@@ -172,7 +172,7 @@ function copyLines(
   invitation: string,
 ): readonly string[] {
   if (choices.address !== undefined) {
-    if (settings.peers.some((peer) => peer.includes(`/${hostOf(choices.address!)}/`))) return []
+    if (settings.peers.some((peer) => peer.includes(`/${hostnameOfUrl(choices.address!)}/`))) return []
     const words = ['--name', settings.name, '--domain', new URL(choices.address).host]
     return [
       '',

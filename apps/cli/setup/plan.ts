@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import type { TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
-import { selectDialableAddresses } from '../../../network/multiaddrs.ts'
+import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
 import {
   homeKeyFiles,
   isHomeWithoutGenesis,
@@ -208,7 +208,9 @@ async function askInvitation(
 /** Returns the addresses that the genesis file lacks. The node needs them if the founders have left. */
 function laterPeers({ genesis, peers }: Invitation): readonly string[] {
   const known = parseGenesisOrThrow(genesis).genesis.validators.flatMap(({ addresses }) => addresses)
-  return peers.filter((peer) => !known.includes(peer)).flatMap((peer) => selectDialableAddresses([peer]))
+  return peers
+    .filter((peer) => !known.includes(peer))
+    .flatMap((peer) => selectDialableAddressesOfOnePeer([peer]))
 }
 
 /** Refuses options that describe another network than the one that the home has joined. */

@@ -9,7 +9,12 @@ import {
   MAX_NAME_LENGTH,
   type NodeSettings,
 } from '../../../node/home/index.ts'
-import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../../../node/web/index.ts'
+import {
+  type AcmeSettings,
+  hostnameOfUrl,
+  LETS_ENCRYPT,
+  type PagesSettings,
+} from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { everywhere } from '../ports.ts'
@@ -44,7 +49,7 @@ const DOMAIN: SetupPrompt = {
   faultOf: (text) =>
     /^(?:[\p{L}\p{N}.-]+|\[[\da-f:]+\])(?::[1-9]\d*)?$/iu.test(text) &&
     URL.canParse(`https://${text}`) &&
-    !['0.0.0.0', '::'].includes(hostOf(`https://${text}`))
+    !['0.0.0.0', '::'].includes(hostnameOfUrl(`https://${text}`))
       ? undefined
       : 'write only a name that others can reach, such as vote.athens.example, without https:// or a path',
 }
@@ -228,7 +233,7 @@ export function publicAddresses(
   settings: NodeSettings,
   address: string = settings.pages!.address!,
 ): readonly string[] {
-  const name = hostOf(address)
+  const name = hostnameOfUrl(address)
   const host = isIP(name) === 0 ? `/dns/${name}` : `/ip${isIP(name)}/${name}`
   const scheme = new URL(address).protocol.slice(0, -1)
   return [`${host}/tcp/${portOf(settings)}`, `${host}/tcp/${webPortOf(address)}/${scheme}`]
@@ -245,5 +250,5 @@ function webPortOf(address: string): number {
 }
 
 function isLocal(address: string): boolean {
-  return ['127.0.0.1', 'localhost'].includes(hostOf(address))
+  return ['127.0.0.1', 'localhost'].includes(hostnameOfUrl(address))
 }

@@ -21,7 +21,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { sha256Hex } from '../../../core/base/index.ts'
 import { pathExists } from '../../../node/home/index.ts'
 import {
-  createChunkWriter,
+  createSequentialFileWriter,
   renameWithRetries,
   syncDirectory,
   TEMPORARY_NAME,
@@ -96,7 +96,7 @@ async function tryChange(
     const content = await change()
     if (content === undefined) return 'done'
 
-    const writer = createChunkWriter(file, failed)
+    const writer = createSequentialFileWriter(file, failed)
     const chunks = typeof content === 'string' || content instanceof Uint8Array ? [content] : content
     for await (const chunk of storedChunks(path, chunks)) await writer.write(chunk)
     await file.sync().catch(failed)

@@ -14,15 +14,15 @@ import {
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import { preferNonWebSocketAddresses } from '../../../network/multiaddrs.ts'
+import { omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import {
   loadCheckpoint,
-  loadTrustRoot,
+  loadCheckpointIntoTrustRoot,
   OTHER_LINE_ENDS,
   parseGenesisOrThrow,
   readHome,
   runAsRootIfPathNamed,
-  toGenesisTrustRoot,
+  stripTrustRootToGenesis,
 } from '../../../node/home/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
@@ -59,9 +59,9 @@ export async function readTrust(path: string, checkpoint?: string): Promise<Trus
 }
 
 async function withCheckpoint(root: TrustRoot, directory: string, named?: string): Promise<TrustRoot> {
-  const trust = toGenesisTrustRoot(root)
+  const trust = stripTrustRootToGenesis(root)
   return named === undefined
-    ? loadTrustRoot(directory, trust)
+    ? loadCheckpointIntoTrustRoot(directory, trust)
     : { ...trust, checkpoint: await runAsRootIfPathNamed(named, () => loadCheckpoint(named, trust)) }
 }
 
@@ -119,7 +119,7 @@ export function genesisPeers({
   readonly validators: readonly Pick<GenesisValidator, 'addresses'>[]
 }): readonly string[] {
   return interleaveValidatorAddresses(
-    validators.map(({ addresses }) => ({ addresses: preferNonWebSocketAddresses(addresses) })),
+    validators.map(({ addresses }) => ({ addresses: omitWebSocketsIfPossible(addresses) })),
   )
 }
 

@@ -11,7 +11,7 @@ import {
   ElectionWatch,
   orThrow,
   PsephosError,
-  parseCheckpoint,
+  parseAndVerifyCheckpoint,
   type TrustRoot,
   wrapReader,
 } from '../../../client/index.ts'
@@ -45,7 +45,10 @@ export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> 
   if (toHex(networkId) !== site.network)
     throw new PsephosError('wrong-network', `the genesis file is that of network ${toHex(networkId)}`)
   const founding = { genesis: genesis.value, networkId }
-  const trust = { ...founding, checkpoint: checkpoint && orThrow(parseCheckpoint(checkpoint, founding)) }
+  const trust = {
+    ...founding,
+    checkpoint: checkpoint && orThrow(parseAndVerifyCheckpoint(checkpoint, founding)),
+  }
   const open = (
     openDatabase?: () => ReturnType<typeof openSharedIndexedDatabase>,
   ): Promise<ClientConnection> =>

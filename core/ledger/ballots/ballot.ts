@@ -9,7 +9,7 @@ import {
   verifyReplacement,
 } from '../../election/index.ts'
 import { MAX_BALLOTS } from '../limits.ts'
-import { storeCiphertextsToMix } from '../mixing/mixnet.ts'
+import { storeVoterMixnetCiphertexts } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import { hasBit } from '../state/bit-set.ts'
@@ -22,10 +22,10 @@ import {
   withBallotsAppendedToBoard,
   withElectionRecordFields,
 } from '../state/election-state.ts'
-import { boardEntries, encodeBoardDbKey } from '../state/image.ts'
-import { withRecentBallots } from '../state/recent-ballots.ts'
+import { encodeBoardDbKey, packBoardEntries } from '../state/image.ts'
+import { withRecentBallotsAdded } from '../state/recent-ballots.ts'
 import { findBallotRollIndex, voterWeightAt } from '../state/roll.ts'
-import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
+import { type Decoded, findReplacingBallotBeleniosId } from '../transactions/decoded.ts'
 import type {
   ApplyContext,
   ApplyResult,
@@ -36,7 +36,7 @@ import type {
   StateContext,
 } from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
-import { ballotRatePeriodAt, checkFurtherBallot } from './further-ballot.ts'
+import { ballotRatePeriodBoundsAt, checkFurtherBallot } from './further-ballot.ts'
 
 export const BALLOT: KindRules<'ballot'> = {
   since: 1,
@@ -46,7 +46,7 @@ export const BALLOT: KindRules<'ballot'> = {
   check: checkBallot,
   proofs: { verify: verifyBallot, isLasting: true },
   apply: addBallotToBlock,
-  withdraws: findReplacedBallot,
+  withdraws: listReplacedBallotIds,
   cost: 'none',
 }
 
@@ -104,11 +104,11 @@ function verifyBallot({ ballot, replacement }: TransactionOf<'ballot'>, { find }
   if (verified.ok) return ok(undefined)
 
   const { code, detail, place } = verified.error
-  return refuse('ballot-invalid', `${code}: ${detail}${formatBallotLocation(place)}`)
+  return refuse('ballot-invalid', `${code}: ${detail}${formatPlaceWithinBallot(place)}`)
 }
 
 /** Describes a position in a ballot or decryption. Questions and choices are numbered from 1. */
-export function formatBallotLocation({ question, choice, proof }: Place): string {
+export function formatPlaceWithinBallot({ question, choice, proof }: Place): string {
   const words = [
     question === undefined ? '' : `question ${question + 1}`,
     choice === undefined ? '' : `choice ${choice + 1}`,
@@ -140,7 +140,7 @@ function addBallotToBlock(
     cast.further += 1
   }
 
-  const innerId = innerBallotId(decoded)
+  const innerId = findReplacingBallotBeleniosId(decoded)
   const { hash, id, accelerator } = decoded
   cast.ballots.push({ ballot, hash: innerId ?? hash, id: innerId ? toHex(innerId) : id, accelerator })
   cast.counts.set(rollIndex, ballotsInBlock + 1)
@@ -148,7 +148,7 @@ function addBallotToBlock(
   return ok(election)
 }
 
-function findReplacedBallot(
+function listReplacedBallotIds(
   election: ElectionState,
   { ballot }: TransactionOf<'ballot'>,
 ): readonly Uint8Array[] {
@@ -182,9 +182,12 @@ export function applyBallots(
 
   const { time } = moment
   const recentCounts = applies('replacements', record) ? undefined : counts
-  const since = ballotRatePeriodAt(record, time).from
-  const recent = withRecentBallots(election.recent, recentCounts, election.ballots.length, { time, since })
-  const next = storeCiphertextsToMix(copyWith(election, { recent }), lastBallots, log)
+  const since = ballotRatePeriodBoundsAt(record, time).from
+  const recent = withRecentBallotsAdded(election.recent, recentCounts, election.ballots.length, {
+    time,
+    since,
+  })
+  const next = storeVoterMixnetCiphertexts(copyWith(election, { recent }), lastBallots, log)
 
   let { voted, votedWeight } = record
   for (const [rollIndex, { ballot, accelerator }] of lastBallots) {
@@ -202,7 +205,7 @@ export function applyBallots(
     record.board,
     ballots.map(({ id }) => id),
   )
-  log.put(encodeBoardDbKey(election.index, election.ballots.length), boardEntries(ids, rollIndexes))
+  log.put(encodeBoardDbKey(election.index, election.ballots.length), packBoardEntries(ids, rollIndexes))
   return withElectionRecordFields(withBallotsAppendedToBoard(next, ids, rollIndexes), {
     board,
     voted,

@@ -26,7 +26,7 @@ import {
   findIdOfBallotThatCounts,
 } from '../state/election-state.ts'
 import { countRevotesOfVoter } from '../state/further-ballots.ts'
-import { countVoterBallotsThisMinute, isBallotInCurrentPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
+import { countVoterBallotsThisMinute, isBallotInRateLimitPeriod, MINUTE_MS } from '../state/recent-ballots.ts'
 import type { BlockBallots, CheckContext } from '../transactions/kind.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -98,10 +98,10 @@ function checkMinuteLimit(recent: number): Checked {
 }
 
 function checkOneBallotPerPeriod(election: ElectionState, counting: Uint8Array, time: number): Checked {
-  const { from, to } = ballotRatePeriodAt(election.record, time)
+  const { from, to } = ballotRatePeriodBoundsAt(election.record, time)
   const position = findBallotPositionOnBoard(election, counting)
   assert(position !== undefined, 'a ballot that counts is on the board')
-  if (!isBallotInCurrentPeriod(election.recent, position, from)) return PASSED
+  if (!isBallotInRateLimitPeriod(election.recent, position, from)) return PASSED
 
   const next = to < closingOf(election.record) ? `from ${isoTime(to)} on` : 'only if the closing is moved'
   return refuse(
@@ -115,7 +115,7 @@ function checkOneBallotPerPeriod(election: ElectionState, counting: Uint8Array, 
  * closing, so that a thief or coercer cannot have the last word ten minutes early. In older elections, all
  * last a minute.
  */
-export function ballotRatePeriodAt(
+export function ballotRatePeriodBoundsAt(
   record: ElectionRecord,
   time: number,
 ): { readonly from: number; readonly to: number } {

@@ -36,7 +36,7 @@ export function blockRoom(state?: State): BlockRoom {
   const { rollEntriesPerPoint = 1 } = (state && nextBlockRulesOf(state)) ?? {}
   const prices: CostFactors = {
     rollEntriesPerPoint,
-    ceremonyOf: (uuid) => state && measureKeyCeremonySize(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
+    ceremonyOf: (uuid) => state && countCeremonyMembersAndKeys(state, uuid, ceremonyKeyCounts.get(uuid) ?? 0),
   }
   const costOf = (transaction: Transaction): number => {
     const { cost } = rulesOfKind(transaction.kind)
@@ -69,7 +69,7 @@ export function blockRoom(state?: State): BlockRoom {
  * If an attempt begins in this same block, `state` does not contain it yet, so its keys cost too little. That
  * does no harm: the block must then also contain the attempt's dealings, which cost more than the difference.
  */
-function measureKeyCeremonySize(state: State, uuid: string, keysInBlock: number): CeremonySize {
+function countCeremonyMembersAndKeys(state: State, uuid: string, keysInBlock: number): CeremonySize {
   const election = findElectionEntry(state, uuid)
   const members = election?.ceremony.members ?? []
   return {
@@ -89,13 +89,13 @@ export function checkArrangement(
     if (!room.takes(current.transaction, current.bytes))
       return refuse('too-large', `transaction ${i} is one more than a block may hold`)
     const previous = transactions[i - 1]
-    if (previous !== undefined && !areTransactionsInOrder(previous, current))
+    if (previous !== undefined && !isTransactionPairInOrder(previous, current))
       return refuse('wrong-order', `transaction ${i}: ballots come last, strictly ascending by id`)
   }
   return ok(undefined)
 }
 
-function areTransactionsInOrder(previous: Decoded, next: Decoded): boolean {
+function isTransactionPairInOrder(previous: Decoded, next: Decoded): boolean {
   if (previous.transaction.kind !== 'ballot') return true
   return next.transaction.kind === 'ballot' && compareBytes(previous.hash, next.hash) < 0
 }

@@ -18,12 +18,12 @@ import { addBallots, ballotId, type WeightedBallot } from '../../election/index.
 import { applyBallots } from '../ballots/ballot.ts'
 import { addSafeguardsIfMissing } from '../drafts/safeguards.ts'
 import { updateGovernanceAtBlockStart } from '../governance/governance.ts'
-import { checkInContext, verifyInContext } from '../kinds/check.ts'
+import { checkTransactionInContext, verifyTransactionInContext } from '../kinds/check.ts'
 import { dependsOnState, electionUuidOf, rulesOfKind } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
-import { turnoutCodec, turnoutOf, withTurnout } from '../record/turnout.ts'
+import { turnoutCodec, turnoutFieldsOf, withTurnoutFields } from '../record/turnout.ts'
 import {
   type ElectionEntry,
   type FindElection,
@@ -48,7 +48,7 @@ import {
   nextBlockRulesOf,
   type State,
   stateRoot,
-  withElections,
+  withChangedElections,
   withOfficerKeyRootsAt,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
@@ -59,8 +59,8 @@ import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
 import { checkArrangement } from './capacity.ts'
-import { advanceElectionsToBlockTime, computeNextBlockTiming } from './clock.ts'
-import { decodeTransactions, type WholeBlock } from './whole-block.ts'
+import { advanceElectionsToBlockTime, computeBlockMomentAndStall } from './clock.ts'
+import { decodeTransactionsToWholeBlock, type WholeBlock } from './whole-block.ts'
 
 export interface Execution {
   readonly state: State
@@ -81,7 +81,7 @@ export interface BlockWorkspace extends ApplyContext {
 /** Begins the execution of a block at `time` and makes all changes that depend on time alone. */
 export function openBlockWorkspace(state: State, time: number, inputs: ExecutionInputs): BlockWorkspace {
   const log = createChangeLog()
-  const moment = computeNextBlockTiming(state, time)
+  const moment = computeBlockMomentAndStall(state, time)
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withOfficerKeyRootsAt(updateGovernanceAtBlockStart(state, log), state.head.height + 2)
@@ -110,11 +110,11 @@ export function openBlockWorkspace(state: State, time: number, inputs: Execution
 /** Checks, verifies and applies one transaction. A refused transaction does not change the workspace. */
 export function executeTransaction(workspace: BlockWorkspace, decoded: Decoded): Checked {
   const { transaction, id } = decoded
-  const checked = checkInContext(transaction, workspace)
+  const checked = checkTransactionInContext(transaction, workspace)
   if (!checked.ok) return checked
 
   const isVerified = !dependsOnState(transaction.kind) && workspace.inputs.isVerified(id)
-  const verified = isVerified ? checked : verifyInContext(transaction, workspace)
+  const verified = isVerified ? checked : verifyTransactionInContext(transaction, workspace)
   if (!verified.ok) return verified
 
   assert(transaction.kind === 'ballot' || workspace.cast.size === 0, "a block's ballots come last")
@@ -188,7 +188,7 @@ export function closeBlockWorkspace(workspace: BlockWorkspace): State {
 
   for (const election of updated)
     writeElectionToChangeLog(elementAt(state.inside.elections, election.index), election, log)
-  return withElections(state, updated)
+  return withChangedElections(state, updated)
 }
 
 /** Stores the new version of an election. If only its turnout has changed, it stores only that. */
@@ -200,8 +200,8 @@ function writeElectionToChangeLog(
   if (ceremony !== before.ceremony) log.put(encodeCeremonyDbKey(index), encodeCeremony(ceremony))
 
   const wasOpen = before.record.phase === 'open'
-  const turnout = wasOpen && record.ballots > before.record.ballots ? turnoutOf(record) : undefined
-  if (turnout !== undefined && isSameValue(withTurnout(before.record, turnout), record)) {
+  const turnout = wasOpen && record.ballots > before.record.ballots ? turnoutFieldsOf(record) : undefined
+  if (turnout !== undefined && isSameValue(withTurnoutFields(before.record, turnout), record)) {
     log.put(encodeTurnoutDbKey(index), turnoutCodec.encode(turnout))
     return
   }
@@ -220,7 +220,11 @@ function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallo
 }
 
 /** Completes the execution. Returns the state with this block as its head, and all changes to be stored. */
-export function finishExecution(workspace: BlockWorkspace, state: State, header: BlockHeader): Execution {
+export function advanceHeadAndListChanges(
+  workspace: BlockWorkspace,
+  state: State,
+  header: BlockHeader,
+): Execution {
   const head = { height: header.height, id: blockId(header), time: header.time }
   const elections = state.inside.elections.length
   workspace.log.put(encodeHeadDbKey(), headCodec.encode({ ...head, stateRoot: header.stateRoot, elections }))
@@ -233,7 +237,7 @@ export function executeBlock(
   block: Block,
   inputs: ExecutionInputs,
 ): Result<Execution, BlockRejection> {
-  const whole = decodeTransactions(block)
+  const whole = decodeTransactionsToWholeBlock(block)
   return whole.ok ? executeWholeBlock(state, whole.value, inputs) : whole
 }
 
@@ -262,7 +266,7 @@ export function executeWholeBlock(
   const next = closeBlockWorkspace(workspace)
   if (!equalBytes(stateRoot(next), header.stateRoot))
     return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
-  return ok(finishExecution(workspace, next, header))
+  return ok(advanceHeadAndListChanges(workspace, next, header))
 }
 
 /**
@@ -273,12 +277,12 @@ export function neededBallots(state: State, transactions: readonly Transaction[]
   const needed = new Map<string, Uint8Array>()
   const find = createElectionFinder(state)
   for (const transaction of transactions) {
-    for (const id of listBallotIdsToWithdraw(transaction, find)) needed.set(toHex(id), id)
+    for (const id of listBallotIdsToLoad(transaction, find)) needed.set(toHex(id), id)
   }
   return [...needed.values()]
 }
 
-function listBallotIdsToWithdraw(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
+function listBallotIdsToLoad(transaction: Transaction, find: FindElection): readonly Uint8Array[] {
   const kind = rulesOfKind(transaction.kind)
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)

@@ -12,7 +12,7 @@
 import { openRequests } from '../changes/allowed.ts'
 import { createCountWaitFinder } from '../count/closed.ts'
 import { maxOfficeChangeLeadBlocks } from '../governance/measure-rules.ts'
-import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
+import { applies, longestAwakeBlockGapMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
@@ -51,7 +51,7 @@ export function restsUntil(state: State): number | undefined {
   // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
   let until = Math.min(head.time + times.restMs, agenda.turnAt - times.restMs)
   for (const election of listActiveElections(state).map(requireLiveElection)) {
-    if (isElectionTooBusyToRest(election, head.time) || expectsBallots(election, head.time, times))
+    if (isElectionKeepingNetworkAwake(election, head.time) || expectsBallots(election, head.time, times))
       return undefined
     until = Math.min(until, computeNextElectionDeadline(election) - times.restMs)
   }
@@ -71,11 +71,11 @@ export function computeHeartbeatMs(state: State): number {
 
   const soon = head.time + times.quietMs
   const isUrgent = (election: ElectionEntry): boolean =>
-    computeNextElectionDeadline(election) <= soon || isElectionTooBusyToRest(election, head.time)
+    computeNextElectionDeadline(election) <= soon || isElectionKeepingNetworkAwake(election, head.time)
   const isAnyUrgent =
     sumLiveElectionAgendas(state).turnAt <= soon || listActiveElections(state).some(isUrgent)
   const needsUsualHeartbeat = isGoverning(state) || isAnyUrgent || hasOutdatedCountWaitReason(state)
-  return needsUsualHeartbeat ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
+  return needsUsualHeartbeat ? parameters.heartbeatMs : longestAwakeBlockGapMs(parameters, NEWEST_VERSION)
 }
 
 /**
@@ -106,7 +106,7 @@ export function hasOutdatedCountWaitReason(state: State): boolean {
   )
 }
 
-function isElectionTooBusyToRest({ record }: ElectionEntry, time: number): boolean {
+function isElectionKeepingNetworkAwake({ record }: ElectionEntry, time: number): boolean {
   const { phase, mixing } = record
   if (phase === 'sorting') return true
   if (phase === 'decrypting') return mixing !== undefined

@@ -74,10 +74,10 @@ export function decodeWholeBlock(
   decode: typeof decodeWithId = decodeWithId,
 ): Result<WholeBlock, BlockRejection> {
   const block = decodeBlock(bytes)
-  return block.ok ? decodeTransactions(block.value, findElection, decode) : block
+  return block.ok ? decodeTransactionsToWholeBlock(block.value, findElection, decode) : block
 }
 
-export function decodeTransactions(
+export function decodeTransactionsToWholeBlock(
   block: Block,
   findElection?: FindBelenios,
   decode: typeof decodeWithId = decodeWithId,

@@ -261,7 +261,8 @@ function findVoterChangeError(record: ElectionRecord, change: VoterChange, time:
     return 'this code is revoked already'
   if ('spare' in change && course.issueOf(record, change.spare) !== undefined)
     return 'this spare code is given out already'
-  if (change.kind === 'add' && isPersonAdded(record, change.person)) return 'this person was added already'
+  if (change.kind === 'add' && isPersonAlreadyAdded(record, change.person))
+    return 'this person was added already'
 
   if (change.kind !== 'remove') return undefined
   if (course.eligibleOf(record)?.voters === 1) return 'this is the last voter; cancel the election instead'
@@ -270,7 +271,7 @@ function findVoterChangeError(record: ElectionRecord, change: VoterChange, time:
     : `the draft allows no more than ${max} removals`
 }
 
-function isPersonAdded(record: ElectionRecord, person: Uint8Array): boolean {
+function isPersonAlreadyAdded(record: ElectionRecord, person: Uint8Array): boolean {
   return course
     .madeChanges(record)
     .some(({ request: { change } }) => change.kind === 'add' && equalBytes(change.person, person))

@@ -13,7 +13,7 @@ import { encodeCompanion, splitDescription } from '../../election/rules/index.ts
 import { companionOf, type WithCompanion } from '../record/companion.ts'
 import { hasFinalTally, withdrawalsOf } from '../record/course.ts'
 import { isElectorateOfIncompletePoll } from '../record/electorate.ts'
-import { findFirstOriginalElection, INCOMPLETE_POLL, listElectorates } from '../record/group.ts'
+import { findFirstOriginalElection, INCOMPLETE_POLL, listElectoratesOfSamePoll } from '../record/group.ts'
 import { isCancelledAfterCount, statusOf } from '../record/status.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
 import { withElectionCourseFields, withElectionEndingFields } from '../state/update.ts'
@@ -39,7 +39,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
   const successor = original.course?.successor
   if (successor !== undefined) return `election ${successor} corrects election ${corrects} already`
 
-  const electorates = listElectorates(original, createRecordFinder(find))
+  const electorates = listElectoratesOfSamePoll(original, createRecordFinder(find))
   if (electorates.some((electorate) => statusOf(electorate) === 'declared'))
     return 'the result of this poll is declared, so no electorate can vote again'
   return electorates.length === 0 || encodeQuestionsAndRules(copy) === encodeQuestionsAndRules(original)
@@ -51,7 +51,7 @@ export function findCopyError(copy: WithCompanion, find: FindElection): string |
  * Refuses the copy of a copy that never had a roll, from protocol version 5 on. That one never took its
  * original's place, so a poll or series would not find the new copy.
  */
-export function findCopyOfCopyError(copy: WithCompanion, find: FindElection): string | undefined {
+export function findCopyOfUnusedCopyError(copy: WithCompanion, find: FindElection): string | undefined {
   const { corrects } = companionOf(copy)
   const original = corrects === undefined ? undefined : find(corrects)?.record
   if (original === undefined || original.roll !== undefined) return undefined
@@ -111,7 +111,9 @@ export function makeCopySucceedOriginal(copy: ElectionState, { find, touch }: Ap
   if (original === undefined) return copy
 
   // Each withdrawal is made in all electorates that are not void, so the longest list has all of them.
-  const withdrawalLists = listElectorates(original.record, createRecordFinder(find)).map(withdrawalsOf)
+  const withdrawalLists = listElectoratesOfSamePoll(original.record, createRecordFinder(find)).map(
+    withdrawalsOf,
+  )
   const withdrawals = withdrawalLists.reduce((max, list) => (list.length > max.length ? list : max), [])
   touch(withElectionCourseFields(original, { successor: copy.record.draft.uuid }))
   if (withdrawalLists.length === 0) return copy

@@ -3,18 +3,23 @@ import * as limits from '../limits.ts'
 import { createFailureCause } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
 import { type ElectionEntry, requireLiveElection } from '../state/election-state.ts'
-import { beginVoting, cancelElection, endCountWait, failElection } from '../state/lifecycle.ts'
+import {
+  beginVoting,
+  cancelElection,
+  failOrAbandonElection,
+  revertHeldElectionToOpen,
+} from '../state/lifecycle.ts'
 import {
   bumpRevisionAndDropCountRelease,
   dropPendingRolls,
-  voidRequestSignatures,
+  voidSignaturesOfRequestKinds,
   withElectionCourseFields,
   withPlanChanges,
 } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { ChangeRequest } from '../types.ts'
 import { earliestTimeToGiveUpCount, isVoterChange } from './allowed.ts'
-import { weightOfChangedVoter, withVoterChange } from './spares.ts'
+import { applyVoterChange, weightOfChangedVoter } from './spares.ts'
 
 export function applyAndRecordPlanChange(
   election: ElectionEntry,
@@ -51,7 +56,7 @@ function applyChangeEffect(
     case 'cancel':
       return earliestTimeToGiveUpCount(election.record) === undefined
         ? cancelElection(dropPendingRolls(election, log), reason, time)
-        : failElection(election, createFailureCause('countGivenUp', { reason }))
+        : failOrAbandonElection(election, createFailureCause('countGivenUp', { reason }))
     case 'open':
       return withElectionCourseFields(beginVoting(requireLiveElection(election)), {
         awaitsOpening: undefined,
@@ -59,14 +64,20 @@ function applyChangeEffect(
       })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withElectionCourseFields(voidRequestSignatures(requireLiveElection(election), CLOSING_CHANGES), {
-        closesAt,
-        reopenUntil: undefined,
-      })
+      return withElectionCourseFields(
+        voidSignaturesOfRequestKinds(requireLiveElection(election), CLOSING_CHANGES),
+        {
+          closesAt,
+          reopenUntil: undefined,
+        },
+      )
     }
     case 'move':
       return withElectionCourseFields(
-        voidRequestSignatures(endCountWait(requireLiveElection(election)), CLOSING_CHANGES),
+        voidSignaturesOfRequestKinds(
+          revertHeldElectionToOpen(requireLiveElection(election)),
+          CLOSING_CHANGES,
+        ),
         {
           reopenUntil: undefined,
           closesAt: change.to,
@@ -76,6 +87,6 @@ function applyChangeEffect(
       // Ballots and tally stay as they are. The count reads the withdrawal from the list of changes.
       return election
     default:
-      return withVoterChange(requireLiveElection(election), change, block)
+      return applyVoterChange(requireLiveElection(election), change, block)
   }
 }

@@ -18,8 +18,8 @@ import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { membershipOf, memberUuids, seriesIdIn } from '../record/series.ts'
 import { createRecordFinder, type ElectionState, type FindElection } from '../state/election-state.ts'
-import { closeVotingAndHoldCount, endCountWait } from '../state/lifecycle.ts'
-import { voidRequestSignatures, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
+import { closeVotingAndHoldCount, revertHeldElectionToOpen } from '../state/lifecycle.ts'
+import { voidSignaturesOfRequestKinds, withElectionCourseFields, withPlanChanges } from '../state/update.ts'
 import type { ElectionRecord, Standstill } from '../types.ts'
 
 /** Returns the elections that are counted together with an election. */
@@ -31,17 +31,19 @@ export function updateHoldOnCount(
   { time, standstill }: { readonly time: number; readonly standstill?: Standstill },
   siblingsOf: FindSiblings,
 ): ElectionState {
-  const election = standstill === undefined ? before : noteStandstill(before, standstill)
+  const election = standstill === undefined ? before : noteStandstillInElection(before, standstill)
   const { record } = election
   if (time < closingOf(record)) return election
 
   const countableAt = earliestCountTime(record, siblingsOf)
-  return time < countableAt ? closeVotingAndHoldCount(election, countableAt) : endCountWait(election)
+  return time < countableAt
+    ? closeVotingAndHoldCount(election, countableAt)
+    : revertHeldElectionToOpen(election)
 }
 
 /** Notes a standstill in an open election, and starts the time in which registrars can reopen it. */
-export function noteStandstill(election: ElectionState, standstill: Standstill): ElectionState {
-  const noted = withPlanChanges(voidRequestSignatures(election, ['close']), (changes) => {
+export function noteStandstillInElection(election: ElectionState, standstill: Standstill): ElectionState {
+  const noted = withPlanChanges(voidSignaturesOfRequestKinds(election, ['close']), (changes) => {
     const standstills = [...changes.standstills, standstill]
     if (standstills.length <= MAX_STANDSTILLS) return { standstills }
 

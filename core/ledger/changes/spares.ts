@@ -67,7 +67,11 @@ export function hasSignedRoll(
 }
 
 /** Checks the spares that a signature under this roll names. */
-export function checkSpares(record: ElectionRecord, { voters }: StoredRoll, spares: Spares = []): Checked {
+export function checkSpareRollIndexes(
+  record: ElectionRecord,
+  { voters }: StoredRoll,
+  spares: Spares = [],
+): Checked {
   const max = provisionsOf(record).spares ?? 0
   if (spares.length > max)
     return refuse('roll-invalid', `${spares.length} spare codes, but the draft allows ${max}`)
@@ -91,7 +95,7 @@ export function withSignedSpares(
 }
 
 /** Lists the spares of an accepted roll as unused, and subtracts them from the eligible voters. */
-export function setSparesAside(
+export function markSparesUnused(
   election: ElectionState,
   roll: StoredRoll,
   spares: Spares = [],
@@ -109,7 +113,7 @@ export function findChangedCredentialsError(
   change: VoterChange,
 ): string | undefined {
   const { record } = election
-  const { roll, voter, spare } = findRollIndexes(election, change)
+  const { roll, voter, spare } = findVoterAndSpareIndexes(election, change)
   if ('spare' in change && (spare === undefined || !isUnusedSpare(record, spare)))
     return 'the new code is not an unused spare of this roll'
   if (change.kind === 'add') return undefined
@@ -122,20 +126,20 @@ export function findChangedCredentialsError(
 
 /** Returns the weight of the voter in a checked change. */
 export function weightOfChangedVoter(election: ElectionState, change: VoterChange): bigint {
-  const { roll, voter, spare } = findRollIndexes(election, change)
+  const { roll, voter, spare } = findVoterAndSpareIndexes(election, change)
   const rollIndex = voter ?? spare
   assert(rollIndex !== undefined, 'a checked change names a credential on the roll')
   return voterWeightAt(roll, rollIndex)
 }
 
-export function withVoterChange(
+export function applyVoterChange(
   before: ElectionState,
   change: VoterChange,
   { tallyOf, log }: ApplyContext,
 ): ElectionState {
   const election = change.kind === 'remove' ? withoutWaitingStrike(before, change.credential, log) : before
   const tally = tallyOf(election)
-  const { voter, spare } = findRollIndexes(election, change)
+  const { voter, spare } = findVoterAndSpareIndexes(election, change)
   const weight = weightOfChangedVoter(election, change)
 
   const revoked =
@@ -155,7 +159,7 @@ interface RollIndexes {
   readonly spare: number | undefined
 }
 
-function findRollIndexes({ roll }: ElectionState, change: VoterChange): RollIndexes {
+function findVoterAndSpareIndexes({ roll }: ElectionState, change: VoterChange): RollIndexes {
   assert(roll !== undefined, 'voters change only after the roll is accepted')
   return {
     roll,

@@ -9,18 +9,18 @@ import * as belenios from '../../election/index.ts'
 import { anyDecryptionJson, anyResultJson, shuffleJson } from '../../election/internal.ts'
 import { BOARD_DEPTH, ROLL_DEPTH } from '../limits.ts'
 import { formatUnshuffledTally } from '../mixing/mixnet.ts'
-import { loadReviewedTallyingFiles } from '../mixing/review-files.ts'
+import { loadReviewedCountArchiveFiles } from '../mixing/review-files.ts'
 import type { LoadPiece } from '../mixing/review-job.ts'
 import { countLeftOutBallots, hasFinalTally } from '../record/course.ts'
 import { resultOf } from '../record/result.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import { type ElectionState, isVoterLeftOutOfCount } from '../state/election-state.ts'
 import { iterateRollJsonChunks, measureRollJsonLength } from '../state/roll.ts'
-import { findElectionWithLists, type State } from '../state/state.ts'
+import { findElectionAndRequireLists, type State } from '../state/state.ts'
 import { voterIndexAtBoardPosition } from '../state/voter-indexes.ts'
 import { EMPTY_TRIE } from '../trees/id-trie.ts'
 import {
-  buildMerkleList,
+  buildMerkleListFromGetter,
   computeMerkleListRoot,
   copyListValueAt,
   createZeroMerkleList,
@@ -36,7 +36,7 @@ export function archiveTimestamp(record: ElectionRecord): number {
 
 /** Returns the ids of all ballots in board order, including those of voters struck off. */
 export function boardIds(state: State, uuid: string): Iterable<Uint8Array> {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   return election === undefined ? [] : iterateValues(election.ballots)
 }
 
@@ -50,7 +50,7 @@ export function* leftOutBallots(
   from = 0,
   to: number = Number.POSITIVE_INFINITY,
 ): Iterable<{ readonly position: number; readonly id: Uint8Array }> {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   if (election === undefined || countLeftOutBallots(election.record) === 0) return
 
   const end = Math.min(to, countBoardRebuildProgress(election.record))
@@ -60,7 +60,9 @@ export function* leftOutBallots(
 }
 
 export function ballotsRootOf(ids: Pick<readonly Uint8Array[], 'length' | 'at'>): Uint8Array {
-  return computeMerkleListRoot(buildMerkleList(BOARD_DEPTH, ids.length, (position) => ids.at(position)))
+  return computeMerkleListRoot(
+    buildMerkleListFromGetter(BOARD_DEPTH, ids.length, (position) => ids.at(position)),
+  )
 }
 
 /**
@@ -95,7 +97,7 @@ export function boardStream(
   text: (id: Uint8Array) => Promise<string>,
   piece?: LoadPiece,
 ): AsyncIterable<belenios.HashedEntry | belenios.LongEntry> {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   return election?.record.board === undefined
     ? NO_ENTRIES
     : streamBoardEntries(withoutBallotLookupTables(election), text, piece)
@@ -129,7 +131,7 @@ async function* streamBoardEntries(
   const { board } = election.record
   const chain = createEventChain()
   yield* iterateSetupEntries(election, chain)
-  for (const id of iterateKeptBallotIds(election)) {
+  for (const id of iterateArchiveBallotIds(election)) {
     yield createDataEntry(await loadBallotJson(id), id)
     yield chain.event('Ballot', id)
   }
@@ -145,7 +147,7 @@ async function* streamBoardEntries(
 /**
  * Yields the ballots on the Belenios board. A closed board omits the ballots of voters who are struck off.
  */
-function* iterateKeptBallotIds(election: ElectionState): Iterable<Uint8Array> {
+function* iterateArchiveBallotIds(election: ElectionState): Iterable<Uint8Array> {
   const { record, ballots, voters } = election
   const isWhole = countLeftOutBallots(record) === 0
   const length = countBoardRebuildProgress(record)
@@ -214,7 +216,7 @@ async function* streamTallyingEntries(
   const files =
     record.review === undefined
       ? iterateTallyingFilesInState(election)
-      : loadPiece && loadReviewedTallyingFiles(election, loadPiece)
+      : loadPiece && loadReviewedCountArchiveFiles(election, loadPiece)
   assert(files !== undefined, 'the board of a large count is read with a loader for its pieces')
 
   for await (const [work, file] of files) {

@@ -81,7 +81,7 @@ export function createCountWaitFinder(
     if (cached !== undefined) return cached
 
     const members = listElectionsCountedWith(record, find)
-    const groupTimes = computeElectionGroupTimes(members, at.time)
+    const groupTimes = computeGroupVotingEnds(members, at.time)
     const closed = members.filter((member) => isBeforeCount(member) && !canGetBallots(member, at.time))
     const areAllDue = closed.every(
       (member) => computeElectionCountWait(member, groupTimes, find, at).awaits === undefined,
@@ -103,7 +103,7 @@ function canGetBallots(record: ElectionRecord, time: number): boolean {
   return isBeforeCount(record) && (time < closingOf(record) || !applies('endings', record))
 }
 
-function computeElectionGroupTimes(members: readonly ElectionRecord[], time: number): GroupTimes {
+function computeGroupVotingEnds(members: readonly ElectionRecord[], time: number): GroupTimes {
   const voting = members.filter((member) => canGetBallots(member, time))
   return {
     votesUntil: Math.max(0, ...voting.filter((member) => !isCorrectedElectionCopy(member)).map(closingOf)),
@@ -158,7 +158,7 @@ function findReasonToDelayCount(
   if (isCountReleased(record)) return undefined
 
   if (provisionsOf(record).release) return 'release'
-  if (countUnfinishedStrikes(record, find) > 0) return 'strikes'
+  if (countUnfinishedVoterStrikes(record, find) > 0) return 'strikes'
   const requests = waitingRequestsOf(record, time).filter(({ act }) => act.kind !== 'release')
   if (requests.some((request) => supportersOf(request).length > 0)) return 'request'
 
@@ -182,7 +182,7 @@ function isCountReleased(record: ElectionRecord): boolean {
  * its originals. The ledger cannot carry them over, because a voter has an unrelated credential in each
  * election.
  */
-export function countUnfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
+export function countUnfinishedVoterStrikes(record: ElectionRecord, find: FindRecord): number {
   const originals = provisionsOf(record).paper === false ? [] : listOriginalsOfElectionCopy(record, find)
   return Math.max(
     undecidedStrikes(record),
@@ -206,7 +206,7 @@ export function closeElectionUntilCount(
 }
 
 /** Notes the strikes that a deadline has cut off, because their voters may count twice. */
-export function recordUnfinishedStrikes(election: ElectionState, find: FindRecord): ElectionState {
-  const missing = isCountReleased(election.record) ? 0 : countUnfinishedStrikes(election.record, find)
+export function recordUnfinishedVoterStrikes(election: ElectionState, find: FindRecord): ElectionState {
+  const missing = isCountReleased(election.record) ? 0 : countUnfinishedVoterStrikes(election.record, find)
   return missing === 0 ? election : withElectionEndingFields(election, { unfinishedStrikes: missing })
 }

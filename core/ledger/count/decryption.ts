@@ -10,7 +10,7 @@ import {
   verifyPartialDecryption,
 } from '../../election/index.ts'
 import { anyDecryptionJson } from '../../election/internal.ts'
-import { formatBallotLocation } from '../ballots/ballot.ts'
+import { formatPlaceWithinBallot } from '../ballots/ballot.ts'
 import { decryptTallyAndEndElection, NO_FACTOR_PROOF } from '../mixing/mixing.ts'
 import { applies } from '../protocol-version.ts'
 import {
@@ -112,7 +112,7 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
     const { code, detail, place } = verified.error
-    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatBallotLocation(place)}`)
+    return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${formatPlaceWithinBallot(place)}`)
   }
 
   const { factorProof } = transaction

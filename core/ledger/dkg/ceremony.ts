@@ -111,7 +111,7 @@ export function newCeremony(draft: ElectionDraft, at: BlockMoment): Ceremony {
 /**
  * Returns an attempt's first step. If all trustees are mandatory (`size` is 0), no certificates are needed.
  */
-function firstCeremonyStepOf(size: number): CeremonyStep {
+function firstStepForMemberCount(size: number): CeremonyStep {
   return size === 0 ? 'commitments' : 'certificates'
 }
 
@@ -121,7 +121,7 @@ function beginCeremonyAttempt(
   attempt: number,
   at: BlockMoment,
 ): Omit<Ceremony, 'faults'> {
-  const step = firstCeremonyStepOf(places.length)
+  const step = firstStepForMemberCount(places.length)
   return {
     attempt,
     step,
@@ -234,7 +234,7 @@ export function restartCeremonyWithoutFaulty(
     return failWith(createFailureCause('tooFewTrustees', { ...counts, faults: causes }))
   }
 
-  const steps = countStepsAfter({ step: firstCeremonyStepOf(size), size }) + 1
+  const steps = countStepsAfter({ step: firstStepForMemberCount(size), size }) + 1
   if (at.bounds !== undefined && !hasTimeForSteps(draft, { steps, size }, at)) {
     const left = Math.ceil((draft.opensAt - at.time) / 1000)
     const least = Math.ceil(leastStepMs(at.bounds, draft, size) / 1000)
@@ -276,10 +276,10 @@ export function awaitedTrustees(record: ElectionRecord, ceremony: Ceremony): rea
  * only steps are commitments and dealings.
  */
 export function stepText(ceremony: Ceremony): string {
-  return formatCauseInEnglish(buildStepCause(ceremony))
+  return formatCauseInEnglish(describeCurrentCeremonyStep(ceremony))
 }
 
-function buildStepCause({ step, members }: Ceremony): Cause {
+function describeCurrentCeremonyStep({ step, members }: Ceremony): Cause {
   const steps = members.length === 0 ? STEPS.slice(1, 3) : STEPS.slice(0, LAST_STEP)
   return createFailureCause('step', { number: steps.indexOf(step) + 1, steps: steps.length, name: step })
 }
@@ -296,7 +296,7 @@ export function findCeremonyWaitCause(draft: ElectionDraft, ceremony: Ceremony):
   const trustees = allTrustees(draft)
   const names = abbreviateNames(awaitedPlaces(ceremony).map((place) => trustees[place]?.name ?? ''))
   const { attempt } = ceremony
-  const bareStep = [buildStepCause(ceremony)]
+  const bareStep = [describeCurrentCeremonyStep(ceremony)]
   const step = attempt > 1 ? [createFailureCause('laterAttempt', { step: bareStep, attempt })] : bareStep
   return [createFailureCause('ceremonyWaits', { step, names })]
 }

@@ -34,7 +34,7 @@ const GRACE_MIN_STEPS = 3
 type FindRecord = (uuid: string) => { readonly record: ElectionRecord } | undefined
 
 /** Brings the step's deadline forward to the end of the grace period, once enough trustees have published. */
-export function startGracePeriodIfDue(
+export function startCeremonyGraceIfDue(
   election: ElectionState,
   find: FindRecord,
   at: BlockMoment,
@@ -48,7 +48,7 @@ export function startGracePeriodIfDue(
   const size = ceremony.members.length
   if (size - awaited.length < record.draft.trusteeThreshold) return election
 
-  const grace = gracePeriodMs(election, find, at.time, at.bounds)
+  const grace = computeCeremonyGraceMs(election, find, at.time, at.bounds)
   if (grace === undefined) return election
 
   const deadline = at.time + grace
@@ -58,7 +58,7 @@ export function startGracePeriodIfDue(
 }
 
 /** Returns the length of the grace period; undefined if the election has none. */
-function gracePeriodMs(
+function computeCeremonyGraceMs(
   { record, ceremony }: ElectionState,
   find: FindRecord,
   time: number,

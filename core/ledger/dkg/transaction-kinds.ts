@@ -9,7 +9,7 @@ import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, describeTrustee, trusteePlace } from '../record/trustees.ts'
 import { type ElectionState, requireElectionListsLoaded } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
-import { failElection, freezeIfReady } from '../state/lifecycle.ts'
+import { failOrAbandonElection, freezeIfReady } from '../state/lifecycle.ts'
 import { dropPendingRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type {
@@ -34,7 +34,7 @@ import {
   restartCeremonyWithoutFaulty,
   sharesRoot,
 } from './ceremony.ts'
-import { startGracePeriodIfDue } from './grace-period.ts'
+import { startCeremonyGraceIfDue } from './grace-period.ts'
 import {
   authorTrusteeIndexOf,
   deriveFaultFromComplaint,
@@ -229,7 +229,7 @@ function applyCeremonyContribution(
 ): ApplyResult {
   const place = authorTrusteeIndexOf(election, act)
   const ceremony = recordCeremonyContribution(election.record.draft, election.ceremony, place, part, moment)
-  return ok(startGracePeriodIfDue(freezeIfReady({ ...election, ceremony }), find, moment))
+  return ok(startCeremonyGraceIfDue(freezeIfReady({ ...election, ceremony }), find, moment))
 }
 
 function applyCeremonyCertificate(
@@ -294,5 +294,5 @@ export function applyCeremonyOutcome(
   log: ChangeLog,
 ): ElectionState {
   const next = { ...election, ceremony }
-  return failure === undefined ? next : failElection(dropPendingRolls(next, log), failure)
+  return failure === undefined ? next : failOrAbandonElection(dropPendingRolls(next, log), failure)
 }

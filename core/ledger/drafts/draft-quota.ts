@@ -7,7 +7,7 @@
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import * as limits from '../limits.ts'
-import { measureQuotaCost, type SizedRecord } from '../record/quota-usage.ts'
+import { measureElectionQuotaCost, type SizedRecord } from '../record/quota-usage.ts'
 import type { State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 
@@ -23,7 +23,7 @@ export function findQuotaError(
   drafted: SizedRecord,
   time: number,
 ): string | undefined {
-  const needed = measureQuotaCost(drafted)
+  const needed = measureElectionQuotaCost(drafted)
   if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_QUOTA_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
 
@@ -45,8 +45,9 @@ function measureLiveElectionQuota(
   const usage = { ofAdministrator: 0, ofNetwork: 0 }
   for (const index of inside.live) {
     const { record } = elementAt(inside.elections, index)
-    usage.ofNetwork += measureQuotaCost(record)
-    if (equalBytes(record.administrator, administrator)) usage.ofAdministrator += measureQuotaCost(record)
+    usage.ofNetwork += measureElectionQuotaCost(record)
+    if (equalBytes(record.administrator, administrator))
+      usage.ofAdministrator += measureElectionQuotaCost(record)
   }
   return usage
 }
@@ -56,7 +57,7 @@ function measureDraftQuotaUsedSince({ inside }: State, administrator: Uint8Array
   for (let index = inside.elections.length - 1; index >= 0; index--) {
     const { record } = elementAt(inside.elections, index)
     if ((record.safeguards?.draftedAt ?? -1) < since) break
-    if (equalBytes(record.administrator, administrator)) usage += measureQuotaCost(record)
+    if (equalBytes(record.administrator, administrator)) usage += measureElectionQuotaCost(record)
   }
   return usage
 }

@@ -79,7 +79,7 @@ function hasTooDeepExtra(question: AnyQuestion): boolean {
 
 function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[]): Checked {
   const error =
-    findTextsError(draft) ??
+    findUuidOrTextsError(draft) ??
     findQuestionsError(questions) ??
     findOfficerKeysError('registrar', draft.registrars, limits.MAX_REGISTRARS) ??
     findRegistrarThresholdError(draft) ??
@@ -89,7 +89,7 @@ function checkDraftFields(draft: ElectionDraft, questions: readonly AnyQuestion[
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
 
-function findTextsError(draft: ElectionDraft): string | undefined {
+function findUuidOrTextsError(draft: ElectionDraft): string | undefined {
   if (draft.uuid.length > limits.MAX_UUID_LENGTH || !isUuid(draft.uuid))
     return `the uuid must be 14 to ${limits.MAX_UUID_LENGTH} base58 characters`
   if (draft.name.length === 0) return 'the name is empty'
@@ -126,7 +126,7 @@ function findQuestionsError(questions: readonly AnyQuestion[]): string | undefin
   const parsed = parseAnyQuestions(JSON.parse(anyQuestionsJson(questions)))
   if (!parsed.ok) return parsed.error.detail
 
-  if (estimateBallotBytes(questions) > limits.MAX_BALLOT_BYTES)
+  if (estimateJsonBallotBytes(questions) > limits.MAX_BALLOT_BYTES)
     return 'a ballot with so many lists is too large'
   const choices = questions.reduce((sum, question) => sum + choiceCount(question), 0)
   return choices > limits.MAX_CHOICES
@@ -166,7 +166,7 @@ function findQuestionError(question: AnyQuestion, label: string): string | undef
  * Returns an upper bound on the size of a ballot with lists, rankings or grades, and 0 for other ballots.
  * Ballots of those three kinds are encoded as JSON, in which one ciphertext with its proofs takes 550 bytes.
  */
-function estimateBallotBytes(questions: readonly AnyQuestion[]): number {
+function estimateJsonBallotBytes(questions: readonly AnyQuestion[]): number {
   if (!questions.some((question) => isLists(question) || isNumbers(question))) return 0
   const ciphertexts = questions.reduce((sum, question) => sum + Math.max(1, choiceCount(question)), 0)
   const proofs = questions.reduce((sum, question) => sum + 2 + question.answers.length, 0)

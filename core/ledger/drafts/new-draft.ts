@@ -4,7 +4,7 @@ import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../bas
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { findCopyError, findCopyOfCopyError, findElectorateCopyError } from '../changes/copy.ts'
+import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
@@ -27,15 +27,15 @@ import { checkDraft, checkDraftForm, checkExtraDepth } from './draft.ts'
 import { findQuotaError } from './draft-quota.ts'
 import { findCodeMakerError } from './maker.ts'
 import {
-  checkRegistrars,
+  checkDraftRegistrarsInOffice,
   findCopyOfficersError,
-  findRemovedTrusteesError,
+  findRemovedTrusteeKeyError,
   findSeriesMembershipError,
   listNonInheritedTrustees,
 } from './officers.ts'
 import { findReusableFilePieces } from './pieces.ts'
 import { findReturnCodesError } from './return-key.ts'
-import { newSafeguards } from './safeguards.ts'
+import { createNewDraftSafeguards } from './safeguards.ts'
 
 export const NEW_DRAFT: KindRules<'draft'> = {
   since: 1,
@@ -52,7 +52,7 @@ const cachedCheckExtraDepth = memoize(checkExtraDepth)
 const cachedCheckDraftForm = memoize(checkDraftForm)
 const cachedCheckDraft = memoize(checkDraft)
 const cachedExchangeIn = memoize(exchangeIn)
-const cachedQuestionsError = memoize(findExchangeQuestionError)
+const cachedQuestionsError = memoize(findMixedExchangeQuestionError)
 
 function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: CheckContext): Checked {
   const { find, time } = at
@@ -71,7 +71,7 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const tooNew = findCompanionVersionError(transaction, at)
   if (tooNew !== undefined) return refuse('wrong-version', tooNew)
 
-  const seated = checkRegistrars(transaction, at)
+  const seated = checkDraftRegistrarsInOffice(transaction, at)
   if (!seated.ok) return seated
   if (draft.opensAt <= time) return refuse('draft-invalid', 'opensAt must be in the future')
   if (inside.elections.length >= limits.MAX_ELECTIONS || inside.live.length >= limits.MAX_LIVE_ELECTIONS)
@@ -82,22 +82,22 @@ function checkNewDraft(state: State, transaction: TransactionOf<'draft'>, at: Ch
   const error =
     findClosingYearError(draft) ??
     cachedQuestionsError(draft) ??
-    findRemovedTrusteesError(transaction, at) ??
-    findTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??
+    findRemovedTrusteeKeyError(transaction, at) ??
+    findMisleadingTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??
     findQuotaError(state, administrator, { ...transaction, ...present({ pieces }) }, time) ??
-    findExchangeCompanionError(transaction) ??
+    findExchangeWithCompanionError(transaction) ??
     findCompanionError(transaction) ??
     findClosingRangeError(transaction) ??
     findReturnCodesError(transaction) ??
     findSeriesMembershipError(transaction, at) ??
-    findMotionOrderError(transaction, find) ??
+    findMotionNumberGapError(transaction, find) ??
     findSeriesVotingTimesError(transaction, find) ??
     findCodeMakerError(transaction, at) ??
     findCopyError(transaction, find) ??
-    (applies('endings', at) ? findCopyOfCopyError(transaction, find) : undefined) ??
+    (applies('endings', at) ? findCopyOfUnusedCopyError(transaction, find) : undefined) ??
     (applies('pollCopies', at) ? findElectorateCopyError(transaction, find) : undefined) ??
     findCopyOfficersError(transaction, at) ??
-    findExchangeUuidError(draft, administrator, find) ??
+    findExchangeUuidCollisionError(draft, administrator, find) ??
     findPollIdCollisionError(draft, find)
   return error === undefined ? ok(undefined) : refuse('draft-invalid', error)
 }
@@ -120,7 +120,7 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
   const index = state.inside.elections.length
   const drafted = createDraftElectionState(index, draft, administrator, newCeremony(draft, block.moment))
 
-  const safeguards = applies('safeguards', block) ? newSafeguards(draft, block.time) : undefined
+  const safeguards = applies('safeguards', block) ? createNewDraftSafeguards(draft, block.time) : undefined
   const course = provisionsOf(transaction).opensByHand && ({ awaitsOpening: true } as const)
   const pieces = findReusableFilePieces(state, block.find, transaction)
   const ending = applies('endings', block) ? { revision: 0 } : undefined
@@ -174,7 +174,7 @@ function findSeriesVotingTimesError(drafted: WithCompanion, find: FindElection):
 }
 
 /** Refuses a motion after a gap in the numbers, because voters' devices would not find it. */
-function findMotionOrderError(drafted: WithCompanion, find: FindElection): string | undefined {
+function findMotionNumberGapError(drafted: WithCompanion, find: FindElection): string | undefined {
   const member = membershipOf(drafted)
   if (member?.series.kind !== 'meeting' || member.number === 0) return undefined
   const previous = find(memberUuid(member.id, member.number - 1))?.record
@@ -182,7 +182,7 @@ function findMotionOrderError(drafted: WithCompanion, find: FindElection): strin
 }
 
 /** Refuses a companion of an exchange, because no page or command would show it. */
-function findExchangeCompanionError({ draft, companion }: WithCompanion): string | undefined {
+function findExchangeWithCompanionError({ draft, companion }: WithCompanion): string | undefined {
   const isAccompanied = companion !== undefined && cachedExchangeIn(draft.questions) !== undefined
   return isAccompanied ? 'an exchange cannot have a companion' : undefined
 }
@@ -191,7 +191,7 @@ function findExchangeCompanionError({ draft, companion }: WithCompanion): string
  * Refuses a draft that mixes an exchange's question with other questions, because the election's displayed
  * terms and results would omit the exchange's question.
  */
-function findExchangeQuestionError({ questions }: ElectionDraft): string | undefined {
+function findMixedExchangeQuestionError({ questions }: ElectionDraft): string | undefined {
   const isMixed = questions.length > 1 && questions.some((question) => exchangeIn([question]) !== undefined)
   return isMixed ? 'the question of an exchange must be the only question' : undefined
 }
@@ -202,7 +202,7 @@ function findExchangeQuestionError({ questions }: ElectionDraft): string | undef
  * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
  * block another's draft.
  */
-function findExchangeUuidError(
+function findExchangeUuidCollisionError(
   draft: ElectionDraft,
   administrator: Uint8Array,
   find: FindElection,
@@ -229,11 +229,11 @@ function findPollIdCollisionError({ uuid }: ElectionDraft, find: FindElection): 
   )
 }
 
-/** Groups the network's validators and trustees by name, normalised with `normaliseName`. */
+/** Groups the network's validators and trustees by name, normalised with `toLowerAsciiWithoutSpaces`. */
 const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
   const byName = new Map<string, readonly Party[]>()
   for (const party of [...validators, ...trustees]) {
-    const name = normaliseName(party.name)
+    const name = toLowerAsciiWithoutSpaces(party.name)
     byName.set(name, [...(byName.get(name) ?? []), party])
   }
   return byName
@@ -243,11 +243,11 @@ const groupInstitutionsByName = memoize(({ validators, trustees }: Genesis) => {
  * Refuses a trustee that has the same name as one of the network's validators or trustees, but a different
  * key.
  */
-function findTrusteeNameError(trustees: readonly Party[], genesis: Genesis): string | undefined {
+function findMisleadingTrusteeNameError(trustees: readonly Party[], genesis: Genesis): string | undefined {
   const institutions = groupInstitutionsByName(genesis)
   for (const { name, publicKey } of trustees) {
     if (!isReadableName(name)) return "a trustee's name has characters that cannot be read"
-    const namesakes = institutions.get(normaliseName(name))
+    const namesakes = institutions.get(toLowerAsciiWithoutSpaces(name))
     if (namesakes !== undefined && !isKeyAmongParties(namesakes, publicKey))
       return (
         `the trustee "${name}" has the name of one of the network's institutions, but another key; ` +
@@ -262,6 +262,6 @@ function findTrusteeNameError(trustees: readonly Party[], genesis: Genesis): str
  * because they differ between releases of Node.js. This simple normalisation is enough, because clients
  * identify trustees from outside the network by key, not by name.
  */
-function normaliseName(name: string): string {
+function toLowerAsciiWithoutSpaces(name: string): string {
   return name.replaceAll(' ', '').replace(/[A-Z]/g, (letter) => letter.toLowerCase())
 }

@@ -33,28 +33,28 @@ function findOriginal(drafted: Drafted, { find }: CheckContext): ElectionRecord 
 }
 
 /** Returns the election whose seats a draft takes over, even if some of them are vacant. */
-function findPredecessorElection(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
+function findOfficerSourceElection(drafted: Drafted, at: CheckContext): ElectionRecord | undefined {
   return applies('successors', at)
     ? (findMeetingRosterOfMotion(drafted, at) ?? findOriginal(drafted, at))
     : undefined
 }
 
 /** Checks that the registrars hold their office. Inherited seats may be vacant if enough others are not. */
-export function checkRegistrars(drafted: Drafted, at: CheckContext): Checked {
+export function checkDraftRegistrarsInOffice(drafted: Drafted, at: CheckContext): Checked {
   const { registrars, registrarThreshold } = drafted.draft
   const holders = genesisAt(at.state, at.state.head.height + 1).registrars
   const unregistered = registrars.filter((key) => !isKeyAmongParties(holders, key))
   if (unregistered[0] === undefined) return ok(undefined)
 
   const areEnough = registrars.length - unregistered.length >= registrarThreshold
-  return areEnough && findPredecessorElection(drafted, at) !== undefined
+  return areEnough && findOfficerSourceElection(drafted, at) !== undefined
     ? ok(undefined)
     : refuse('unknown-registrar', `no registrar has the key ${toHex(unregistered[0])}`)
 }
 
 /** Returns the trustees that the administrator has chosen, and not inherited under the same name. */
 export function listNonInheritedTrustees(drafted: Drafted, at: CheckContext): readonly Party[] {
-  const predecessor = findPredecessorElection(drafted, at)
+  const predecessor = findOfficerSourceElection(drafted, at)
   const inherited = predecessor === undefined ? [] : allTrustees(buildDraftWithCurrentOfficers(predecessor))
   return allTrustees(drafted.draft).filter(
     ({ name, publicKey }) =>
@@ -63,7 +63,7 @@ export function listNonInheritedTrustees(drafted: Drafted, at: CheckContext): re
 }
 
 /** Describes why the trustees cannot make a key, because the validators have removed some of them. */
-export function findRemovedTrusteesError(drafted: Drafted, at: CheckContext): string | undefined {
+export function findRemovedTrusteeKeyError(drafted: Drafted, at: CheckContext): string | undefined {
   const { mandatoryTrustees, trustees, trusteeThreshold } = drafted.draft
   const hasRemovedKey = ({ publicKey }: Party): boolean =>
     isKeyRemovedFromOffice(at.state, 'trustee', publicKey)

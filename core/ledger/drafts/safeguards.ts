@@ -25,8 +25,8 @@ import { NO_RECENT_BALLOTS } from '../state/recent-ballots.ts'
 import type { ElectionDraft, Safeguards } from '../types.ts'
 
 /** Returns the safeguards for a new draft. `draftedAt` is the time of the block that contains the draft. */
-export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
-  return createSafeguards(draft, draftedAt, 0)
+export function createNewDraftSafeguards(draft: ElectionDraft, draftedAt: number): Safeguards {
+  return createSafeguardsAtStep(draft, draftedAt, 0)
 }
 
 /**
@@ -38,12 +38,12 @@ export function addSafeguardsIfMissing<E extends ElectionEntry>(election: E, blo
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
 
   const agreement = findLegacyPaperAgreement(record)
-  const safeguards = { ...createSafeguards(record.draft, 0, 1), ...present({ agreement }) }
+  const safeguards = { ...createSafeguardsAtStep(record.draft, 0, 1), ...present({ agreement }) }
   const upgraded = hasElectionListsLoaded(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election
   return withElectionRecordFields(upgraded, { safeguards })
 }
 
-function createSafeguards(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
+function createSafeguardsAtStep(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {
   return {
     draftedAt,
     rollSteps: draft.registrars.map(() => step),

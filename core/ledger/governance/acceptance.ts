@@ -18,7 +18,7 @@ import {
   awaitedSeat,
   encodeAmendments,
   genesisAt,
-  listJoiningValidatorKeys,
+  listValidatorKeysAddedBy,
   SETTLED_AHEAD,
 } from '../state/amendments.ts'
 import { type ChangeLog, encodeAmendmentsDbKey } from '../state/image.ts'
@@ -70,7 +70,7 @@ export function addAmendment(
   const amendment = {
     measure,
     decided: state.head.height + 1,
-    isAccepted: listJoiningValidatorKeys(measure).length === 0,
+    isAccepted: listValidatorKeysAddedBy(measure).length === 0,
   }
   const others = state.inside.amendments.filter((other) => !replaced.includes(other))
   return storeAmendments(

@@ -21,7 +21,7 @@ import { type Amending, encodeMeasure } from '../state/measure.ts'
 import { nextBlockRulesOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { addAmendment } from './acceptance.ts'
-import { maxAmendments } from './lifetime.ts'
+import { maxLifetimeAmendments } from './lifetime.ts'
 
 type Publication = Extract<Amending, { kind: 'addresses' }>
 
@@ -43,9 +43,11 @@ export function checkAddressPublication(state: State, author: Uint8Array, measur
 
   const last = findLastPublication(state, author)?.measure.from
   if (last === undefined)
-    return state.inside.amendments.length < maxAmendments(state) - 1
+    return state.inside.amendments.length < maxLifetimeAmendments(state) - 1
       ? ok(undefined)
-      : refuseMeasure(`the genesis file has no room for another of its ${maxAmendments(state)} amendments`)
+      : refuseMeasure(
+          `the genesis file has no room for another of its ${maxLifetimeAmendments(state)} amendments`,
+        )
 
   const blocksUntilRest = Math.floor(
     (nextBlockRulesOf(state)?.rest?.quietMs ?? Number.POSITIVE_INFINITY) / parameters.heartbeatMs,

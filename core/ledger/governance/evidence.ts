@@ -15,7 +15,7 @@ import {
   type Conviction,
   type Equivocation,
   encodeConviction,
-  encodeSignedStatements,
+  encodeEquivocationStatements,
 } from '../state/evidence-ssz.ts'
 import { encodeConvictionDbKey } from '../state/image.ts'
 import { type State, withConviction } from '../state/state.ts'
@@ -58,7 +58,7 @@ function checkEquivocationEvidence(state: State, { validator }: Equivocation): C
 /** Verifies that the accused has signed both statements. */
 export function verifyEquivocationSignatures(networkId: Uint8Array, equivocation: Equivocation): Checked {
   const { validator, first, second } = equivocation
-  const [firstBytes, secondBytes] = encodeSignedStatements(networkId, equivocation)
+  const [firstBytes, secondBytes] = encodeEquivocationStatements(networkId, equivocation)
   return verifySignature(firstBytes, first.signature, validator) &&
     verifySignature(secondBytes, second.signature, validator)
     ? ok(undefined)

@@ -50,8 +50,8 @@ import { addAmendment, dropLapsedAmendments } from './acceptance.ts'
 import { applyAddressPublication, checkAddressPublication } from './addresses.ts'
 import { convictionOf } from './evidence.ts'
 import {
+  checkMaxOfficeChangeLead,
   checkMeasureContent,
-  checkMeasureNotTooFarAhead,
   findOvertakenAmendments,
   isSame,
   noticeBlocks,
@@ -102,7 +102,7 @@ function checkMotion(state: State, motion: TransactionOf<'motion'>, at: CheckCon
     return checkAddressPublication(state, motion.validator, motion.measure)
   const measure = checkGovernanceMeasure(state, motion.measure)
   if (!measure.ok) return measure
-  const near = checkMeasureLeadIfRequired(motion.measure, at)
+  const near = checkMaxLeadIfRequired(motion.measure, at)
   if (!near.ok) return near
 
   const same = motions.find((open) => isSame(open.measure, motion.measure))
@@ -149,16 +149,16 @@ function checkApproval(
   if (open.approvals.includes(index.value))
     return refuse('already-approved', 'this validator has approved this motion already')
 
-  const near = checkMeasureLeadIfRequired(open.measure, at)
+  const near = checkMaxLeadIfRequired(open.measure, at)
   if (!near.ok || open.measure.kind !== 'offices' || !applies('overtaking', at)) return near
   // A change that the motion was to overtake may have moved before it [G7].
   return checkMeasureContent(state, governance(state), open.measure)
 }
 
-function checkMeasureLeadIfRequired(measure: Measure, at: CheckContext): Checked {
+function checkMaxLeadIfRequired(measure: Measure, at: CheckContext): Checked {
   const { state, isPool } = at
   return isPool || applies('overtaking', at)
-    ? checkMeasureNotTooFarAhead(state, measure, state.head.height + 1)
+    ? checkMaxOfficeChangeLead(state, measure, state.head.height + 1)
     : ok(undefined)
 }
 

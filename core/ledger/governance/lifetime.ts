@@ -16,12 +16,12 @@ export interface LifetimeUsage {
 }
 
 /** Returns how many amendments the state may have after the next block. */
-export function maxAmendments(state: State): number {
+export function maxLifetimeAmendments(state: State): number {
   return applies('moreAmendments', nextBlockVersionContextOf(state)) ? MAX_AMENDMENTS_EVER : MAX_AMENDMENTS
 }
 
 /** Lists the limits that have a remedy. An administrator whose new key is decided is left out. */
-export function measureLifetimeLimitUsage(state: State): readonly LifetimeUsage[] {
+export function measureNetworkLifetimeUsage(state: State): readonly LifetimeUsage[] {
   const { amendments, usedPlaces } = state.inside
   const places = genesisAt(state, Number.POSITIVE_INFINITY).administrators.map(
     ({ name, publicKey }): LifetimeUsage => ({
@@ -31,7 +31,7 @@ export function measureLifetimeLimitUsage(state: State): readonly LifetimeUsage[
       max: MAX_QUOTA_EVER,
     }),
   )
-  const max = maxAmendments(state)
+  const max = maxLifetimeAmendments(state)
   return max < MAX_AMENDMENTS_EVER
     ? [{ limit: 'amendments', used: amendments.length, max }, ...places]
     : places

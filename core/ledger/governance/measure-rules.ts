@@ -42,7 +42,7 @@ import { nextBlockVersionContextOf, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
-import { maxAmendments } from './lifetime.ts'
+import { maxLifetimeAmendments } from './lifetime.ts'
 
 type Offices = Extract<Amending, { kind: 'offices' }>
 type IsConvicted = (key: Uint8Array) => boolean
@@ -61,11 +61,7 @@ export function maxOfficeChangeLeadBlocks(genesis: Pick<Genesis, 'parameters'>):
 }
 
 /** Checks that a change of offices is not too far ahead of the block at `height` [M7]. */
-export function checkMeasureNotTooFarAhead(
-  network: Amended,
-  { kind, from }: Measure,
-  height: number,
-): Checked {
+export function checkMaxOfficeChangeLead(network: Amended, { kind, from }: Measure, height: number): Checked {
   const last = height + maxOfficeChangeLeadBlocks(genesisAt(network, height))
   const joinsDecidedChange = network.inside.amendments.some(
     ({ measure }) => measure.kind === kind && measure.from === from,
@@ -87,7 +83,7 @@ export function findOvertakenAmendments(network: Amended, measure: Measure): rea
     const { measure: later, isAccepted } = amendment
     if (later.kind !== 'offices' || later.from <= measure.from) continue
     const isRival = changesValidators(measure) && changesValidators(later)
-    if (isRival || findOfficesError(genesis, later, () => false) !== undefined) dropped.push(amendment)
+    if (isRival || findOfficesMeasureError(genesis, later, () => false) !== undefined) dropped.push(amendment)
     else if (isAccepted) genesis = withMeasure(genesis, later)
   }
   return dropped
@@ -106,21 +102,21 @@ export function checkMeasureContent(
   governance: Governance,
   measure: Exclude<Measure, { kind: 'addresses' }>,
 ): Checked {
-  if (measure.kind === 'upgrade') return checkUpgrade(governance, measure)
+  if (measure.kind === 'upgrade') return checkUpgradeMeasure(governance, measure)
 
-  if (state.inside.amendments.length >= maxAmendments(state))
+  if (state.inside.amendments.length >= maxLifetimeAmendments(state))
     return refuseMeasure(
-      `the genesis file was amended ${maxAmendments(state)} times, the most that its protocol version allows`,
+      `the genesis file was amended ${maxLifetimeAmendments(state)} times, the most that its protocol version allows`,
     )
   if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
     return refuseMeasure(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
 
-  if (measure.kind === 'offices') return checkOffices(state, measure)
+  if (measure.kind === 'offices') return checkOfficesMeasure(state, measure)
   const error = parametersFault(withMeasure(genesisAt(state, Number.POSITIVE_INFINITY), measure).parameters)
   return error === undefined ? ok(undefined) : refuseMeasure(error)
 }
 
-function checkUpgrade(
+function checkUpgradeMeasure(
   { version: present, upgrade }: Governance,
   { version, from }: Extract<Measure, { kind: 'upgrade' }>,
 ): Checked {
@@ -131,7 +127,7 @@ function checkUpgrade(
     : ok(undefined)
 }
 
-function checkOffices(state: State, measure: Offices): Checked {
+function checkOfficesMeasure(state: State, measure: Offices): Checked {
   const { changes } = measure
   if (changes.length === 0) return refuseMeasure('it changes nothing')
   if (changes.filter(({ office }) => office === 'validator').length > 1)
@@ -149,7 +145,7 @@ function checkOffices(state: State, measure: Offices): Checked {
       `one seat of a validator changes at a time, and height ${underway.measure.from} already brings such a change`,
     )
 
-  const error = findOfficesError(
+  const error = findOfficesMeasureError(
     genesisAt(state, until),
     measure,
     (key) => convictionOf(state, key) !== undefined,
@@ -157,7 +153,11 @@ function checkOffices(state: State, measure: Offices): Checked {
   return error === undefined ? ok(undefined) : refuseMeasure(error)
 }
 
-function findOfficesError(decided: Genesis, measure: Offices, isConvicted: IsConvicted): string | undefined {
+function findOfficesMeasureError(
+  decided: Genesis,
+  measure: Offices,
+  isConvicted: IsConvicted,
+): string | undefined {
   let genesis = decided
   for (const change of measure.changes) {
     const error = findOfficeChangeError(genesis, change, isConvicted)

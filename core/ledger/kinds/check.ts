@@ -19,7 +19,7 @@ import {
 } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
-import { hasAuthorSignature, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'
+import { isAuthoredTransaction, needsLongerTransactionEncoding } from '../transactions/transaction-ssz.ts'
 import { electionUuidOf, rulesOfKind } from './kinds.ts'
 
 /**
@@ -32,7 +32,7 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
     if (!author.ok) return author
   }
 
-  return checkInContext(transaction, {
+  return checkTransactionInContext(transaction, {
     state,
     find: createElectionFinder(state),
     time,
@@ -42,7 +42,7 @@ export function checkTransaction(state: State, transaction: Transaction, time: n
 }
 
 /** Runs the cheap checks on a transaction for the next block. */
-export function checkInContext(transaction: Transaction, context: CheckContext): Checked {
+export function checkTransactionInContext(transaction: Transaction, context: CheckContext): Checked {
   const version = checkVersionAllowsTransaction(transaction, context)
   if (!version.ok) return version
 
@@ -112,11 +112,11 @@ function checkAuthorInOffice(transaction: Transaction, { state }: CheckContext):
 
 /** Verifies the signatures and proofs of a transaction that has passed {@link checkTransaction}. */
 export function verifyTransaction(state: State, transaction: Transaction): Checked {
-  return verifyInContext(transaction, { state, find: createElectionFinder(state) })
+  return verifyTransactionInContext(transaction, { state, find: createElectionFinder(state) })
 }
 
-/** Verifies the signatures and proofs of a transaction that has passed {@link checkInContext}. */
-export function verifyInContext(transaction: Transaction, context: StateContext): Checked {
+/** Verifies the signatures and proofs of a transaction that has passed {@link checkTransactionInContext}. */
+export function verifyTransactionInContext(transaction: Transaction, context: StateContext): Checked {
   const author = verifyAuthorIfAny(context.state, transaction)
   if (!author.ok) return author
 
@@ -125,5 +125,5 @@ export function verifyInContext(transaction: Transaction, context: StateContext)
 }
 
 function verifyAuthorIfAny({ networkId }: State, transaction: Transaction): Checked {
-  return hasAuthorSignature(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
+  return isAuthoredTransaction(transaction) ? verifyAuthor(networkId, transaction) : ok(undefined)
 }

@@ -8,7 +8,7 @@ import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
 import { decodeRecord } from '../record/record.ts'
-import { turnoutCodec, withTurnout } from '../record/turnout.ts'
+import { turnoutCodec, withTurnoutFields } from '../record/turnout.ts'
 import { BOARD_ENTRY_BYTES, headCodec, type StoredHead } from '../state/image.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
@@ -39,7 +39,7 @@ export function decodeStoredRecord({ record, turnout, companion }: EntryParts): 
     throwDamagedState('an election that is not open has a turnout')
 
   const stored = turnout
-    ? withTurnout(older, unwrapOrThrowDamagedState('turnout', turnoutCodec.decode(turnout)))
+    ? withTurnoutFields(older, unwrapOrThrowDamagedState('turnout', turnoutCodec.decode(turnout)))
     : older
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }

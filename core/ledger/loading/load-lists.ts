@@ -21,8 +21,8 @@ import { NO_FURTHER_BALLOTS, withRevotesCounted } from '../state/further-ballots
 import { addChunkToPendingRoll, newPendingRoll, type PendingRoll } from '../state/pending-roll.ts'
 import { rebuildRecentBallots } from '../state/recent-ballots.ts'
 import {
-  buildRoll,
   buildRollChunkMerkleTree,
+  buildRollFromChunks,
   ENTRY_BYTES,
   findIndexOnRoll,
   type HashedChunk,
@@ -35,10 +35,10 @@ import {
   emptyTicketBook,
   type NamedTicket,
   type TicketBook,
-  withTickets,
+  withTicketBookEntries,
 } from '../state/ticket-book.ts'
 import { buildBallotToVoterIndexes } from '../state/voter-indexes.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import {
   type BoardParts,
@@ -46,7 +46,7 @@ import {
   throwDamagedState,
   unwrapOrThrowDamagedState,
 } from './image-parts.ts'
-import { rebuildCastCiphertexts, rebuildMixnet } from './load-mixnet.ts'
+import { rebuildMixnet, rebuildVoterMixnetCiphertexts } from './load-mixnet.ts'
 import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
 /** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
@@ -63,7 +63,7 @@ export function* rebuildElectionLists(
     record,
     ...rolls,
     ...(yield* rebuildBoard(rolls.roll, parts, record)),
-    ...(yield* rebuildCastCiphertexts(rolls.roll, parts)),
+    ...(yield* rebuildVoterMixnetCiphertexts(rolls.roll, parts)),
     tickets: yield* rebuildTicketBook(parts),
   }
   const decodedTally = tally && unwrapOrThrowDamagedState('the tally', decodeTally(draft.questions, tally))
@@ -95,12 +95,12 @@ function* rebuildRolls(
   )
   const hashed: HashedChunk[] = []
   for (const [i, chunk] of ordered.entries()) {
-    validateStoredChunk(chunk, i, { count: ordered.length, isWeighted })
+    validateStoredRollChunk(chunk, i, { count: ordered.length, isWeighted })
     hashed.push(buildRollChunkMerkleTree(chunk))
     yield
   }
 
-  const roll = buildRoll(hashed)
+  const roll = buildRollFromChunks(hashed)
   if (!equalBytes(roll.root, record.roll.root)) throwDamagedState('the roll has another root')
   return { rolls, roll }
 }
@@ -109,7 +109,7 @@ function* rebuildRolls(
  * Checks the size and the weights of a roll's chunk. Every chunk must be full, except that the last may be
  * shorter but not empty. Each weight must be 1, or from 1 to `MAX_TOTAL_WEIGHT` on a weighted roll.
  */
-function validateStoredChunk(
+function validateStoredRollChunk(
   bytes: Uint8Array,
   index: number,
   { count, isWeighted }: { readonly count: number; readonly isWeighted: boolean },
@@ -132,7 +132,7 @@ function rebuildPendingRoll(progress: RollProgress, parts: ElectionParts): Pendi
   const chunks = parts.chunks.get(toHex(registrar)) ?? throwDamagedState('a roll without chunks')
   let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
   for (const [index, bytes] of chunks) {
-    validateStoredChunk(bytes, index, { count, isWeighted })
+    validateStoredRollChunk(bytes, index, { count, isWeighted })
     pending = unwrapOrThrowDamagedState('a roll', addChunkToPendingRoll(pending, index, bytes))
   }
   return pending
@@ -220,7 +220,7 @@ function* rebuildIdTrie(board: BoardParts): SlicedWork<IdTrie> {
     if (positions === undefined) continue
     for (const [i, position] of positions.entries()) {
       const { id } = board.findBallotAt(position)!
-      if (findIdPosition(seen, id) !== undefined)
+      if (findPositionStoredForId(seen, id) !== undefined)
         throwDamagedState(`ballot ${position} is on the board twice`)
       seen = withIdInTrie(seen, id, position)
       if (i % SLICE_VALUES === 0) yield
@@ -264,7 +264,7 @@ function* rebuildTicketBook({ tickets }: ElectionParts): SlicedWork<TicketBook> 
       knownTickets.add(ticketHex)
       entries.push([number, entry])
     }
-    book = withTickets(book, entries)
+    book = withTicketBookEntries(book, entries)
     yield
   }
   return book

@@ -23,7 +23,7 @@ import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices
  * Collects the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
-export function* rebuildCastCiphertexts(
+export function* rebuildVoterMixnetCiphertexts(
   roll: StoredRoll | undefined,
   { numbers }: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {

@@ -42,7 +42,7 @@ import {
 } from './image-parts.ts'
 import { rebuildElectionLists } from './load-lists.ts'
 import { runInSlices, runSlicesWithoutPause } from './slices.ts'
-import { restoreElectionFromStartCache, type StartCacheItem } from './start-cache.ts'
+import { restoreEndedElectionIfCached, type StartCacheItem } from './start-cache.ts'
 
 type Loaded<T = State> = Result<T, CodedError<'state-damaged'>>
 
@@ -246,7 +246,7 @@ function createListlessElectionAdder(cache: readonly StartCacheItem[]): AddElect
   const items = new Map(cache.map((item) => [item.index, item]))
   return (state, index, parts) => {
     const item = items.get(index)
-    const entry = item && restoreElectionFromStartCache(item, parts)
+    const entry = item && restoreEndedElectionIfCached(item, parts)
     return item && entry
       ? withElection(state, entry, item.root)
       : withElection(state, decodeStoredElection(index, parts))

@@ -3,7 +3,7 @@
  * without turnouts. The image holds the same state before and after each merge.
  */
 import { decodeRecord, encodeRecord } from '../record/record.ts'
-import { turnoutCodec, withTurnout } from '../record/turnout.ts'
+import { turnoutCodec, withTurnoutFields } from '../record/turnout.ts'
 import {
   buildTurnoutDbKeyRange,
   electionIndexOfDbKey,
@@ -32,7 +32,7 @@ export async function* readTurnoutMergeChanges(read: ReadImage): AsyncIterable<r
     const [older, newer] = [decodeRecord(record), turnoutCodec.decode(turnout)]
     if (!older.ok || !newer.ok) continue
     yield [
-      { key, value: encodeRecord(withTurnout(older.value, newer.value)) },
+      { key, value: encodeRecord(withTurnoutFields(older.value, newer.value)) },
       { key: encodeTurnoutDbKey(index), value: undefined },
     ]
   }

@@ -29,7 +29,7 @@ export async function runInSlices<T>(work: SlicedWork<T>, pause: () => Promise<v
   }
 }
 
-/** Makes a list like `buildMerkleList`, and hashes it as it grows. */
+/** Makes a list like `buildMerkleListFromGetter`, and hashes it as it grows. */
 export function* buildMerkleListInSlices(
   depth: number,
   length: number,

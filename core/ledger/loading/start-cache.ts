@@ -97,7 +97,7 @@ export function buildStartCache({ inside: { elections, records } }: State): read
 }
 
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
-export function restoreElectionFromStartCache(
+export function restoreEndedElectionIfCached(
   item: StartCacheItem,
   { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {

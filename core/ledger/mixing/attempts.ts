@@ -16,7 +16,7 @@ export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: numb
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function addAnnouncementAttempt(
+export function countAnnouncementWithBackoff(
   election: ElectionState,
   owner: number,
   moment: BlockMoment,

@@ -9,7 +9,7 @@ import { type EncryptedTally, FACTOR_PROOF_BYTES } from '../../election/index.ts
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { allTrustees, ownerOf, placeOfOwner, trusteePlace } from '../record/trustees.ts'
 import type { Mixnet } from '../state/election-state.ts'
-import { findElectionWithLists, type State } from '../state/state.ts'
+import { findElectionAndRequireLists, type State } from '../state/state.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import { atStep } from '../transactions/steps.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
@@ -27,7 +27,7 @@ export type MixedRows = Mixnet['rows']
  * has not begun, or validators review the count.
  */
 export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined {
-  const mixnet = findElectionWithLists(state, uuid)?.mixnet
+  const mixnet = findElectionAndRequireLists(state, uuid)?.mixnet
   return mixnet && lastShuffledCiphertextsOf(mixnet)
 }
 
@@ -36,7 +36,7 @@ export function rowsToShuffle(state: State, uuid: string): MixedRows | undefined
  * mixnet, mixing has not begun, or validators review the count.
  */
 export function mixedTallyOf(state: State, uuid: string): EncryptedTally | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   return election?.mixnet && buildTallyToDecrypt(election)
 }
 

@@ -17,7 +17,7 @@ import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { iterateCiphertexts, withVoterCiphertexts } from '../state/cast-numbers.ts'
+import { iterateVoterCiphertexts, withVoterCiphertexts } from '../state/cast-numbers.ts'
 import { type ElectionState, isVoterLeftOutOfCount, type Mixnet } from '../state/election-state.ts'
 import { type ChangeLog, encodeVoterCiphertextsDbKey } from '../state/image.ts'
 import { withListValues } from '../trees/list-tree.ts'
@@ -54,7 +54,7 @@ export function maxMixedVoters(record: Pick<ElectionRecord, 'draft' | 'safeguard
  * Stores the encrypted rankings and grades from a block's ballots, keyed by each voter's index on the roll.
  * They replace those from the voter's previous ballot.
  */
-export function storeCiphertextsToMix(
+export function storeVoterMixnetCiphertexts(
   election: ElectionState,
   cast: ReadonlyMap<number, { readonly ballot: AnyBallot }>,
   log: ChangeLog,
@@ -84,18 +84,18 @@ export function storeCiphertextsToMix(
  * Belenios requires.
  */
 export function collectSortedCiphertexts(election: ElectionState): Mixnet['rows'] {
-  return splitRowsIntoCiphertexts(collectUnsortedCiphertexts(election).map((row) => sortRow(row)))
+  return splitRowsIntoCiphertexts(collectRollOrderedCiphertexts(election).map((row) => sortRow(row)))
 }
 
 /** Returns the ciphertexts of {@link collectSortedCiphertexts} in the order of the roll. */
-export function collectUnsortedCiphertexts(election: ElectionState): FlatRows {
+export function collectRollOrderedCiphertexts(election: ElectionState): FlatRows {
   const { draft, voted } = election.record
   const rows = Array.from(
     { length: countMixnetQuestions(draft) },
     () => new Uint8Array(voted * CIPHERTEXT_BYTES),
   )
   let count = 0
-  for (const [rollIndex, bytes] of iterateCiphertexts(election.numbers)) {
+  for (const [rollIndex, bytes] of iterateVoterCiphertexts(election.numbers)) {
     if (isVoterLeftOutOfCount(election, rollIndex)) continue
     assert(count < voted, 'only ballots that count have numbers')
     for (const [i, row] of rows.entries())
@@ -110,7 +110,7 @@ export function collectUnsortedCiphertexts(election: ElectionState): FlatRows {
  * Inserts `rows` into the tally, one for each ranking or grading question. The `tally` argument has empty
  * rows for these questions.
  */
-export function insertMixedRows(
+export function insertMixedRowsIntoTally(
   questions: readonly AnyQuestion[],
   tally: EncryptedTally,
   rows: Mixnet['rows'],
@@ -130,7 +130,9 @@ export function formatUnshuffledTally(election: ElectionState): string {
   const isMixed = record.mixing !== undefined
   return anyTallyJson(
     questions,
-    isMixed ? insertMixedRows(questions, tally, mixnet?.rows ?? collectSortedCiphertexts(election)) : tally,
+    isMixed
+      ? insertMixedRowsIntoTally(questions, tally, mixnet?.rows ?? collectSortedCiphertexts(election))
+      : tally,
   )
 }
 

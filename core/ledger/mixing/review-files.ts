@@ -7,12 +7,12 @@ import { countMixnetQuestions } from '../record/preconditions.ts'
 import { computeVerificationKey } from '../record/trustees.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { ReviewedWork } from '../types.ts'
-import { collectUnsortedCiphertexts } from './mixnet.ts'
+import { collectRollOrderedCiphertexts } from './mixnet.ts'
 import { type LoadPiece, loadWork } from './review-job.ts'
 import { requireCountReview } from './turns.ts'
 
 /** Yields each accepted work with its file. Loads a work only when the file before it has been read. */
-export async function* loadReviewedTallyingFiles(
+export async function* loadReviewedCountArchiveFiles(
   found: ElectionState,
   load: LoadPiece,
 ): AsyncGenerator<readonly [ReviewedWork, LongEntry]> {
@@ -33,7 +33,7 @@ export async function* loadReviewedTallyingFiles(
   }
   const loadBytes = async (work: ReviewedWork): Promise<Uint8Array> =>
     work.kind === 'tally'
-      ? concatAll(collectUnsortedCiphertexts(found).map(belenios.sortRow))
+      ? concatAll(collectRollOrderedCiphertexts(found).map(belenios.sortRow))
       : loadWork(work, load)
 
   for (const work of requireCountReview(record).accepted) {

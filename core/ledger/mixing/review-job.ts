@@ -17,10 +17,10 @@ import * as belenios from '../../election/internal.ts'
 import { MAX_MIXING_PART_BYTES } from '../limits.ts'
 import { outcomeCodec } from '../record/review-ssz.ts'
 import { buildBeleniosTrustees, computeVerificationKey } from '../record/trustees.ts'
-import { findElectionWithLists, type State } from '../state/state.ts'
+import { findElectionAndRequireLists, type State } from '../state/state.ts'
 import { transactionId } from '../transactions/transaction-ssz.ts'
 import type { Ceremony, ElectionRecord, ReviewedWork, WorkOutcome } from '../types.ts'
-import { collectUnsortedCiphertexts, type FlatRows } from './mixnet.ts'
+import { collectRollOrderedCiphertexts, type FlatRows } from './mixnet.ts'
 import { mixingPieces } from './review.ts'
 
 /** Returns the content of the final `mixingPiece` with this id. */
@@ -89,7 +89,7 @@ export function reviewJob(
   rows: FlatRows,
   input: belenios.StoredBytes,
 ): ReviewJob {
-  const found = findElectionWithLists(state, uuid)
+  const found = findElectionAndRequireLists(state, uuid)
   assert(found?.election !== undefined, 'an election under review was opened')
 
   const { draft, decryptions, votedWeight, tally } = found.record
@@ -101,7 +101,7 @@ export function reviewJob(
     ceremony: found.ceremony,
     tally,
     work,
-    rows: work.kind === 'tally' ? collectUnsortedCiphertexts(found) : rows,
+    rows: work.kind === 'tally' ? collectRollOrderedCiphertexts(found) : rows,
     input,
   }
 }

@@ -59,7 +59,7 @@ function computeValidStrikeSignerMask(
 }
 
 /** Adds or takes back a signature. Returns undefined if that changes nothing. */
-export function applyStrikeSignature(
+export function addOrRetractStrikeSignature(
   record: ElectionRecord,
   before: WaitingStrike | undefined,
   by: StrikeSigner,
@@ -77,7 +77,7 @@ export function applyStrikeSignature(
 }
 
 /** Updates the record's numbers of waiting strikes, after the strike of one voter has changed. */
-export function updateWaitingStrikeCounts(
+export function updateStrikeCountsByLapseTime(
   election: ElectionState,
   before: WaitingStrike | undefined,
   after: WaitingStrike | undefined,
@@ -89,19 +89,19 @@ export function updateWaitingStrikeCounts(
       strikes.some((group) => group.lapsesAt === lapsesAt) ? lapsesAt : LAPSED
     const removed = before === undefined ? [] : [{ lapsesAt: groupOf(before), voters: -1 }]
     const added = after === undefined ? [] : [{ lapsesAt: after.lapsesAt, voters: 1 }]
-    return { strikes: groupByLapseTime([...strikes, ...removed, ...added]) }
+    return { strikes: sumStrikeCountsByLapseTime([...strikes, ...removed, ...added]) }
   })
 }
 
 /** Moves the strikes that have lapsed by `time` into their group. Returns the same list if there are none. */
-export function groupLapsedStrikes(strikes: Requests['strikes'], time: number): Requests['strikes'] {
+export function mergeLapsedStrikeCounts(strikes: Requests['strikes'], time: number): Requests['strikes'] {
   if (strikes.every(({ lapsesAt }) => lapsesAt === LAPSED || time < lapsesAt)) return strikes
-  return groupByLapseTime(
+  return sumStrikeCountsByLapseTime(
     strikes.map((group) => (time < group.lapsesAt ? group : { ...group, lapsesAt: LAPSED })),
   )
 }
 
-function groupByLapseTime(strikes: Requests['strikes']): Requests['strikes'] {
+function sumStrikeCountsByLapseTime(strikes: Requests['strikes']): Requests['strikes'] {
   const counts = new Map<number, number>()
   for (const { lapsesAt, voters } of strikes) counts.set(lapsesAt, (counts.get(lapsesAt) ?? 0) + voters)
 

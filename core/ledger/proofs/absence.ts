@@ -10,8 +10,8 @@ import { findBallotPositionOnBoard } from '../state/election-state.ts'
 import { buildRollBranch, findRollLowerBound, isProvedOnRoll, rollEntryAt } from '../state/roll.ts'
 import {
   buildUuidsBranch,
+  findElectionAndRequireLists,
   findElectionEntry,
-  findElectionWithLists,
   hashUuid,
   STATE_DEPTH,
   type State,
@@ -78,7 +78,7 @@ export function verifyNoElections(stateRoot: Uint8Array, proof: NoElectionProof)
 }
 
 export function proveNotOnBoard(state: State, uuid: string, ballotId: Uint8Array): AbsenceProof | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   if (election === undefined || findBallotPositionOnBoard(election, ballotId) !== undefined) return undefined
   return proveIdAbsentFromTrie(election.seen, ballotId)
 }
@@ -98,7 +98,7 @@ export function proveNotOnRoll(
   uuid: string,
   credential: Uint8Array,
 ): NotOnRollProof | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   if (election === undefined) return undefined
   const { roll } = election
   if (roll === undefined) return { place: 0 }

@@ -10,7 +10,7 @@
 import { zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
-import { findElectionWithLists, type State } from '../state/state.ts'
+import { findElectionAndRequireLists, type State } from '../state/state.ts'
 import { buildListBranch, copyListValueAt } from '../trees/list-tree.ts'
 import {
   computeBranchRoot,
@@ -36,7 +36,7 @@ export interface GrowthProof {
  * if the board has not grown since then.
  */
 export function proveExtends(state: State, uuid: string, ballots: number): GrowthProof | undefined {
-  const board = findElectionWithLists(state, uuid)?.ballots
+  const board = findElectionAndRequireLists(state, uuid)?.ballots
   if (board === undefined || !Number.isSafeInteger(ballots) || ballots < 0 || ballots >= board.length)
     return undefined
   return { ballotId: copyListValueAt(board, ballots), branch: buildListBranch(board, ballots) }

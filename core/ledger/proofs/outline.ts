@@ -14,7 +14,7 @@ import { type AnnexedRecord, toAnnexedRecord } from '../record/annex.ts'
 import { withReasonTextFromCause } from '../record/ending-ssz.ts'
 import { computeRecordFieldRoots } from '../record/field-roots.ts'
 
-import { countEncodedFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
+import { countEncodedRecordFields, DRAFT_FIELDS, RECORD_FIELDS } from '../record/record.ts'
 import {
   buildRecordBranch,
   findElectionEntry,
@@ -98,7 +98,7 @@ const hashDraftFields = /* @__PURE__ */ memoize((draft: ElectionDraft) =>
 /**
  * The minimum number of fields in a record, which it has when all its trailing optional fields are absent.
  */
-const MIN_FIELDS = countEncodedFields({})
+const MIN_FIELDS = countEncodedRecordFields({})
 
 export const OUTLINE: ssz.SszSchema<OutlineProof> = ssz.container({
   roots: ssz.listOf(ssz.BYTES32, OF_RECORD.length),

@@ -32,8 +32,8 @@ import {
   buildGovernanceBranch,
   buildRecordBranch,
   CONVICTIONS_FIELD,
+  findElectionAndRequireLists,
   findElectionEntry,
-  findElectionWithLists,
   GOVERNANCE_NODE,
   isRecordProvedInStateRoot,
   STATE_DEPTH,
@@ -179,7 +179,7 @@ export function verifyCeremony(record: ElectionRecord, bytes: Uint8Array): Proof
  * ballot is not on the board.
  */
 export function proveOnBoard(state: State, uuid: string, ballotId: Uint8Array): BoardProof | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   const position = election && findBallotPositionOnBoard(election, ballotId)
   if (election === undefined || position === undefined) return undefined
   return { ballotId, position, branch: buildListBranch(election.ballots, position) }
@@ -205,7 +205,7 @@ export function verifyOnBoard(
  * an accepted roll that contains the credential.
  */
 export function proveCounting(state: State, uuid: string, credential: Uint8Array): CountingProof | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   if (election?.roll === undefined) return undefined
   const { roll, counting } = election
   const voterIndex = findIndexOnRoll(roll, credential)

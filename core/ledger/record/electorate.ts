@@ -3,7 +3,7 @@ import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { pollIdIn, SEPARATOR } from './poll-id.ts'
 
 /** Whether an election has the uuid of an electorate, and a name of the form "POLL: ELECTORATE". */
-export function isNamedAsElectorate({ uuid, name }: Pick<ElectionDraft, 'uuid' | 'name'>): boolean {
+export function hasElectorateUuidAndName({ uuid, name }: Pick<ElectionDraft, 'uuid' | 'name'>): boolean {
   return pollIdIn(uuid) !== undefined && name.includes(SEPARATOR)
 }
 
@@ -12,5 +12,5 @@ export function isElectorateOfIncompletePoll({
   draft,
   ending,
 }: Pick<ElectionRecord, 'draft' | 'ending'>): boolean {
-  return isNamedAsElectorate(draft) && ending !== undefined && ending.electorates === undefined
+  return hasElectorateUuidAndName(draft) && ending !== undefined && ending.electorates === undefined
 }

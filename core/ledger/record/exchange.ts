@@ -29,7 +29,7 @@ export function preparedElection(record: ElectionRecord, ceremony: Ceremony): An
  * of its time. Its few ballots would hide their voters badly, and a result would keep its reserve from
  * counting.
  */
-export function isStalledExchange(record: ElectionRecord): boolean {
+export function isExchangeSpoiltByStandstill(record: ElectionRecord): boolean {
   const { draft, changes, voted, roll } = record
   if (!applies('stalledExchanges', record) || changes === undefined || voted === roll?.voters) return false
 
@@ -65,9 +65,9 @@ export function countingExchanges<T extends { readonly record: Drafted }>(
     if (terms === undefined || exchangeFault(found.record, election) !== undefined) continue
 
     const exchange = { ...terms, found }
-    if (!hasSameTimesAsEarlierExchanges(exchange, counting) || !isUsableReserveExchange(exchange, counting))
+    if (!hasSameTimesAsEarlierExchanges(exchange, counting) || !hasValidTimesIfReserve(exchange, counting))
       continue
-    if (hasGroupRoomForExchange(exchange, counting)) counting.push(exchange)
+    if (isVoterGroupSlotFree(exchange, counting)) counting.push(exchange)
   }
   return counting
 }
@@ -100,7 +100,7 @@ function hasSameTimesAsEarlierExchanges({ isReserve, found }: Found, earlier: re
  * Whether a reserve exchange opens late enough and stays open long enough for its voters. Reserves drafted
  * before protocol version 4 always pass, because earlier releases drafted reserves of any length.
  */
-function isUsableReserveExchange(exchange: Found, earlier: readonly Found[]): boolean {
+function hasValidTimesIfReserve(exchange: Found, earlier: readonly Found[]): boolean {
   const { record } = exchange.found
   const first = earlier.find((other) => isReserveOf(exchange, other))
   if (first === undefined || !applies('strictReserves', record)) return true
@@ -124,7 +124,7 @@ export function reserveFault(reserve: Times, first: Times): string | undefined {
  * have one exchange, followed by one reserve. All exchanges for the same voter weight must state the same
  * number of groups.
  */
-function hasGroupRoomForExchange(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
+function isVoterGroupSlotFree(exchange: ExchangeTerms, earlier: readonly ExchangeTerms[]): boolean {
   const ofWeight = earlier.filter(({ weight }) => weight === exchange.weight)
   if (ofWeight.some(({ groups }) => groups !== exchange.groups)) return false
   const ofGroup = ofWeight.filter(({ group }) => group === exchange.group)

@@ -8,7 +8,7 @@ import type { SszSchema } from '../../base/ssz/index.ts'
 import { ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { type AnnexedRecord, toAnnexedRecord } from './annex.ts'
-import { countEncodedFields, RECORD_FIELDS } from './record.ts'
+import { countEncodedRecordFields, RECORD_FIELDS } from './record.ts'
 import { hasEnded } from './status.ts'
 
 /** Number of leaves of every record's tree. */
@@ -30,7 +30,7 @@ export function computeRecordFieldRoots(record: AnnexedRecord): Uint8Array {
   lastHashed.set(record.draft, hashed)
 
   const { values, roots } = hashed
-  const count = countEncodedFields(record)
+  const count = countEncodedRecordFields(record)
   for (const [index, [name, { type, toSsz }]] of FIELDS.entries()) {
     if (index === count) break
     const value = record[name]

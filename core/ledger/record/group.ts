@@ -48,7 +48,10 @@ export function findLatestElectionCopy(record: ElectionRecord, find: FindRecord)
 /**
  * Returns the members of the complete poll in which an election or its original is; none if there is none.
  */
-export function listElectorates(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
+export function listElectoratesOfSamePoll(
+  record: ElectionRecord,
+  find: FindRecord,
+): readonly ElectionRecord[] {
   const { draft, ending } = findFirstOriginalElection(record, find)
   const pollId = pollIdIn(draft.uuid)
   if (pollId === undefined) return []
@@ -69,7 +72,7 @@ export function listElectionsCountedWith(
   const members =
     member?.series.kind === 'papers'
       ? findLatestElectionCopies(memberUuids(member.id, member.series), find)
-      : listElectorates(record, find)
+      : listElectoratesOfSamePoll(record, find)
   return members.length > 0 ? members : [record]
 }
 

@@ -35,7 +35,7 @@ export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
 const { encode } = ssz.codecOf(PAPER_DETAILS, MAX_TRANSACTION_BYTES)
 
 /** Whether two statements have the same details, or both have none. */
-export function areSamePaperDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
+export function areSamePaperTotalsDetails(a: PaperDetails | undefined, b: PaperDetails | undefined): boolean {
   return a === undefined || b === undefined ? a === b : equalBytes(encode(a), encode(b))
 }
 
@@ -43,7 +43,7 @@ export function areSamePaperDetails(a: PaperDetails | undefined, b: PaperDetails
  * Describes the first fault in the details of these totals; undefined if there is none. The counts must have
  * the shape of the election's result.
  */
-export function findPaperDetailsError(
+export function findPaperTotalsDetailsError(
   { draft, roll }: ElectionRecord,
   totals: PaperTotals,
 ): string | undefined {

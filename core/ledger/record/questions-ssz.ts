@@ -43,7 +43,7 @@ function toStoredQuestion(question: AnyQuestion): Question {
   if (!isLists(question) && !isNumbers(question)) return question
   return {
     question: '',
-    answers: splitIntoChunks(anyQuestionsJson([question]).slice(1, -1)),
+    answers: splitTextIntoChunks(anyQuestionsJson([question]).slice(1, -1)),
     blank: false,
     min: 1,
     max: 0,
@@ -66,7 +66,7 @@ function fromStoredQuestion(stored: Question): AnyQuestion {
   return parsed
 }
 
-function splitIntoChunks(text: string): readonly string[] {
+function splitTextIntoChunks(text: string): readonly string[] {
   const chunks: string[] = []
   for (let from = 0; from < text.length; ) {
     const end = from + CHUNK_LENGTH

@@ -16,7 +16,7 @@ export type SizedRecord = WithCompanion & Pick<ElectionRecord, 'pieces'>
 /**
  * Measures an election in places: one, and more for files and a large draft, companion, tally or ceremony.
  */
-export function measureQuotaCost(election: SizedRecord): number {
+export function measureElectionQuotaCost(election: SizedRecord): number {
   return memoryCostOf(election) + (election.pieces?.own ?? 0)
 }
 
@@ -35,7 +35,7 @@ const memoryCostOf = memoizeByDraft(({ draft, companion }) => {
 export type QuotaUsage = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */
-export function withQuotaUsed(
+export function withAdminQuotaUsageAdded(
   used: QuotaUsage,
   { administrator, places }: { readonly administrator: Uint8Array; readonly places: number },
 ): QuotaUsage {

@@ -240,7 +240,7 @@ type LaterField = (typeof LATER_FIELDS)[number]
 const FIRST_FIELDS: number = Object.keys(FIELDS).length
 
 /** Counts the fields in a record's encoding. */
-export function countEncodedFields(record: Pick<AnnexedRecord, LaterField>): number {
+export function countEncodedRecordFields(record: Pick<AnnexedRecord, LaterField>): number {
   return FIRST_FIELDS + 1 + LATER_FIELDS.findLastIndex((name) => record[name] !== undefined)
 }
 
@@ -269,7 +269,7 @@ assert(
 )
 
 const selectElectionRecordCodec = (record: AnnexedRecord): ssz.SszCodec<AnnexedRecord> =>
-  FORMS[countEncodedFields(record) - FIRST_FIELDS]!.codec
+  FORMS[countEncodedRecordFields(record) - FIRST_FIELDS]!.codec
 
 export const encodeRecord: ssz.SszEncode<ElectionRecord> = (record) => {
   const annexed = toAnnexedRecord(record)

@@ -85,7 +85,7 @@ export function isStrikeOffAct(act: types.Act): act is types.Strike {
   return act.kind === 'strike' || act.kind === 'ticketStrike'
 }
 
-export function isWholeAct(act: types.Act): act is types.WholeAct {
+export function isActAgreedAsWhole(act: types.Act): act is types.WholeAct {
   return !isStrikeOffAct(act) && act.kind !== 'roll'
 }
 
@@ -94,7 +94,8 @@ const WHOLE_ACT = ssz.converted<types.WholeAct, types.Act>(
   ACT,
   (act) => act,
   (act) => {
-    if (!isWholeAct(act)) throw new ssz.SszDecodeError(`the act "${act.kind}" does not wait in a record`)
+    if (!isActAgreedAsWhole(act))
+      throw new ssz.SszDecodeError(`the act "${act.kind}" does not wait in a record`)
     return act
   },
 )

@@ -36,7 +36,7 @@ function createTurnoutCodec(): ssz.SszCodec<Turnout> {
 }
 
 /** Returns the turnout of an election that has opened. */
-export function turnoutOf(record: ElectionRecord): Turnout {
+export function turnoutFieldsOf(record: ElectionRecord): Turnout {
   const {
     board,
     ballotsRoot,
@@ -65,7 +65,7 @@ export function turnoutOf(record: ElectionRecord): Turnout {
   }
 }
 
-export function withTurnout(
+export function withTurnoutFields(
   record: ElectionRecord,
   { minute, minuteFrom, numbersRoot, ...topLevel }: Turnout,
 ): ElectionRecord {

@@ -7,7 +7,7 @@ import { exchangeIn } from '../../election/internal.ts'
 import { faultOfChange, findActStatusError } from '../changes/allowed.ts'
 import { MAX_SUCCESSIONS, MAX_TOTALS_MS } from '../limits.ts'
 import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-totals.ts'
-import { hasUncertainBallots } from '../paper/uncertain.ts'
+import { hasUnmatchedOrSealedBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
 import { provisionsOf, votersOnPaper } from '../record/course.ts'
@@ -15,11 +15,15 @@ import {
   computeElectionGroupKey,
   type FindRecord,
   listElectionsCountedWith,
-  listElectorates,
+  listElectoratesOfSamePoll,
 } from '../record/group.ts'
 import { findFatalBallotShortage } from '../record/preconditions.ts'
 import { administratorOf, buildDraftWithCurrentOfficers, successionsOf } from '../record/registrars.ts'
-import { isDeclarationAcceptingDifference, isSameRegistrarAct, isWholeAct } from '../record/requests-ssz.ts'
+import {
+  isActAgreedAsWhole,
+  isDeclarationAcceptingDifference,
+  isSameRegistrarAct,
+} from '../record/requests-ssz.ts'
 import { awaitsCount, hasEndedWithoutResult, hasResult } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
 import type {
@@ -115,7 +119,7 @@ function findDeclarationError(record: ElectionRecord, act: DeclarationAct): stri
 }
 
 /** Returns the keys that hold the seats of an office in this election now. */
-export function seatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
+export function listOfficeSeatHolders(record: ElectionRecord, office: ElectionOffice): readonly Uint8Array[] {
   if (office === 'administrator') return [administratorOf(record)]
   const draft = buildDraftWithCurrentOfficers(record)
   return office === 'registrar' ? draft.registrars : allTrustees(draft).map(({ publicKey }) => publicKey)
@@ -125,7 +129,7 @@ function findSeatChangeError(
   record: ElectionRecord,
   { office, leaving, joining }: SuccessionAct,
 ): string | undefined {
-  const holders = seatHolders(record, office)
+  const holders = listOfficeSeatHolders(record, office)
   const successions = successionsOf(record)
   if (!holders.some((key) => equalBytes(key, leaving)))
     return `the leaving ${office} has no seat in this election`
@@ -149,7 +153,7 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
   if (first === undefined) return 'the request names no election'
 
   const { act } = first
-  if (parts.length > 1 && (!isWholeAct(act) || act.kind === 'totals' || act.kind === 'unstrike'))
+  if (parts.length > 1 && (!isActAgreedAsWhole(act) || act.kind === 'totals' || act.kind === 'unstrike'))
     return 'this act belongs to one election'
   if (parts.some((part, i) => part.act.kind !== act.kind || part.uuid <= (parts[i - 1]?.uuid ?? '')))
     return 'the parts of a request must have one kind of act, and ascending uuids'
@@ -171,7 +175,7 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
   const isVoiding =
     act.kind === 'cancel' && records.some((record) => hasResult(record) && record.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
-  const electorates = listElectorates(firstRecord, find)
+  const electorates = listElectoratesOfSamePoll(firstRecord, find)
   return (
     findPollWideRequestError(parts, electorates, find) ??
     (isVoiding ? findPollVoidingError(electorates) : undefined)
@@ -181,7 +185,7 @@ export function findRequestScopeError(parts: readonly RequestPart[], find: FindR
 function findPollVoidingError(electorates: readonly ElectionRecord[]): string | undefined {
   const remaining = electorates.filter((electorate) => !hasEndedWithoutResult(electorate))
   if (!remaining.every(hasResult)) return 'a result can be voided only when all electorates are counted'
-  return remaining.length === 0 || remaining.some(hasUncertainBallots)
+  return remaining.length === 0 || remaining.some(hasUnmatchedOrSealedBallots)
     ? undefined
     : 'the ballots are counted, and none of them is uncertain'
 }

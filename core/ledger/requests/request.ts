@@ -35,7 +35,12 @@ import {
   registrarSeatOf,
   successionsOf,
 } from '../record/registrars.ts'
-import { doesActNeedPublicReason, isStrikeOffAct, isWholeAct, requestId } from '../record/requests-ssz.ts'
+import {
+  doesActNeedPublicReason,
+  isActAgreedAsWhole,
+  isStrikeOffAct,
+  requestId,
+} from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
 import {
@@ -45,7 +50,7 @@ import {
   findIdsOfBallotsThatCount,
   requireLiveElection,
 } from '../state/election-state.ts'
-import { declareResult } from '../state/lifecycle.ts'
+import { declareResultFinal } from '../state/lifecycle.ts'
 import { findVacantRegistrarSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
 import {
@@ -69,15 +74,15 @@ import type { Checked, RejectionCode, TransactionOf } from '../transactions/tran
 import type { Act, ElectionRecord, Request, RequestPart, WaitingRequest, WholeAct } from '../types.ts'
 import { findRegistrarActError, findRequestScopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { findSuccessorError, isAdminStandInForRegistrars, withSuccessor } from './succession.ts'
-import { applyUnstrike, findUnstrikeListError } from './unstrike.ts'
+import { applySeatSuccession, findSeatSuccessionError, isAdminStandInForRegistrars } from './succession.ts'
+import { applyUnstrike, findIrreversibleStrikeError } from './unstrike.ts'
 import {
   countMissingSignatures,
   dropExpiredRequests,
-  findWaitingRequest,
+  editRequestsAndDropUnsigned,
+  findWaitingRequestById,
   isRequestSpent,
   retractSeatSignature,
-  updateWaitingRequests,
   voidSignaturesOfSeats,
 } from './waiting.ts'
 
@@ -176,13 +181,14 @@ function checkRegistrarRequest(state: State, signature: Signature, at: CheckCont
   const parts = resolveRequestElections(signature, at)
   const { election, act } = parts[0]!
   // A signature can be retracted even if its act has become impossible.
-  if (signature.isRetraction && isWholeAct(act)) return checkRetraction(parts, requestId(request))
+  if (signature.isRetraction && isActAgreedAsWhole(act))
+    return checkRequestSignatureRetraction(parts, requestId(request))
 
   const possible = checkActIsPossible(parts, request, at)
   if (!possible.ok) return possible
   if (isStrikeOffAct(act)) return checkStrikes(requireLiveElection(election), act, signature, at)
   return act.kind === 'roll'
-    ? checkRollRetraction(parts[0]!, act, signature)
+    ? checkRollSignatureRetraction(parts[0]!, act, signature)
     : checkRegistrarMaySignRequest(parts, signature)
 }
 
@@ -223,8 +229,10 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
         : undefined) ??
       findRegistrarActError(record, act, at.time) ??
       (isVoterChange(act) ? findChangedCredentialsError(requireLiveElection(election), act) : undefined) ??
-      (act.kind === 'unstrike' ? findUnstrikeListError(requireLiveElection(election), act) : undefined) ??
-      (act.kind === 'succeed' ? findSuccessorError(at.state, record, act) : undefined)
+      (act.kind === 'unstrike'
+        ? findIrreversibleStrikeError(requireLiveElection(election), act)
+        : undefined) ??
+      (act.kind === 'succeed' ? findSeatSuccessionError(at.state, record, act) : undefined)
     if (error !== undefined)
       return refuse(
         REJECTION_CODES[act.kind] ?? 'change-invalid',
@@ -234,7 +242,7 @@ function checkActIsPossible(parts: readonly Part[], request: Request, at: CheckC
   return ok(undefined)
 }
 
-function checkRollRetraction(
+function checkRollSignatureRetraction(
   { election, seat }: Part,
   act: { readonly step: number },
   signature: Signature,
@@ -253,12 +261,12 @@ function checkRollRetraction(
 }
 
 /** Accepts a retraction only for the whole request, because its id covers all parts. */
-function checkRetraction(parts: readonly Part[], id: Uint8Array): Checked {
+function checkRequestSignatureRetraction(parts: readonly Part[], id: Uint8Array): Checked {
   if (parts.some(({ election }) => statusOf(election.record) === 'declared'))
     return refuse('change-invalid', 'the result is declared, and can never change')
 
   const isSupporter = parts.some(({ election, seat }) => {
-    const waiting = findWaitingRequest(election.record, id)
+    const waiting = findWaitingRequestById(election.record, id)
     return waiting !== undefined && supportersOf(waiting).includes(seat)
   })
   return isSupporter ? ok(undefined) : refuse('change-invalid', 'this registrar has no signature to retract')
@@ -271,7 +279,7 @@ function checkRegistrarMaySignRequest(parts: readonly Part[], { request, registr
 
   for (const { election, act, seat } of parts) {
     const { record } = election
-    const waiting = findWaitingRequest(record, id)
+    const waiting = findWaitingRequestById(record, id)
     if (waiting?.signers.includes(seat))
       return refuse('already-signed', 'this registrar has signed this request before')
     const error =
@@ -325,9 +333,9 @@ function applyRegistrarRequest(
   if (isStrikeOffAct(act))
     block.touch(applyStrikes(requireLiveElection(election), act, signature, hash, block))
   else if (act.kind === 'roll')
-    block.touch(incrementSeatActCount(withoutRollSignature(election, signature.registrar), seat))
+    block.touch(incrementSeatSignatureCount(withoutRollSignature(election, signature.registrar), seat))
   else
-    for (const signed of applyRequestSignature(parts as readonly Part<WholeAct>[], signature, block))
+    for (const signed of applySignatureOrRetraction(parts as readonly Part<WholeAct>[], signature, block))
       block.touch(signed)
 
   if (act.kind === 'cancel' && !signature.isRetraction) revokeSiblingCountReleases(election.record, block)
@@ -349,22 +357,22 @@ function revokeSiblingCountReleases({ draft }: ElectionRecord, block: ApplyConte
 }
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
-function incrementSeatActCount(election: ElectionEntry, seat: number): ElectionEntry {
+function incrementSeatSignatureCount(election: ElectionEntry, seat: number): ElectionEntry {
   return seat < 0
     ? election
     : withPlanChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
 }
 
 /** Notes a signature or retraction in all named elections [R1], and makes the act if it is agreed [R2]. */
-function applyRequestSignature(
+function applySignatureOrRetraction(
   parts: readonly Part<WholeAct>[],
   signature: Signature,
   block: ApplyContext,
 ): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
     ...part,
-    election: incrementSeatActCount(part.election, part.seat),
-    entry: addSignatureToWaitingRequest(part, signature),
+    election: incrementSeatSignatureCount(part.election, part.seat),
+    entry: addOrRetractRequestSignature(part, signature),
   }))
   const isMade =
     !signature.isRetraction &&
@@ -381,17 +389,17 @@ function applyRequestSignature(
       waiting
         .filter((other) => !equalBytes(other.id, entry.id))
         .map((other) => (displacesTotals && other.act.kind === 'totals' ? displace(other) : other))
-    if (!isMade) return updateWaitingRequests(election, (waiting) => [...keepOthers(waiting), entry])
+    if (!isMade) return editRequestsAndDropUnsigned(election, (waiting) => [...keepOthers(waiting), entry])
 
     const { id, expiresAt } = entry
-    const done = withRegistrarRequests(updateWaitingRequests(election, keepOthers), ({ spent }) => ({
+    const done = withRegistrarRequests(editRequestsAndDropUnsigned(election, keepOthers), ({ spent }) => ({
       spent: [...spent, { id, expiresAt }],
     }))
     return executeAgreedAct(done, entry, block)
   })
 }
 
-function addSignatureToWaitingRequest(
+function addOrRetractRequestSignature(
   { election, act, seat }: Part<WholeAct>,
   { request, registrar, isRetraction }: Signature,
 ): WaitingRequest {
@@ -408,7 +416,7 @@ function addSignatureToWaitingRequest(
     retracted: [],
   }
 
-  const before = findWaitingRequest(election.record, id) ?? unsigned
+  const before = findWaitingRequestById(election.record, id) ?? unsigned
   if (isRetraction) return retractSeatSignature(before, seat)
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
@@ -428,9 +436,9 @@ function executeAgreedAct(election: ElectionEntry, made: WaitingRequest, block: 
       // The next block begins the count, if the other members of a poll or series are ready, too.
       return withElectionEndingFields(election, { release: agreed })
     case 'declare':
-      return declareResult(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
+      return declareResultFinal(election, { ...agreed, lots: act.lots, reason }, act.acceptsDifference)
     case 'succeed':
-      return withSuccessor(election, act, agreed, block)
+      return applySeatSuccession(election, act, agreed, block)
     default:
       return unreachable(act)
   }

@@ -21,7 +21,7 @@ import type { ElectionRecord, Strike } from '../types.ts'
 
 type Signature = TransactionOf<'request'>
 
-function buildStrikeSigner(
+function buildStrikeSignerInfo(
   { record }: ElectionState,
   { registrar, isRetraction }: Signature,
   at: CheckContext,
@@ -40,7 +40,7 @@ export function checkStrikes(
   signature: Signature,
   at: CheckContext,
 ): Checked {
-  const signer = buildStrikeSigner(election, signature, at)
+  const signer = buildStrikeSignerInfo(election, signature, at)
   const stepped = checkTransactionStepNumber(
     act,
     registrarRequestsOrEmpty(election.record).strikeSteps[signer.seat]!,
@@ -72,7 +72,7 @@ export function applyStrikes(
   id: Uint8Array,
   block: ApplyContext,
 ): ElectionState {
-  const signer = buildStrikeSigner(election, signature, block)
+  const signer = buildStrikeSignerInfo(election, signature, block)
   const next =
     act.kind === 'strike'
       ? applyCredentialStrikes(election, act.voters, signer, block)
@@ -91,7 +91,7 @@ export function applyStrikes(
  * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step,
  * so retract one list at a time, each with the newest record.
  */
-export function splitIntoStrikeActs(
+export function chunkVotersIntoStrikeActs(
   record: ElectionRecord,
   registrar: Uint8Array,
   kind: Strike['kind'],

@@ -19,23 +19,30 @@ import { allTrustees } from '../record/trustees.ts'
 import { withoutRollSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
-import { computeGenesisAfterAllDecisions, findReplacementTrustee, hasLeftOffice } from '../state/offices.ts'
+import {
+  computeGenesisAfterAllDecisions,
+  findSuccessorOfRemovedTrustee,
+  hasLeftOffice,
+} from '../state/offices.ts'
 import { removeStoredRollChunks, withRegistrarRequests } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
 import { dropSeatFromWaitingRequests } from './waiting.ts'
 
-function findSuccessor(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
+function findAdmittedSeatSuccessor(
+  network: Amended,
+  { office, leaving, joining }: SuccessionAct,
+): Party | undefined {
   // Registrars cannot choose a trustee, because trustees keep the ballots secret from them, too.
   const candidates =
     office === 'trustee'
-      ? [findReplacementTrustee(network, leaving) ?? []].flat()
+      ? [findSuccessorOfRemovedTrustee(network, leaving) ?? []].flat()
       : holdersOf(computeGenesisAfterAllDecisions(network), office)
   return candidates.find(({ publicKey }) => equalBytes(publicKey, joining))
 }
 
 /** Describes why the validators' decisions do not allow a succession; undefined if they do. */
-export function findSuccessorError(
+export function findSeatSuccessionError(
   network: Amended,
   record: ElectionRecord,
   act: SuccessionAct,
@@ -44,7 +51,7 @@ export function findSuccessorError(
   if (!hasLeftOffice(network, office, leaving, Number.POSITIVE_INFINITY))
     return `the validators have not removed the leaving ${office}`
 
-  const successor = findSuccessor(network, act)
+  const successor = findAdmittedSeatSuccessor(network, act)
   if (successor === undefined) return `the validators have not admitted the successor as this ${office}`
 
   const trustees = office === 'trustee' ? allTrustees(buildDraftWithCurrentOfficers(record)) : []
@@ -67,14 +74,14 @@ export function isAdminStandInForRegistrars(
   return vacant.length === record.draft.registrars.length && equalBytes(administratorOf(record), key)
 }
 
-export function withSuccessor(
+export function applySeatSuccession(
   election: ElectionEntry,
   act: SuccessionAct,
   agreed: MadeAct,
   { state, log }: ApplyContext,
 ): ElectionEntry {
   const { office, leaving, joining } = act
-  const successor = findSuccessor(state, act)
+  const successor = findAdmittedSeatSuccessor(state, act)
   assert(successor !== undefined, 'the validators have admitted a checked successor')
 
   const succession = { office, leaving, joining, name: successor.name, ...agreed }

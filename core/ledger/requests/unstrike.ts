@@ -17,8 +17,8 @@ import { isSameRegistrarAct } from '../record/requests-ssz.ts'
 import { type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import {
   bumpRevisionAndDropCountRelease,
+  dropMatchingRequests,
   registrarRequestsOrEmpty,
-  withOutdatedRequestsDropped,
   withRegistrarRequests,
 } from '../state/update.ts'
 import { findTicketUnstrikeError, unstrikeTickets } from '../tickets/tickets.ts'
@@ -70,7 +70,7 @@ export function findUnstrikeError(record: ElectionRecord, act: Unstrike): string
 }
 
 /** Describes why one of the act's strikes cannot be taken back [U1]; undefined if all can. */
-export function findUnstrikeListError(
+export function findIrreversibleStrikeError(
   election: ElectionState,
   { voters, tickets }: Unstrike,
 ): string | undefined {
@@ -92,7 +92,7 @@ export function applyUnstrike(
 
   next = withRegistrarRequests(next, ({ strikeSteps }) => ({ strikeSteps: strikeSteps.map((n) => n + 1) })) // [U2]
   const voterIds = new Set(listVoterIdsOfUnstrike(record, act))
-  next = withOutdatedRequestsDropped(
+  next = dropMatchingRequests(
     next,
     (other) =>
       other.kind === 'unstrike' && listVoterIdsOfUnstrike(record, other).some((id) => voterIds.has(id)), // [U3]

@@ -1,6 +1,6 @@
 /** Reads and updates the requests that wait in an election's record. */
 import { equalBytes } from '../../base/index.ts'
-import { groupLapsedStrikes } from '../paper/waiting-strikes.ts'
+import { mergeLapsedStrikeCounts } from '../paper/waiting-strikes.ts'
 import { supportersOf } from '../record/course.ts'
 import { registrarSeatOf } from '../record/registrars.ts'
 import { isSameRegistrarAct, requestId } from '../record/requests-ssz.ts'
@@ -9,7 +9,10 @@ import { registrarRequestsOrEmpty, withRegistrarRequests } from '../state/update
 import type { ElectionRecord, Request, RequestPart, Requests, WaitingRequest } from '../types.ts'
 import { findRegistrarActError } from './acts.ts'
 
-export function findWaitingRequest({ requests }: ElectionRecord, id: Uint8Array): WaitingRequest | undefined {
+export function findWaitingRequestById(
+  { requests }: ElectionRecord,
+  id: Uint8Array,
+): WaitingRequest | undefined {
   return requests?.waiting.find((waiting) => equalBytes(waiting.id, id))
 }
 
@@ -54,7 +57,7 @@ export function countMissingSignatures(
 /** Puts a request together from the records of its elections; undefined if one of them is missing. */
 export function wholeRequest(records: readonly ElectionRecord[], id: Uint8Array): Request | undefined {
   const found = records.flatMap((record) => {
-    const waiting = findWaitingRequest(record, id)
+    const waiting = findWaitingRequestById(record, id)
     return waiting === undefined ? [] : [{ uuid: record.draft.uuid, waiting }]
   })
   const first = found[0]?.waiting
@@ -73,7 +76,7 @@ function sortPartsByUuid(parts: readonly RequestPart[]): readonly RequestPart[] 
  * with its parts in order. A new request expires a little earlier if its id is used up. `records` are those
  * of the request's elections.
  */
-export function chooseRequestToSign(
+export function findOrCreateRequestToSign(
   records: readonly ElectionRecord[],
   wanted: Request,
   registrar: Uint8Array,
@@ -85,7 +88,7 @@ export function chooseRequestToSign(
       const id = requestId(request)
       return (
         isRequestSpent(record, id) ||
-        findWaitingRequest(record, id)?.retracted.includes(registrarSeatOf(record, registrar))
+        findWaitingRequestById(record, id)?.retracted.includes(registrarSeatOf(record, registrar))
       )
     })
 
@@ -115,7 +118,7 @@ function rankRequestForSigning(
   registrar: Uint8Array,
 ): number {
   const signatures = records.flatMap((record) => {
-    const waiting = findWaitingRequest(record, id)
+    const waiting = findWaitingRequestById(record, id)
     return (waiting ? supportersOf(waiting) : []).map((seat) => ({
       isOwn: seat === registrarSeatOf(record, registrar),
     }))
@@ -155,7 +158,7 @@ export function dropSeatFromWaitingRequests<E extends ElectionEntry>(election: E
  * Changes the waiting requests. One for this election alone is given up when it loses its last signature, so
  * that a record holds at most one set of paper totals for each registrar.
  */
-export function updateWaitingRequests<E extends ElectionEntry>(
+export function editRequestsAndDropUnsigned<E extends ElectionEntry>(
   election: E,
   update: (before: Requests['waiting']) => Requests['waiting'],
 ): E {
@@ -176,7 +179,7 @@ export function dropExpiredRequests<E extends ElectionEntry>(election: E, time: 
   const before = registrarRequestsOrEmpty(election.record)
   const waiting = before.waiting.filter(({ expiresAt }) => time < expiresAt)
   const spent = before.spent.filter(({ expiresAt }) => time < expiresAt)
-  const strikes = groupLapsedStrikes(before.strikes, time)
+  const strikes = mergeLapsedStrikeCounts(before.strikes, time)
 
   const isUnchanged =
     waiting.length + spent.length === before.waiting.length + before.spent.length &&

@@ -14,7 +14,7 @@ import {
   addChunkToPendingRoll,
   checkChunkFitsPendingRoll,
   checkRollChunkForm,
-  findCompleteRoll,
+  findCompleteRollByHash,
   newPendingRoll,
 } from '../state/pending-roll.ts'
 import { packRollEntries } from '../state/roll.ts'
@@ -67,7 +67,7 @@ function checkRollChunk(election: ElectionState, chunk: TransactionOf<'rollChunk
   const mixed = checkRollFitsMixnet(election.record, chunk)
   if (!mixed.ok) return mixed
 
-  if (findCompleteRoll(election.rolls, chunk.rollHash) !== undefined)
+  if (findCompleteRollByHash(election.rolls, chunk.rollHash) !== undefined)
     return refuse('roll-exists', 'this roll is complete')
 
   const step = computeExpectedStepNumber({ ...election.record, rolls: election.rolls }, chunk)

@@ -2,7 +2,12 @@
 
 import { assert, equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { findCopyError, makeCopySucceedOriginal } from '../changes/copy.ts'
-import { checkSpares, hasSignedSpares, setSparesAside, withSignedSpares } from '../changes/spares.ts'
+import {
+  checkSpareRollIndexes,
+  hasSignedSpares,
+  markSparesUnused,
+  withSignedSpares,
+} from '../changes/spares.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isNamedCodeMaker } from '../record/maker.ts'
@@ -10,7 +15,7 @@ import { missingPieces } from '../record/preconditions.ts'
 import { type ElectionEntry, type ElectionState, withElectionRecordFields } from '../state/election-state.ts'
 import { freezeIfReady } from '../state/lifecycle.ts'
 import { isKeyRemovedFromOffice } from '../state/offices.ts'
-import { findCompleteRoll } from '../state/pending-roll.ts'
+import { findCompleteRollByHash } from '../state/pending-roll.ts'
 import { removeStoredRollChunks } from '../state/update.ts'
 import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
 import { capCostAtBlockLimit, computePolynomialCombiningCost } from '../transactions/kind.ts'
@@ -52,13 +57,13 @@ function checkRollSignature(
   if (!noRoll.ok) return noRoll
 
   const { registrar, rollHash, spares, fingerprint } = signature
-  const pending = findCompleteRoll(election.rolls, rollHash)
+  const pending = findCompleteRollByHash(election.rolls, rollHash)
   if (pending?.roll === undefined)
     return refuse('roll-incomplete', `no complete roll has the hash ${toHex(rollHash)}`)
   if (missingPieces(election.record) > 0)
     return refuse('files-missing', "the administrator has not published all of the election's files")
 
-  const checkedSpares = checkSpares(election.record, pending.roll, spares)
+  const checkedSpares = checkSpareRollIndexes(election.record, pending.roll, spares)
   if (!checkedSpares.ok) return checkedSpares
   const checkedFingerprint = checkRegisterFingerprint(election.record, signature, at)
   if (!checkedFingerprint.ok) return checkedFingerprint
@@ -82,7 +87,7 @@ function applyRollSignature(
 ): ApplyResult {
   const { state, log } = block
   const election = withSignedSpares(withoutRollSignature(before, registrar), registrar, spares, fingerprint)
-  const pending = findCompleteRoll(election.rolls, rollHash)
+  const pending = findCompleteRollByHash(election.rolls, rollHash)
   assert(pending?.roll !== undefined, 'a checked signature is under a complete roll')
 
   const allSigners = [...pending.signers, registrar]
@@ -113,7 +118,7 @@ function applyRollSignature(
     },
     { roll: { registrar: pending.registrar, hash, root, isWeighted, voters, totalWeight, signers } },
   )
-  return ok(freezeIfReady(setSparesAside(makeCopySucceedOriginal(accepted, block), roll, spares)))
+  return ok(freezeIfReady(markSparesUnused(makeCopySucceedOriginal(accepted, block), roll, spares)))
 }
 
 /**

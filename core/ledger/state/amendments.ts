@@ -106,7 +106,7 @@ export function amendedAt(genesis: Genesis, list: readonly Amendment[], height: 
 export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   if (measure.kind === 'parameters')
     return { ...genesis, parameters: { ...genesis.parameters, ...measure.values } }
-  if (measure.kind === 'offices') return measure.changes.reduce(withOfficeChange, genesis)
+  if (measure.kind === 'offices') return measure.changes.reduce(applyOfficeChangeToGenesis, genesis)
 
   const validators = genesis.validators.map((validator) =>
     equalBytes(validator.publicKey, measure.validator)
@@ -116,16 +116,16 @@ export function withMeasure(genesis: Genesis, measure: Amending): Genesis {
   return { ...genesis, validators }
 }
 
-function withOfficeChange(genesis: Genesis, change: OfficeChange): Genesis {
+function applyOfficeChangeToGenesis(genesis: Genesis, change: OfficeChange): Genesis {
   const { office } = change
   if (office === 'validator')
     return {
       ...genesis,
-      validators: applyOfficeChangeToSeats(genesis.validators, change, (holder) => holder),
+      validators: applyOfficeChangeToHolders(genesis.validators, change, (holder) => holder),
     }
   return {
     ...genesis,
-    [`${office}s`]: applyOfficeChangeToSeats(holdersOf(genesis, office), change, toNameAndPublicKey),
+    [`${office}s`]: applyOfficeChangeToHolders(holdersOf(genesis, office), change, toNameAndPublicKey),
   }
 }
 
@@ -133,7 +133,7 @@ function toNameAndPublicKey({ name, publicKey }: GenesisValidator): Party {
   return { name, publicKey }
 }
 
-function applyOfficeChangeToSeats<P extends Party>(
+function applyOfficeChangeToHolders<P extends Party>(
   seats: readonly P[],
   { leaving, joining }: OfficeChange,
   toSeat: (holder: GenesisValidator) => P,
@@ -155,13 +155,13 @@ export function hasBeenValidator({ genesis, inside }: Amended, key: Uint8Array):
     genesis.validators.some(({ publicKey }) => equalBytes(publicKey, key)) ||
     inside.amendments.some(
       ({ measure, isAccepted }) =>
-        isAccepted && listJoiningValidatorKeys(measure).some((joining) => equalBytes(joining, key)),
+        isAccepted && listValidatorKeysAddedBy(measure).some((joining) => equalBytes(joining, key)),
     )
   )
 }
 
 /** Returns the keys of the validators that a measure adds. */
-export function listJoiningValidatorKeys(measure: Amending): readonly Uint8Array[] {
+export function listValidatorKeysAddedBy(measure: Amending): readonly Uint8Array[] {
   if (measure.kind !== 'offices') return []
   return measure.changes.flatMap(({ office, joining }) =>
     office === 'validator' && joining !== undefined ? [joining.publicKey] : [],
@@ -176,7 +176,7 @@ export function changesValidators(measure: Amending): boolean {
 export function awaitedSeat({ inside }: Amended, key: Uint8Array): Amendment | undefined {
   return inside.amendments.find(
     ({ measure, isAccepted }) =>
-      !isAccepted && listJoiningValidatorKeys(measure).some((joining) => equalBytes(joining, key)),
+      !isAccepted && listValidatorKeysAddedBy(measure).some((joining) => equalBytes(joining, key)),
   )
 }
 

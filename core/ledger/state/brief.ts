@@ -4,7 +4,7 @@
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
-import { measureQuotaCost } from '../record/quota-usage.ts'
+import { measureElectionQuotaCost } from '../record/quota-usage.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { ElectionEntry } from './election-state.ts'
@@ -36,7 +36,7 @@ export function summariseElection(entry: ElectionEntry): ElectionBrief {
     status: statusOf(record),
     endsAt: ending?.declaration?.time ?? course?.cancelledAt ?? closingOf(record),
     isExchange: exchangeIn(draft.questions) !== undefined,
-    places: measureQuotaCost(record),
+    places: measureElectionQuotaCost(record),
   }
 }
 

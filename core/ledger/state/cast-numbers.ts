@@ -53,7 +53,7 @@ export function withVoterCiphertexts(
 }
 
 /** Yields each index with a view of its ciphertexts, in the order of the roll. */
-export function* iterateCiphertexts({
+export function* iterateVoterCiphertexts({
   entryBytes,
   pages,
 }: CastNumbers): Generator<readonly [number, Uint8Array]> {

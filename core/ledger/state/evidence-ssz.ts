@@ -116,7 +116,7 @@ export const decodeEquivocation: ssz.SszDecode<Equivocation> = equivocations.dec
  * Rebuilds the bytes of the two statements, 114 each, that the validator signed if the evidence is genuine
  * and comes from this network.
  */
-export function encodeSignedStatements(
+export function encodeEquivocationStatements(
   networkId: Uint8Array,
   { slot, first, second }: Equivocation,
 ): readonly [Uint8Array, Uint8Array] {

@@ -127,7 +127,7 @@ export function buildNonListDbKeyRanges(elections: number): readonly KeyRange[] 
 
 export const BOARD_ENTRY_BYTES: number = 32 + 4
 
-export function boardEntries(ids: readonly Uint8Array[], rollIndexes: readonly number[]): Uint8Array {
+export function packBoardEntries(ids: readonly Uint8Array[], rollIndexes: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(ids.length * BOARD_ENTRY_BYTES)
   for (const [i, id] of ids.entries()) {
     bytes.set(id, i * BOARD_ENTRY_BYTES)

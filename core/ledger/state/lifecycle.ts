@@ -35,9 +35,9 @@ import {
 } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
 import {
+  dropMatchingRequests,
   withElectionCourseFields,
   withElectionEndingFields,
-  withOutdatedRequestsDropped,
   withReconciliation,
 } from './update.ts'
 
@@ -135,7 +135,7 @@ function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Tr
       // The deadline of a member that is ready may have passed. Only the turns of the others matter then.
       if (record.ending?.awaits === 'others') return undefined
       if (record.ending?.awaits === 'release' && record.reconciliation?.hasNoDeadline) return undefined
-      return { at: course?.heldUntil ?? closingOf(record), move: chooseFirstMoveOfCount(record) }
+      return { at: course?.heldUntil ?? closingOf(record), move: chooseSortOrCountMove(record) }
     case 'sorting':
     case 'decrypting':
       return record.ending?.count && { at: record.ending.count.failsAt, move: 'fail' }
@@ -145,7 +145,7 @@ function findNextTimedLifecycleMove(record: ElectionRecord, hasKey: boolean): Tr
 }
 
 /** Says how a count begins. One that will fail for lack of ballots opens no tickets first. */
-export function chooseFirstMoveOfCount(record: ElectionRecord): 'sort' | 'count' {
+export function chooseSortOrCountMove(record: ElectionRecord): 'sort' | 'count' {
   const needsSorting = (record.paper?.withdrawn ?? 0) > 0 || awaitsTickets(record)
   return needsSorting && findFatalBallotShortage(record) === undefined ? 'sort' : 'count'
 }
@@ -186,7 +186,7 @@ export function freezeIfReady(election: ElectionState): ElectionState {
   const error = findTrusteeKeyConflict(record.draft, ceremony)
   // Only colluding trustees can make the keys impossible to combine. Abandon the election instead of stopping
   // the network.
-  if (error !== undefined) return failElection(election, error)
+  if (error !== undefined) return failOrAbandonElection(election, error)
 
   const publicKey = electionKey(buildBeleniosTrustees(record.draft, ceremony))
   const beleniosElection = createElectionWithKey(record.draft, publicKey)
@@ -231,12 +231,12 @@ export function closeVotingAndHoldCount(election: ElectionState, heldUntil: numb
 }
 
 /** Ends the wait of a count, if it waits. The closing then decides whether the election takes ballots. */
-export function endCountWait(election: ElectionState): ElectionState {
+export function revertHeldElectionToOpen(election: ElectionState): ElectionState {
   return election.record.course?.heldUntil === undefined ? election : applyLifecycleMove(election, 'resume')
 }
 
 /** Ends the voting, and starts the board anew, so that sorting.ts can leave ballots out. */
-export function beginRebuildingBoard(election: ElectionState, time: number): ElectionState {
+export function beginSortingOutBallots(election: ElectionState, time: number): ElectionState {
   return applyLifecycleMove(
     withElectionRecordFields(withCountBegun(election, time), { board: computeBoardHeadAfterSetup(election) }),
     'sort',
@@ -255,17 +255,21 @@ function withCountBegun(election: ElectionState, time: number): ElectionState {
 }
 
 /** Gives the election its result. `file` is the hash of the result's JSON. */
-export function recordResult(election: ElectionState, result: Counts, file: Uint8Array): ElectionState {
+export function recordResultAndMarkTallied(
+  election: ElectionState,
+  result: Counts,
+  file: Uint8Array,
+): ElectionState {
   const board = nextEvent(election.record.board, 'Result', file).head
   const next = applyLifecycleMove(withElectionRecordFields(election, { result, board }), 'tally')
   // A signature for a cancellation must not help to void a result that its signer has not seen.
   return applies('reconciliation', next.record)
-    ? withOutdatedRequestsDropped(next, ({ kind }) => kind === 'cancel')
+    ? dropMatchingRequests(next, ({ kind }) => kind === 'cancel')
     : next
 }
 
 /** Makes the result final. */
-export function declareResult<E extends ElectionEntry>(
+export function declareResultFinal<E extends ElectionEntry>(
   election: E,
   declaration: Declaration,
   isAccepted?: true,
@@ -285,7 +289,7 @@ export function cancelElection<E extends ElectionEntry>(election: E, reason: str
 }
 
 /** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
-export function failElection<E extends ElectionEntry>(election: E, cause: Cause): E {
+export function failOrAbandonElection<E extends ElectionEntry>(election: E, cause: Cause): E {
   const { phase, ending } = election.record
   const ended = withElectionEndCause(election, cause)
   const hasOpened = phase === 'open' || phase === 'sorting' || phase === 'decrypting'

@@ -20,7 +20,7 @@ export function hasLeftOffice(
   if (isKeyAmongParties(holdersOf(genesisAt(network, height), office), key)) return false
   return (
     office !== 'trustee' ||
-    listTrusteeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key))
+    listTrusteeOfficeChanges(network, height).some((change) => isKeyLeavingInOfficeChange(change, key))
   )
 }
 
@@ -58,16 +58,16 @@ export function computeGenesisAfterAllDecisions(network: Amended): Genesis {
 /**
  * Returns the trustee that the validators have put in the place of a removed one, after any further changes.
  */
-export function findReplacementTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
+export function findSuccessorOfRemovedTrustee(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
-  for (const change of listTrusteeChanges(network, Number.POSITIVE_INFINITY))
+  for (const change of listTrusteeOfficeChanges(network, Number.POSITIVE_INFINITY))
     if (key !== undefined && isKeyLeavingInOfficeChange(change, key)) key = change.joining?.publicKey
   return computeGenesisAfterAllDecisions(network).trustees.find(
     ({ publicKey }) => key !== undefined && equalBytes(publicKey, key),
   )
 }
 
-function listTrusteeChanges({ inside }: Amended, height: number): readonly OfficeChange[] {
+function listTrusteeOfficeChanges({ inside }: Amended, height: number): readonly OfficeChange[] {
   return inside.amendments
     .flatMap(({ measure, isAccepted }) =>
       isAccepted && measure.kind === 'offices' && measure.from <= height ? measure.changes : [],

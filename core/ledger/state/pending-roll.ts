@@ -37,8 +37,8 @@ import {
 } from '../trees/list-tree.ts'
 import type { RollProgress } from '../types.ts'
 import {
-  buildRoll,
   buildRollChunkMerkleTree,
+  buildRollFromChunks,
   ENTRY_BYTES,
   formatChunkCredentialsJson,
   type HashedChunk,
@@ -163,7 +163,7 @@ function assembleAndVerifyRoll(pending: PendingRoll): Result<PendingRoll, Reject
     assert(chunk !== undefined, 'a complete roll has all its chunks')
     return chunk
   })
-  const roll = buildRoll(chunks)
+  const roll = buildRollFromChunks(chunks)
   if (roll.totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('roll-invalid', `total weight ${roll.totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
 
@@ -174,7 +174,10 @@ function assembleAndVerifyRoll(pending: PendingRoll): Result<PendingRoll, Reject
 }
 
 /** Finds the complete roll with this hash, whichever registrar has published it. */
-export function findCompleteRoll(rolls: readonly PendingRoll[], hash: Uint8Array): PendingRoll | undefined {
+export function findCompleteRollByHash(
+  rolls: readonly PendingRoll[],
+  hash: Uint8Array,
+): PendingRoll | undefined {
   return rolls.find((pending) => pending.roll !== undefined && equalBytes(pending.hash, hash))
 }
 

@@ -39,7 +39,7 @@ export function countVoterBallotsThisMinute(
 }
 
 /** Whether the ballot at this position was cast in the present period, which began at the time `since`. */
-export function isBallotInCurrentPeriod(
+export function isBallotInRateLimitPeriod(
   { minute, from }: RecentBallots,
   position: number,
   since: number,
@@ -51,7 +51,7 @@ export function isBallotInCurrentPeriod(
  * Adds the ballots of a block at `time`, whose period began at `since`. `position` is the board position of
  * the block's first ballot.
  */
-export function withRecentBallots(
+export function withRecentBallotsAdded(
   recent: RecentBallots,
   counts: BallotCounts | undefined,
   position: number,

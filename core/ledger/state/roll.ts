@@ -234,7 +234,7 @@ export function buildRollChunkMerkleTree(bytes: Uint8Array): HashedChunk {
  * Builds a roll from its chunks in order, without copying their bytes. All chunks but the last must be full,
  * and the entries must ascend across all chunks.
  */
-export function buildRoll(chunks: readonly HashedChunk[]): StoredRoll {
+export function buildRollFromChunks(chunks: readonly HashedChunk[]): StoredRoll {
   assert(
     chunks.every(({ bytes }, i) => i === chunks.length - 1 || bytes.length === CHUNK_ENTRIES * ENTRY_BYTES),
     'all chunks but the last are full',

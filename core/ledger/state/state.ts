@@ -35,9 +35,9 @@ import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { hashElectionRecordCached } from '../record/field-roots.ts'
-import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
+import { type QuotaUsage, withAdminQuotaUsageAdded } from '../record/quota-usage.ts'
 import { hasEnded } from '../record/status.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, trieRoot, withIdInTrie } from '../trees/id-trie.ts'
 import {
   buildListBranch,
   computeMerkleListRoot,
@@ -219,13 +219,17 @@ export function isRecordProvedInStateRoot(
 }
 
 export function buildConvictionsBranch(state: State): readonly Uint8Array[] {
-  return [computeElectionUuidsRoot(state), hashGovernanceNode(state), hashFirstFourStateFields(state)]
+  return [
+    computeElectionUuidsRoot(state),
+    hashGovernanceAndAmendments(state),
+    hashFirstFourStateFields(state),
+  ]
 }
 
 export function buildUuidsBranch(state: State): readonly Uint8Array[] {
   return [
     convictionsRoot(state.inside.convictions),
-    hashGovernanceNode(state),
+    hashGovernanceAndAmendments(state),
     hashFirstFourStateFields(state),
   ]
 }
@@ -250,11 +254,11 @@ function hashFirstFourStateFields({ inside: { keyRoots, records } }: State): Uin
 function hashLastFourStateFields(state: State): Uint8Array {
   return hashPair(
     hashPair(convictionsRoot(state.inside.convictions), computeElectionUuidsRoot(state)),
-    hashGovernanceNode(state),
+    hashGovernanceAndAmendments(state),
   )
 }
 
-function hashGovernanceNode({ inside }: State): Uint8Array {
+function hashGovernanceAndAmendments({ inside }: State): Uint8Array {
   return hashPair(governanceRoot(inside.governance), amendmentsRoot(inside.amendments))
 }
 
@@ -285,14 +289,14 @@ export function findElectionEntry(state: State, uuid: string): ElectionEntry | u
   const lastFound = lastFoundIndex < elections.length ? elementAt(elections, lastFoundIndex) : undefined
   if (lastFound?.record.draft.uuid === uuid) return lastFound
 
-  const index = findIdPosition(places, hashUuid(uuid))
+  const index = findPositionStoredForId(places, hashUuid(uuid))
   if (index === undefined) return undefined
   lastFoundIndex = index
   return elementAt(elections, index)
 }
 
 /** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
-export function findElectionWithLists(state: State, uuid: string): ElectionState | undefined {
+export function findElectionAndRequireLists(state: State, uuid: string): ElectionState | undefined {
   const entry = findElectionEntry(state, uuid)
   return entry && requireElectionListsLoaded(entry)
 }
@@ -315,7 +319,7 @@ export function withElection(
 }
 
 /** Like {@link withElection}, for existing elections in ascending order. It copies their roots' tree once. */
-export function withElections(state: State, changed: readonly ElectionEntry[]): State {
+export function withChangedElections(state: State, changed: readonly ElectionEntry[]): State {
   const roots = changed.map(({ index, record }) => [index, hashElectionRecordCached(record)] as const)
   const records = withListValues(state.inside.records, roots)
   return copyWith(state, {
@@ -342,7 +346,7 @@ function withElectionInStateInternals(inside: StateInternals, election: Election
     agendas: isSameAgenda ? agendas : withVectorElement(agendas, index, agenda),
     elections: withVectorElement(elections, index, election),
     places: newBrief ? withIdInTrie(places, hashUuid(newBrief.uuid), index) : places,
-    usedPlaces: newBrief ? withQuotaUsed(usedPlaces, newBrief) : usedPlaces,
+    usedPlaces: newBrief ? withAdminQuotaUsageAdded(usedPlaces, newBrief) : usedPlaces,
     live: nextLive,
   })
 }
@@ -398,7 +402,7 @@ export function voterNumber(state: State, ballot: AnyBallot): number | undefined
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */
 export function ballotThatCounts(state: State, uuid: string, credential: Uint8Array): Uint8Array | undefined {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   const rollIndex = election?.roll && findIndexOnRoll(election.roll, credential)
   return election === undefined || rollIndex === undefined
     ? undefined
@@ -407,7 +411,7 @@ export function ballotThatCounts(state: State, uuid: string, credential: Uint8Ar
 
 /** Whether a ballot is on an election's board, even if a later ballot replaced it. */
 export function isOnBoard(state: State, uuid: string, ballotId: Uint8Array): boolean {
-  const election = findElectionWithLists(state, uuid)
+  const election = findElectionAndRequireLists(state, uuid)
   return election !== undefined && findBallotPositionOnBoard(election, ballotId) !== undefined
 }
 

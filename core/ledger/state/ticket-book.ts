@@ -6,7 +6,7 @@ import { equalBytes } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { MAX_REGISTRARS, ROLL_DEPTH } from '../limits.ts'
-import { EMPTY_TRIE, findIdPosition, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
+import { EMPTY_TRIE, findPositionStoredForId, type IdTrie, withIdInTrie } from '../trees/id-trie.ts'
 import {
   createZeroMerkleList,
   type ListTree,
@@ -67,7 +67,7 @@ const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 
 /** Returns a codec, which is created on first use so that bundlers can leave it out of the web pages. */
-function selectNamedTicketCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
+function selectTicketCodecByForm(isLong: boolean): ssz.SszCodec<NamedTicket> {
   if (codecs === undefined) {
     const fields: ssz.SszFields<Omit<NamedTicket, 'waiting'>> = {
       ticket: ssz.BYTES32,
@@ -93,18 +93,18 @@ function selectNamedTicketCodec(isLong: boolean): ssz.SszCodec<NamedTicket> {
 }
 
 export const encodeNamedTicket: ssz.SszEncode<NamedTicket> = (entry) =>
-  selectNamedTicketCodec(entry.waiting !== undefined).encode(entry)
+  selectTicketCodecByForm(entry.waiting !== undefined).encode(entry)
 export const decodeNamedTicket: ssz.SszDecode<NamedTicket> = (bytes) =>
-  selectNamedTicketCodec(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
+  selectTicketCodecByForm(bytes[OFFSET_AT] !== SHORT_OFFSET).decode(bytes)
 
 export function ticketPosition({ positions }: TicketBook, ticket: Uint8Array): number | undefined {
-  return findIdPosition(positions, ticket)
+  return findPositionStoredForId(positions, ticket)
 }
 
 /**
  * Replaces or appends entries. The list of waiting tickets can be long, so it is copied once for all changes.
  */
-export function withTickets(
+export function withTicketBookEntries(
   book: TicketBook,
   changes: Iterable<readonly [position: number, entry: NamedTicket]>,
 ): TicketBook {

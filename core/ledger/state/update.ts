@@ -73,7 +73,7 @@ export function withReconciliation<E extends ElectionEntry>(
 }
 
 /** Adds to the weight of the struck-off voters. */
-export function withStruckWeight(election: ElectionState, weight: bigint): ElectionState {
+export function withStruckWeightAdded(election: ElectionState, weight: bigint): ElectionState {
   return withReconciliation(election, ({ struckWeight }) => ({ struckWeight: struckWeight + weight }))
 }
 
@@ -108,7 +108,7 @@ export function withRegistrarRequests<E extends ElectionEntry>(
 }
 
 /** Drops the waiting requests for such acts, so that they take no further signature. */
-export function withOutdatedRequestsDropped(
+export function dropMatchingRequests(
   election: ElectionState,
   isOutdated: (act: WholeAct) => boolean,
 ): ElectionState {
@@ -125,7 +125,7 @@ export function withOutdatedRequestsDropped(
  * Voids the signatures under all waiting requests of these kinds, because their signers meant another
  * situation. Otherwise one registrar could undo an extension by completing an old request to close.
  */
-export function voidRequestSignatures(
+export function voidSignaturesOfRequestKinds(
   election: ElectionState,
   kinds: readonly PlanChange['kind'][],
 ): ElectionState {

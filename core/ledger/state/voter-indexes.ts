@@ -5,7 +5,7 @@
  */
 import { BOARD_DEPTH } from '../limits.ts'
 import {
-  buildMerkleList,
+  buildMerkleListFromGetter,
   createZeroMerkleList,
   type ListTree,
   viewListValueAt,
@@ -41,7 +41,7 @@ export function withVoterIndexesAppended(
   const rollIndexAt = (at: number): number =>
     at < position ? voterIndexAtBoardPosition(voters, at) : rollIndexes[at - position]!
   const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
-    packIndexes(first + i, length, rollIndexAt),
+    packEightVoterIndexes(first + i, length, rollIndexAt),
   )
   return withListValuesFrom(voters, first, values)
 }
@@ -50,12 +50,16 @@ export function buildBallotToVoterIndexes(
   length: number,
   rollIndexAt: (position: number) => number,
 ): ListTree {
-  return buildMerkleList(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
-    packIndexes(index, length, rollIndexAt),
+  return buildMerkleListFromGetter(BOARD_DEPTH - INDEXES_DEPTH, Math.ceil(length / INDEXES), (index) =>
+    packEightVoterIndexes(index, length, rollIndexAt),
   )
 }
 
-function packIndexes(index: number, length: number, rollIndexAt: (position: number) => number): Uint8Array {
+function packEightVoterIndexes(
+  index: number,
+  length: number,
+  rollIndexAt: (position: number) => number,
+): Uint8Array {
   VALUE.fill(0)
   for (let slot = 0; slot < INDEXES && index * INDEXES + slot < length; slot++)
     VALUE_VIEW.setUint32(slot * INDEX_BYTES, rollIndexAt(index * INDEXES + slot))

@@ -55,16 +55,16 @@ export function provenCiphertexts(place: BatchPlace, evidence: BatchEvidence): P
     return refuseUnproven(`the exchange is wrong: ${error ?? 'it has no key'}`)
 
   const evidenceError =
-    findTicketSignaturesError(place, evidence) ?? findTicketBallotsError(belenios, evidence)
+    findRegistrarSignaturesError(place, evidence) ?? findTicketBallotsError(belenios, evidence)
   if (evidenceError !== undefined) return refuseUnproven(evidenceError)
 
   const row = evidence.ballots.flatMap(({ answers }) =>
     answers.flatMap((answer) => (isNumbersAnswer(answer) ? [answer.choices] : [])),
   )
-  return verifyShuffles(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
+  return verifyTicketShuffleChain(place, belenios, ticketBytes(sortedRow(row)), evidence.shuffles)
 }
 
-function findTicketSignaturesError(
+function findRegistrarSignaturesError(
   { networkId, election }: BatchPlace,
   { tickets, lists }: BatchEvidence,
 ): string | undefined {
@@ -75,7 +75,7 @@ function findTicketSignaturesError(
 
   for (const list of lists) {
     const seat = currentOrFormerRegistrarSeatOf(election, list.registrar)
-    const named = listStruckTickets(list, draft.uuid)
+    const named = listTicketsStruckByTransaction(list, draft.uuid)
     if (named === undefined || seat < 0 || !verifyAuthor(networkId, list).ok)
       return 'a list of its tickets is not signed by a registrar of the election'
     for (const ticket of named) signers.get(toHex(ticket))?.add(seat)
@@ -91,7 +91,7 @@ function findTicketSignaturesError(
 /**
  * Returns the tickets that a transaction strikes off in this election; undefined if it does something else.
  */
-export function listStruckTickets(
+export function listTicketsStruckByTransaction(
   list: BatchEvidence['lists'][number],
   uuid: string,
 ): readonly Uint8Array[] | undefined {
@@ -115,7 +115,7 @@ function findTicketBallotsError(
     : 'a ballot is not signed with its ticket'
 }
 
-function verifyShuffles(
+function verifyTicketShuffleChain(
   { networkId, exchange: { record, ceremony } }: BatchPlace,
   belenios: AnyElection,
   ciphertexts: Uint8Array,

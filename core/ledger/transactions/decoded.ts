@@ -12,10 +12,10 @@ import {
   ballotOffsetOf,
   computeReplacingTransactionId,
   decodeTransaction,
+  decodeTransactionAroundBallot,
   encodedBallot,
   encodeTransaction,
   isEncodedBallot,
-  toBallotTransaction,
   transactionId,
 } from './transaction-ssz.ts'
 
@@ -58,7 +58,7 @@ export function decodeLazily(
 ): Result<Transaction, CodedError<'malformed'>> {
   if (isEncodedBallot(bytes)) {
     const ballot = EncodedBallot.read(bytes, ballotOffsetOf(bytes), findElection)
-    if (ballot !== undefined) return ok(toBallotTransaction(bytes, ballot))
+    if (ballot !== undefined) return ok(decodeTransactionAroundBallot(bytes, ballot))
   }
   return decodeTransaction(bytes)
 }
@@ -104,17 +104,19 @@ function computeNonReplacingTransactionId(
  * Returns the id of a ballot with a replacement, which differs from its transaction's id; otherwise
  * undefined.
  */
-export function innerBallotId({ transaction }: Pick<Decoded, 'transaction'>): Uint8Array | undefined {
+export function findReplacingBallotBeleniosId({
+  transaction,
+}: Pick<Decoded, 'transaction'>): Uint8Array | undefined {
   return transaction.kind === 'ballot' && transaction.replacement ? ballotId(transaction.ballot) : undefined
 }
 
 /** Lists the ids of a block's ballots with a replacement, each after its index. Nodes index them, too. */
-export function listInnerBallotIds(
+export function listReplacingBallotBeleniosIds(
   transactions: readonly Decoded[],
 ): readonly (readonly [number, Uint8Array])[] {
   const ids: [number, Uint8Array][] = []
   for (let index = 0; index < transactions.length; index++) {
-    const id = innerBallotId(transactions[index]!)
+    const id = findReplacingBallotBeleniosId(transactions[index]!)
     if (id !== undefined) ids.push([index, id])
   }
   return ids

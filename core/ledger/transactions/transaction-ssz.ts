@@ -296,7 +296,7 @@ const BODIES: { readonly [K in AuthoredTransaction['kind']]: ssz.SszCodec<ShortB
 }
 
 /** Whether transactions of this kind carry their author's signature. */
-export function hasAuthorSignature(transaction: Transaction): transaction is AuthoredTransaction {
+export function isAuthoredTransaction(transaction: Transaction): transaction is AuthoredTransaction {
   return transaction.kind in BODIES
 }
 
@@ -368,7 +368,7 @@ export function encodedBallot(transaction: Uint8Array): Uint8Array {
 }
 
 /** Completes the decoding of a transaction whose ballot is decoded. */
-export function toBallotTransaction(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
+export function decodeTransactionAroundBallot(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
   if (bytes[0] !== REPLACING) return { kind: 'ballot', ballot }
   const replaced = Uint8Array.from(bytes.subarray(1, 1 + ID_BYTES))
   const signature = Uint8Array.from(bytes.subarray(1 + ID_BYTES, ballotOffsetOf(bytes)))
@@ -400,7 +400,9 @@ function decodeBallotTransaction(bytes: Uint8Array): DecodeResult {
     return refuse('malformed', `a ballot of more than ${limits.MAX_BALLOT_BYTES} bytes`)
 
   const ballot = decodeAnyBallot(encodedBallot(bytes))
-  return ballot.ok ? ok(toBallotTransaction(bytes, ballot.value)) : refuse('malformed', ballot.error.detail)
+  return ballot.ok
+    ? ok(decodeTransactionAroundBallot(bytes, ballot.value))
+    : refuse('malformed', ballot.error.detail)
 }
 
 function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uint8Array): DecodeResult {
@@ -425,14 +427,14 @@ function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uin
 export function transactionId(transaction: Transaction): Uint8Array {
   if (transaction.kind === 'ballot' && transaction.replacement === undefined)
     return ballotId(transaction.ballot)
-  return hashEncodedTransaction(encodeTransaction(transaction))
+  return hashTransactionBytesToId(encodeTransaction(transaction))
 }
 
 /** Returns the id of an encoded ballot with a replacement; undefined for any other transaction. */
 export function computeReplacingTransactionId(transaction: Uint8Array): Uint8Array | undefined {
-  return transaction[0] === REPLACING ? hashEncodedTransaction(transaction) : undefined
+  return transaction[0] === REPLACING ? hashTransactionBytesToId(transaction) : undefined
 }
 
-function hashEncodedTransaction(transaction: Uint8Array): Uint8Array {
+function hashTransactionBytesToId(transaction: Uint8Array): Uint8Array {
   return sha256(concat(ID_DOMAIN, transaction))
 }

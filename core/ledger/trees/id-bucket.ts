@@ -57,7 +57,7 @@ function isBucketIdBeforeEntry(bucket: IdBucket, offset: number, entry: BucketEn
   return false
 }
 
-export function findIdPositionInBucket(bucket: IdBucket, id: Uint8Array): number | undefined {
+export function findPositionStoredInBucket(bucket: IdBucket, id: Uint8Array): number | undefined {
   for (let offset = 0; offset < bucket.length; offset += ENTRY_BYTES) {
     if (!hasBucketIdAtOffset(bucket, offset, id)) continue
 

@@ -20,7 +20,7 @@ import {
   countIdBucketEntries,
   EMPTY_BUCKET,
   encodeIdBucketEntry,
-  findIdPositionInBucket,
+  findPositionStoredInBucket,
   type IdBucket,
   listBucketIds,
   splitIdBucketIntoEntries,
@@ -95,12 +95,12 @@ function isBucket(node: TrieNode): node is IdBucket {
   return typeof node === 'string'
 }
 
-export function findIdPosition(trie: IdTrie, id: Uint8Array): number | undefined {
+export function findPositionStoredForId(trie: IdTrie, id: Uint8Array): number | undefined {
   if (id.length !== NIBBLES / 2) return undefined
   let node = trie.node
   for (let level = 0; node !== undefined && !isBucket(node); level++)
     node = node.children[nibbleAt(id, level)]
-  return node === undefined ? undefined : findIdPositionInBucket(node, id)
+  return node === undefined ? undefined : findPositionStoredInBucket(node, id)
 }
 
 export function withIdInTrie(trie: IdTrie, id: Uint8Array, position: number): IdTrie {
@@ -169,11 +169,11 @@ function insertIdsIntoTrieNode(
 }
 
 export function trieRoot(trie: IdTrie): Uint8Array {
-  trie.root ??= hashNode(trie.node)
+  trie.root ??= hashTrieNode(trie.node)
   return trie.root
 }
 
-function hashNode(node: TrieNode | undefined): Uint8Array {
+function hashTrieNode(node: TrieNode | undefined): Uint8Array {
   return node === undefined ? ZERO_ROOT : sha256(encodeTrieNodeForHashing(node))
 }
 
@@ -207,7 +207,7 @@ function childHashOffset(slot: number): number {
 /** Proves that an id is not in the set. The caller must have checked that the id is absent. */
 export function proveIdAbsentFromTrie(trie: IdTrie, id: Uint8Array): AbsenceProof {
   assert(id.length === NIBBLES / 2, 'an id has 32 bytes')
-  assert(findIdPosition(trie, id) === undefined, 'what is there is not proved to be absent')
+  assert(findPositionStoredForId(trie, id) === undefined, 'what is there is not proved to be absent')
 
   const siblings: Uint8Array[] = []
   let node = trie.node

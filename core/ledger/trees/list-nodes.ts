@@ -97,7 +97,7 @@ export class ListPage extends NodeWithRoot {
     if (canShare) return new ListPage(this.#filled | slots, this.#words)
 
     const page = new ListPage(this.#filled | slots)
-    this.#copyValues(page.#words, 0, page.#isPacked() ? page.#filled : ALL_SLOTS)
+    this.#copyValuesInto(page.#words, 0, page.#isPacked() ? page.#filled : ALL_SLOTS)
     return page
   }
 
@@ -122,11 +122,11 @@ export class ListPage extends NodeWithRoot {
     }
 
     HASHED_WORDS.fill(0, offset, offset + count * ROOT_WORDS)
-    this.#copyValues(HASHED_WORDS, offset, ALL_SLOTS)
+    this.#copyValuesInto(HASHED_WORDS, offset, ALL_SLOTS)
   }
 
   /** Copies all values to the word `offset` of `target`, which has room for the slots set in `layout`. */
-  #copyValues(target: Int32Array, offset: number, layout: number): void {
+  #copyValuesInto(target: Int32Array, offset: number, layout: number): void {
     const words = this.#words
     const isPacked = this.#isPacked()
     for (let slot = 0, from = 0, to = offset; slot < PAGE_SLOTS; slot++) {

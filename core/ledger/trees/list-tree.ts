@@ -56,7 +56,7 @@ function computeListTreeHeight({ depth, length }: Pick<ListTree, 'depth' | 'leng
  * Makes a list of `length` values by calling `getValue` for each index. If it returns undefined, the value at
  * that index is all zeros.
  */
-export function buildMerkleList(
+export function buildMerkleListFromGetter(
   depth: number,
   length: number,
   getValue: (index: number) => Uint8Array | undefined,
@@ -82,7 +82,7 @@ export function buildMerkleList(
 }
 
 export function buildMerkleListFromValues(depth: number, values: readonly Uint8Array[]): ListTree {
-  return buildMerkleList(depth, values.length, (index) => values[index])
+  return buildMerkleListFromGetter(depth, values.length, (index) => values[index])
 }
 
 export function copyListValueAt(list: ListTree, index: number): Uint8Array {
@@ -226,11 +226,11 @@ function hashListsOfSameShape(lists: readonly ListTree[], height: number, depth:
   const parents = HASHED.subarray(0, lists.length * ROOT_BYTES)
   for (const [slot, { tree }] of lists.entries()) writeSubtreeRootToHashBuffer(tree, height, slot)
   for (let level = height; level < depth; level++) {
-    pairBufferedNodesWithSibling(lists.length, zeroHash(level))
+    interleaveSiblingInHashBuffer(lists.length, zeroHash(level))
     hashInto(pairs, parents)
   }
 
-  pairBufferedNodesWithSibling(lists.length, ZERO_ROOT)
+  interleaveSiblingInHashBuffer(lists.length, ZERO_ROOT)
   const view = new DataView(HASHED.buffer)
   for (const [slot, { length }] of lists.entries()) view.setUint32((2 * slot + 1) * ROOT_BYTES, length, true)
   hashInto(pairs, parents)
@@ -238,7 +238,7 @@ function hashListsOfSameShape(lists: readonly ListTree[], height: number, depth:
 }
 
 /** Moves each of the first `count` nodes in `HASHED` to twice its slot, and puts `sibling` after it. */
-function pairBufferedNodesWithSibling(count: number, sibling: Uint8Array): void {
+function interleaveSiblingInHashBuffer(count: number, sibling: Uint8Array): void {
   const last = (2 * count - 1) * ROOT_WORDS
   HASHED.set(sibling, 4 * last)
   for (let from = (count - 1) * ROOT_WORDS; from >= 0; from -= ROOT_WORDS)

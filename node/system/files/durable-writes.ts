@@ -125,7 +125,7 @@ async function writeAndSync<T>(
 ): Promise<T> {
   const file = await open(path, 'wx', mode).catch(failed)
   try {
-    const value = await write({ path, ...createChunkWriter(file, failed) })
+    const value = await write({ path, ...createSequentialFileWriter(file, failed) })
     await file.sync().catch(failed)
     await file.close()
     return value
@@ -137,7 +137,7 @@ async function writeAndSync<T>(
 }
 
 /** Fills an empty file, chunk by chunk. The file must not be open for appending. */
-export function createChunkWriter(
+export function createSequentialFileWriter(
   file: FileHandle,
   failed: WriteOptions['failed'],
 ): Omit<PendingFile, 'path'> & { length(): number } {
@@ -160,7 +160,7 @@ export function createChunkWriter(
 /** Creates a file atomically and durably. Fails with `home-exists` if the name is taken. */
 export async function createFileAtomically(path: string, content: Uint8Array, mode: number): Promise<void> {
   try {
-    await writeAtomically(path, { mode, place: linkOrCopyIfAbsent }, (draft) => draft.write(content))
+    await writeAtomically(path, { mode, place: linkOrCopyExclusively }, (draft) => draft.write(content))
   } catch (error) {
     if (!hasErrorCode(error, 'EEXIST')) throw error
     throw new NodeError('home-exists', `${path} exists already; it is not overwritten`, error)
@@ -185,7 +185,7 @@ export async function moveDurably(from: string, to: string): Promise<void> {
  * Hard-links the temporary file `draft` to `path` in the same directory, or copies it if the file system has
  * no hard links. Fails with `EEXIST` if `path` exists.
  */
-export async function linkOrCopyIfAbsent(
+export async function linkOrCopyExclusively(
   draft: string,
   path: string,
   system: FileSystem = SYSTEM,
@@ -220,7 +220,11 @@ export async function renameWithRetries(
  * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
  * or `EEXIST` if that directory is not empty.
  */
-export async function moveDirectory(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
+export async function renameOverEmptyDirectory(
+  draft: string,
+  path: string,
+  system: FileSystem = SYSTEM,
+): Promise<void> {
   try {
     await system.rename(draft, path)
   } catch (error) {
@@ -257,7 +261,7 @@ export async function createDirectoryAtomically<T>(
   const draft = await mkdtemp(`${directory}.new-`)
   try {
     const value = await fill(draft)
-    await moveDirectory(draft, directory)
+    await renameOverEmptyDirectory(draft, directory)
     await syncDirectory(dirname(directory))
     return value
   } catch (error) {

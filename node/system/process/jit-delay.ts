@@ -37,7 +37,7 @@ export function delayJit(task: 'daemon' | 'audit'): void {
 }
 
 /** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
-export function scheduleEndOfJitDelay(daemon: Pick<Daemon, 'onBlock'>): void {
+export function endJitDelayAfterTransactions(daemon: Pick<Daemon, 'onBlock'>): void {
   let left = FIRST_TRANSACTIONS
   daemon.onBlock(({ transactions }) => {
     if (left <= 0) return

@@ -20,7 +20,7 @@ export interface ServiceLifetime {
  * service in the log. `directory` is the service's home directory, which {@link toNodeErrorWithAdvice} mentions in its
  * repair advice.
  */
-export function createLifetime(
+export function createServiceStopHandle(
   name: string,
   close: (hasFailed: boolean) => Promise<void>,
   { logger, directory }: { readonly logger: Logger; readonly directory?: string },
@@ -70,7 +70,7 @@ export function toNodeErrorWithAdvice(error: unknown, directory?: string): NodeE
   return new NodeError(failure.code, `${failure.message}; ${advice}`, error)
 }
 
-export function throwNodeError(error: unknown): never {
+export function rethrowAsNodeError(error: unknown): never {
   throw toNodeErrorWithAdvice(error)
 }
 

@@ -9,7 +9,7 @@ import { applyDefaultSettings, type NodeSettings } from '../../home/settings.ts'
 import { FILES_PER_THREAD, MIN_SHARED_FILES, RESERVED_FILES } from '../../limits.ts'
 import { MAX_HTTP_CONNECTIONS } from '../../operator-api/limits.ts'
 import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../web/limits.ts'
-import { listBoundSocketAddresses } from '../../web/listen-address.ts'
+import { expandListenAddress } from '../../web/listen-address.ts'
 
 /** The factors, above 0 and at most 1, by which the usual limits of connections are multiplied. */
 export interface SocketShares {
@@ -27,7 +27,7 @@ export async function readFileLimit(): Promise<number> {
 export function computeConnectionLimitShares(fileLimit: number, settings: NodeSettings): SocketShares {
   const { listen, pages, httpListen } = settings
   const threads = FILES_PER_THREAD * applyDefaultSettings(settings).verifierThreads
-  const metrics = MAX_HTTP_CONNECTIONS * listBoundSocketAddresses(httpListen).length
+  const metrics = MAX_HTTP_CONNECTIONS * expandListenAddress(httpListen).length
   const free = Math.max(MIN_SHARED_FILES, fileLimit - RESERVED_FILES - threads - metrics)
 
   // libp2p holds as many sockets as one port for WebSockets holds before libp2p sees them.

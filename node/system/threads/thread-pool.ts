@@ -22,7 +22,9 @@ export async function* runOnThreads<Answer>(
 
     const worker = free ?? start()
     if (free === undefined) workers.push(worker)
-    const answered = runTask<Answer>(worker, task.value).then((answer) => [worker, answer] as const)
+    const answered = postTaskAndAwaitReply<Answer>(worker, task.value).then(
+      (answer) => [worker, answer] as const,
+    )
     // Avoids an unhandled rejection if the caller stops before all tasks are done.
     answered.catch(() => {})
     underWay.set(worker, answered)
@@ -41,7 +43,7 @@ export async function* runOnThreads<Answer>(
   }
 }
 
-function runTask<Answer>(worker: Worker, task: unknown): Promise<Answer> {
+function postTaskAndAwaitReply<Answer>(worker: Worker, task: unknown): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number): void => reject(new Error(`a worker thread ended with ${code}`))
     worker.once('error', reject).once('exit', onExit)

@@ -168,20 +168,20 @@ const RULE = new RegExp(`^${NAME}([-\\d:]+)(?:${NAME}([-\\d:]+)?${CHANGE}${CHANG
 function parsePosixTzRule(rule: string): Offsets | undefined {
   const [, west, summerWest, firstDay, firstTime = '2', lastDay, lastTime = '2'] = RULE.exec(rule) ?? []
   if (west === undefined) return undefined
-  const standard = 0 - hoursToMs(west)
+  const standard = 0 - parseHmsToMs(west)
   if (firstDay === undefined || lastDay === undefined) return () => standard
-  const summer = summerWest === undefined ? standard + hoursToMs('1') : 0 - hoursToMs(summerWest)
+  const summer = summerWest === undefined ? standard + parseHmsToMs('1') : 0 - parseHmsToMs(summerWest)
   return (ms) => {
     const year = new Date(ms).getUTCFullYear()
-    const begin = computeDstChangeDay(year, firstDay) + hoursToMs(firstTime) - standard
-    const end = computeDstChangeDay(year, lastDay) + hoursToMs(lastTime) - summer
+    const begin = computeDstChangeDay(year, firstDay) + parseHmsToMs(firstTime) - standard
+    const end = computeDstChangeDay(year, lastDay) + parseHmsToMs(lastTime) - summer
     const isSummer = begin < end ? ms >= begin && ms < end : ms >= begin || ms < end
     return isSummer ? summer : standard
   }
 }
 
 /** Converts hours such as `-3:30` to milliseconds. */
-function hoursToMs(text: string): number {
+function parseHmsToMs(text: string): number {
   const [hours = 0, minutes = 0, seconds = 0] = text.replace('-', '').split(':').map(Number)
   return (text.startsWith('-') ? -1000 : 1000) * ((hours * 60 + minutes) * 60 + seconds)
 }
@@ -190,5 +190,5 @@ function hoursToMs(text: string): number {
 function computeDstChangeDay(year: number, day: string): number {
   const [month = 1, week = 1, weekday = 0] = day.split('.').map(Number)
   const earliest = week === 5 ? Date.UTC(year, month, -6) : Date.UTC(year, month - 1, 7 * week - 6)
-  return earliest + ((weekday - new Date(earliest).getUTCDay() + 7) % 7) * hoursToMs('24')
+  return earliest + ((weekday - new Date(earliest).getUTCDay() + 7) % 7) * parseHmsToMs('24')
 }

@@ -53,8 +53,8 @@ export async function orderTlsCertificate(order: AcmeOrder): Promise<Buffer> {
   try {
     await findOrCreateAcmeAccount(client, acme)
     const openOrder = await store.loadOrder(now)
-    const earlierCertificate = openOrder && (await fetchOrderedCertificate(client, openOrder))
-    return earlierCertificate ?? (await placeAcmeOrder(client, order))
+    const earlierCertificate = openOrder && (await fetchEarlierOrderCertificate(client, openOrder))
+    return earlierCertificate ?? (await placeAndCompleteAcmeOrder(client, order))
   } catch (error) {
     throw (
       observations.pause ?? new AcmeError(reasonOf(error), chooseAcmeFailureAdvice(error, observations, name))
@@ -85,7 +85,10 @@ async function findOrCreateAcmeAccount(client: Client, { email, agreeToTerms }: 
 }
 
 /** Returns undefined if the authority has no certificate for an earlier order, and will issue none. */
-async function fetchOrderedCertificate(client: Client, { url, key }: OpenOrder): Promise<Buffer | undefined> {
+async function fetchEarlierOrderCertificate(
+  client: Client,
+  { url, key }: OpenOrder,
+): Promise<Buffer | undefined> {
   const order = await client.getOrder({ url } as Order).catch(ignorePermanentAcmeRefusal)
   if (order?.status !== 'valid' && order?.status !== 'processing') return undefined
 
@@ -98,7 +101,10 @@ function ignorePermanentAcmeRefusal(error: unknown): undefined {
   throw error
 }
 
-async function placeAcmeOrder(client: Client, { name, store, now, answers }: AcmeOrder): Promise<Buffer> {
+async function placeAndCompleteAcmeOrder(
+  client: Client,
+  { name, store, now, answers }: AcmeOrder,
+): Promise<Buffer> {
   const [key, csr] = await crypto.createCsr({ altNames: [name] }, generatePrivateKey())
 
   // `auto` has no callback for the new order, which must be on disk before a certificate is issued.

@@ -7,7 +7,7 @@ import { type Clock, sleep } from '../../system/time/clock.ts'
 import { CERTIFICATE_CHECK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
 import { startHttpListener, type WebListener } from '../listener.ts'
 import { PortOpener } from '../port-opener.ts'
-import { type AcmeSettings, acmeListenAddressOf, hostOf, type PagesSettings } from '../settings.ts'
+import { type AcmeSettings, acmeListenAddressOf, hostnameOfUrl, type PagesSettings } from '../settings.ts'
 import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
 import { type CertificateState, loadAcmeRootCertificates } from '../tls-certificate.ts'
 import { computeNextAttemptTime } from './backoff.ts'
@@ -41,7 +41,7 @@ export class CertificateRenewal {
 
   constructor(options: RenewalOptions, { clock, log }: { readonly clock: Clock; readonly log: ThreadLog }) {
     this.#options = options
-    this.#name = hostOf(options.address)
+    this.#name = hostnameOfUrl(options.address)
     this.#store = new AcmeStore(options.home, this.#name, options.acme)
     this.#clock = clock
     this.#log = log
@@ -52,7 +52,7 @@ export class CertificateRenewal {
   async run(report: (state: CertificateState) => void, signal?: AbortSignal): Promise<void> {
     this.#report = report
     this.#current = await this.#store.loadCertificate()
-    await this.#serveChallenges()
+    await this.#startChallengeListener()
     await this.#loadFailuresIfDue()
     this.#reportState()
     if (this.#challenges === undefined) await this.#awaitPort(signal)
@@ -169,7 +169,7 @@ export class CertificateRenewal {
     )
   }
 
-  async #serveChallenges(): Promise<void> {
+  async #startChallengeListener(): Promise<void> {
     const address = acmeListenAddressOf(this.#options)
     assert(address !== undefined, 'settings with acme have an address for challenges')
     const handler = createAcmeChallengeHandler(this.#options.address, this.#answers)

@@ -39,13 +39,13 @@ export async function fetchNewestHeader(read: ApiReader): Promise<HeaderDetails>
 }
 
 export async function fetchBlockDetails(read: ApiReader, heightText: string): Promise<BlockDetails> {
-  const height = await parseAndCheckBlockHeight(read, heightText)
+  const height = await parseExistingBlockHeight(read, heightText)
   const { value: block } = await read((client) => asResult(client.block(height)))
   return buildBlockJson(block)
 }
 
 export async function fetchValidatorList(read: ApiReader, heightText: string): Promise<ValidatorList> {
-  const height = await parseAndCheckBlockHeight(read, heightText)
+  const height = await parseExistingBlockHeight(read, heightText)
   const { value: block } = await read((client) => asResult(client.header(height)))
   const { value: offices } = await read((client) => asResult(client.genesis()))
 
@@ -76,7 +76,7 @@ export async function fetchBallotDetails(
   const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
 
   const { value, answerTo } = standing ?? lookup
-  const finalFields = standing && buildFinalBallotJson(standing, id)
+  const finalFields = standing && buildOnBoardBallotJson(standing, id)
   return {
     uuid,
     tracker,
@@ -90,7 +90,7 @@ export async function fetchBallotDetails(
   }
 }
 
-function buildFinalBallotJson(
+function buildOnBoardBallotJson(
   { value, answerTo }: ProvenValue<Standing>,
   id: Uint8Array,
 ): Partial<BallotDetails> {
@@ -146,7 +146,7 @@ function buildBlockHeaderJson(head: SignedHead): HeaderDetails {
 }
 
 /** Returns the height that an address names. Fails unless the node has that block. */
-async function parseAndCheckBlockHeight(read: ApiReader, text: string): Promise<number> {
+async function parseExistingBlockHeight(read: ApiReader, text: string): Promise<number> {
   if (!/^[1-9]\d{0,14}$/.test(text))
     throw new ApiError('invalid-parameter', 'a height is a whole number from 1; api/head.json has the newest')
 

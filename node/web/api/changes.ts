@@ -57,7 +57,7 @@ export function buildPlansAndChangesJson(record: ElectionRecord): PlanFields {
     corrects,
     isRoster: isRoster(record) || undefined,
     changes: omitIfEmpty(changes),
-    ...buildElectionEndingJson(record),
+    ...buildEndingActsJson(record),
     standstills: omitIfEmpty(periods),
     unlistedStandstills: unlistedStandstills || undefined,
   })
@@ -67,7 +67,7 @@ function buildActTimeAndSignersJson(record: ElectionRecord, act: MadeAct): ApiAg
   return { time: isoTime(act.time), registrars: signingKeys(record, act).map(toHex) }
 }
 
-function buildElectionEndingJson(record: ElectionRecord): EndingFields {
+function buildEndingActsJson(record: ElectionRecord): EndingFields {
   const { release, declaration, unfinishedStrikes } = record.ending ?? {}
   const successions = successionsOf(record).map((succession) => {
     const { office, leaving, joining, name } = succession

@@ -24,12 +24,12 @@ import { fetchBallotDetails, fetchBlockDetails, fetchNewestHeader, fetchValidato
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
-  buildElectionCsvRows,
-  buildElectionJson,
+  buildElectionDetailsJson,
+  buildElectionListCsv,
   buildElectionListJson,
   buildElectionResultJson,
   buildFactorProofsJson,
-  buildPollJson,
+  buildPollResultJson,
   requireElectionCompanion,
 } from './views.ts'
 
@@ -52,9 +52,9 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
     buildElectionListJson(await read((client) => asResult(client.elections()))),
   'elections.csv': async (read) => {
     const { value } = await read((client) => asResult(client.elections()))
-    return buildElectionCsvRows(value.elections)
+    return buildElectionListCsv(value.elections)
   },
-  'elections/{uuid}.json': async (read, uuid) => buildElectionJson(await fetchElection(read, uuid)),
+  'elections/{uuid}.json': async (read, uuid) => buildElectionDetailsJson(await fetchElection(read, uuid)),
   'elections/{uuid}/result.json': async (read, id) =>
     buildElectionResultJson(await fetchElectionGroupResult(read, id)),
   'elections/{uuid}/result.csv': async (read, id) =>
@@ -70,7 +70,7 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
   },
   'elections/{uuid}/ballots/{tracker}.json': fetchBallotDetails,
   'polls/{id}.json': async (read, id) =>
-    buildPollJson(await read((client) => asResult(client.pollResult(id)))),
+    buildPollResultJson(await read((client) => asResult(client.pollResult(id)))),
   'polls/{id}.csv': async (read, id) =>
     groupTable((await read((client) => asResult(client.pollResult(id)))).value),
   'head.json': fetchNewestHeader,
@@ -133,9 +133,9 @@ export type Api = (address: string, isRead: boolean, host?: string) => Promise<A
 
 /** Creates the API, which gets its data through `read`. */
 export function createPublicApiHandler(read: ApiReader): Api {
-  const cache = createCache()
+  const cache = createApiResponseCache()
   // Blocks have a cache of their own, so that they never take the room of a result.
-  const blockCache = createCache()
+  const blockCache = createApiResponseCache()
   const queues = {
     blocks: new RequestQueue(API_QUEUES.blocks),
     ballots: new RequestQueue(API_QUEUES.ballots),
@@ -163,7 +163,7 @@ export function createUnavailableResponse(): Promise<ApiResponse> {
   return createErrorResponse('unavailable', UNAVAILABLE)
 }
 
-function createCache(): ResponseCache<ApiResponse | ArchiveDownload> {
+function createApiResponseCache(): ResponseCache<ApiResponse | ArchiveDownload> {
   return new ResponseCache(API_SECONDS * 1000, MAX_API_BYTES, (response) => {
     if ('archive' in response) return 0
     // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it. Never cache

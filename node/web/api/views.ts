@@ -119,7 +119,7 @@ const ELECTION_COLUMNS: readonly (keyof ApiListedElection)[] = [
 ]
 
 /** Returns the CSV table of elections, with its heading. */
-export function buildElectionCsvRows(elections: readonly ElectionSummary[]): CsvRows {
+export function buildElectionListCsv(elections: readonly ElectionSummary[]): CsvRows {
   const rows = buildElectionSummariesJson(elections).map((summary) =>
     ELECTION_COLUMNS.map((column) => String(summary[column] ?? '')),
   )
@@ -127,7 +127,7 @@ export function buildElectionCsvRows(elections: readonly ElectionSummary[]): Csv
 }
 
 /** Describes one election, without its result. */
-export function buildElectionJson(proven: ProvenValue<CertifiedElection>): ElectionDetails {
+export function buildElectionDetailsJson(proven: ProvenValue<CertifiedElection>): ElectionDetails {
   const { record, height, time } = proven.value
   const { uuid, name, description, questions } = record.draft
   const { rules, timeZone } = companionOf(record)
@@ -155,7 +155,7 @@ export function buildElectionResultJson(
 ): ApiElectionResult | CountedPoll | SeriesResult {
   const group = proven.value
   const { id, name, kind, isComplete, missing } = group
-  if (kind === 'poll') return { questions: [], ...buildPollJson(proven) }
+  if (kind === 'poll') return { questions: [], ...buildPollResultJson(proven) }
 
   const members = group.members.map((member) => ({
     name: member.name,
@@ -192,7 +192,7 @@ export function requireElectionCompanion({ companion }: ElectionRecord): string 
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function buildPollJson(proven: ProvenValue<GroupResult>): PollResult {
+export function buildPollResultJson(proven: ProvenValue<GroupResult>): PollResult {
   const { id, name, members, isComplete, otherDescriptions, otherQuestions } = proven.value
   const figures = publishedPollFigures(proven.value)
   const questions = figures && buildQuestionVotesJson(decide(figures))

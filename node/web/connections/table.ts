@@ -81,7 +81,7 @@ export class ConnectionTable {
     this.#unused.set(connection, performance.now())
     socket.on('close', () => this.#removeConnection(connection))
 
-    this.#closeIdleConnections(performance.now())
+    this.#closeLongIdleConnections(performance.now())
     return connection
   }
 
@@ -111,7 +111,7 @@ export class ConnectionTable {
     }
 
     for (const [connection, since] of this.#closing) if (now - since > lingerMs) this.destroy(connection)
-    this.#closeIdleConnections(now)
+    this.#closeLongIdleConnections(now)
   }
 
   destroy(connection: WebConnection): void {
@@ -147,7 +147,7 @@ export class ConnectionTable {
   }
 
   /** Applies rule 1. */
-  #closeIdleConnections(now: number): void {
+  #closeLongIdleConnections(now: number): void {
     const { crowdedUnusedMs, crowdedIdleMs, crowdedReadingMs } = this.#limits
     this.#closeExpired(this.#unused, crowdedUnusedMs, now)
     this.#closeExpired(this.#spent, crowdedIdleMs, now)

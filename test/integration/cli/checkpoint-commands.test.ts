@@ -5,7 +5,7 @@ import { trustOf } from '../../../apps/office/network/connection.ts'
 import { changesIn, withCheckpointsCompared } from '../../../apps/office/output/pages/checkpoints.ts'
 import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
-import { encodeCheckpointFile, lastValidatorChangeOf } from '../../../client/index.ts'
+import { encodeCheckpointFile, lastCheckpointChangeOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { aCopy, viewOf } from '../../support/client/certified-peers.ts'
@@ -130,7 +130,7 @@ describe('commands with a checkpoint', () => {
         stop.signal,
       )
       const floor = await until('the checkpoint', async () =>
-        lastValidatorChangeOf(await trustOf({ home: path('notary') })),
+        lastCheckpointChangeOf(await trustOf({ home: path('notary') })),
       ).finally(() => stop.abort())
       assert.deepEqual([floor.id, (await running).exitCode], [checkpointOf(chain).changes.at(-1)!.id, 0])
     }).finally(() => peers.stop())

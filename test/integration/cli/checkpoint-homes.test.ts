@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { trustOf } from '../../../apps/office/network/connection.ts'
 import { giveCheckpoint, presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
-import { type Checkpoint, encodeCheckpointFile, parseCheckpoint } from '../../../client/index.ts'
+import { type Checkpoint, encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { checkpointPath, saveCheckpoint } from '../../../node/home/checkpoint.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
@@ -46,7 +46,7 @@ describe('the present id', () => {
     seat(other, 2)
     const changes = [...checkpointOf(other).changes, upTo(2).changes[1]!]
     const spliced = unwrap(
-      parseCheckpoint(encodeCheckpointFile(real.networkId, { changes, addresses: [] }), real),
+      parseAndVerifyCheckpoint(encodeCheckpointFile(real.networkId, { changes, addresses: [] }), real),
     )
     assert.notDeepEqual(
       presentId({ ...real, checkpoint: spliced }),

@@ -12,7 +12,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { decodeJson } from '../../../core/election/index.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
 import { memberUuid, pollDrafts, pollIdIn, seriesId } from '../../../core/ledger/index.ts'
-import { buildElectionJson } from '../../../node/web/api/views.ts'
+import { buildElectionDetailsJson } from '../../../node/web/api/views.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { MOTION } from '../../support/client/ending-scenes.ts'
 import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
@@ -139,7 +139,7 @@ describe('a poll with a quorum of people', () => {
       const record = recordOf(chain, north)
       const ceremony = stageCeremony({ chain, draft: record.draft })
       const read = { value: { record, ceremony, height: 1, time: 0 }, answerTo: () => [] }
-      assert.equal(buildElectionJson(read).votedOnPaper, 4)
+      assert.equal(buildElectionDetailsJson(read).votedOnPaper, 4)
     }))
 
   it('says that no lot can follow if the corrected verdict is a tie', () =>

@@ -185,6 +185,6 @@ describe('psephos repair', () => {
       const { done, steps } = await report('--home', home, '--first', '--yes')
       assert.equal(done, true)
       assert.match(steps.join(), /^vote again before the other .*on one validator only/)
-      assert.equal((await HomeGuards.open(home, 0)).votesFirstAfterRestore, true)
+      assert.equal((await HomeGuards.open(home, 0)).isFirstToResumeVoting, true)
     }))
 })

@@ -3,7 +3,7 @@ import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { instrumentDatabase } from '../../../node/metrics/events.ts'
 import { Instruments } from '../../../node/metrics/instruments.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'
-import { type Database, openFileDatabase, openLevelDatabase } from '../../../storage/index.ts'
+import { type Database, openAppendOnlyFileDatabase, openLevelDatabase } from '../../../storage/index.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { databaseSuite } from '../../support/contract/database-suite.ts'
@@ -20,7 +20,7 @@ databaseSuite('with a counter in front', {
 
 for (const [name, open] of [
   ['LevelDB', openLevelDatabase],
-  ['one file', openFileDatabase],
+  ['one file', openAppendOnlyFileDatabase],
 ] as const)
   databaseSuite(name, {
     isDurable: true,

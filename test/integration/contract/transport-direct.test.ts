@@ -4,7 +4,7 @@ import { tcp } from '@libp2p/tcp'
 import { quorum } from '../../../consensus/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
-import { createHost } from '../../../network/hosts/libp2p-host.ts'
+import { createLibp2pHost } from '../../../network/hosts/libp2p-host.ts'
 import { derivePeerName, type GossipValidators, type Transport } from '../../../network/index.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
@@ -46,7 +46,7 @@ async function aHost(index: number, validators: GossipValidators | undefined) {
     return createGossip(service, ...rest)
   }
   const options = { networkId, privateKey: keyOf(index), listen: ['/ip4/127.0.0.1/tcp/0'], bootstrap: [] }
-  const host = await createHost(
+  const host = await createLibp2pHost(
     { ...options, gossip: true, ...(validators && { validators: () => validators }) },
     { transports: [tcp()], gossip: { createService: createGossipService, createGossip: over } },
   )

@@ -26,7 +26,7 @@ import {
   type Transaction,
   verifyTransaction,
 } from '../../../core/ledger/index.ts'
-import { encodeSignedStatements } from '../../../core/ledger/state/evidence-ssz.ts'
+import { encodeEquivocationStatements } from '../../../core/ledger/state/evidence-ssz.ts'
 import { buildEvidenceTransaction } from '../../../node/consensus/evidence.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import { aChain, inputsOf, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'
@@ -109,7 +109,7 @@ describe('evidence from agreement', () => {
         const evidence = { first: signedBy(one, 1, 1), second: signedBy(other, 1, 1) }
         const transaction = buildEvidenceTransaction(evidence, VALIDATORS, networkId)
         assert.deepEqual(
-          encodeSignedStatements(networkId, transaction).map(toHex),
+          encodeEquivocationStatements(networkId, transaction).map(toHex),
           [one, other].map((statement) => toHex(statementBytes(networkId, statement))).toSorted(),
         )
         const reversed = { first: evidence.second, second: evidence.first }

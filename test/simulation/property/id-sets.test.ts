@@ -6,7 +6,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import {
   type AbsenceProof,
   EMPTY_TRIE,
-  findIdPosition,
+  findPositionStoredForId,
   type IdTrie,
   isIdProvedAbsentFromTrie,
   proveIdAbsentFromTrie,
@@ -76,7 +76,7 @@ describe('a set of ids', () => {
         }
         for (const [trie, length] of versions) {
           for (const [i, id] of ids.entries())
-            assert.equal(findIdPosition(trie, id), i < length ? i : undefined)
+            assert.equal(findPositionStoredForId(trie, id), i < length ? i : undefined)
           assert.deepEqual(trieRoot(trie), plainRoot(ids.slice(0, length).map(toHex)))
         }
       }),
@@ -114,8 +114,8 @@ describe('a set of ids', () => {
       fc.property(ANY_SET, fc.array(ANY_ID, { maxLength: 10 }), (ids, others) => {
         const trie = trieOf(ids)
         const root = trieRoot(trie)
-        for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), i)
-        for (const other of others.filter((id) => findIdPosition(trie, id) === undefined)) {
+        for (const [i, id] of ids.entries()) assert.equal(findPositionStoredForId(trie, id), i)
+        for (const other of others.filter((id) => findPositionStoredForId(trie, id) === undefined)) {
           const proof = proveIdAbsentFromTrie(trie, other)
           assert.ok(isIdProvedAbsentFromTrie(root, other, proof))
           for (const id of ids) assert.equal(isIdProvedAbsentFromTrie(root, id, proof), false)

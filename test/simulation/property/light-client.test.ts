@@ -210,7 +210,7 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
         for (const place of order.map((one) => one % sources.length)) {
           const { own } = sources[place]!
           const verified = await light
-            .verifyCurrentHead(encodeSignedHead(own.light(own.height)), `${place}`)
+            .verifyReceivedCurrentHead(encodeSignedHead(own.light(own.height)), `${place}`)
             .catch(() => undefined)
           check(own === chain, verified?.ok === true)
         }

@@ -1,7 +1,7 @@
 /** A node with a checkpoint joins a network that began alone, while the founder runs a second chain. */
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
-import { type Checkpoint, encodeCheckpointFile, parseCheckpoint } from '../../../client/index.ts'
+import { type Checkpoint, encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { CheckpointUpdater } from '../../../node/chain/checkpoint-updater.ts'
 import { checkpointPath } from '../../../node/home/checkpoint.ts'
@@ -49,7 +49,7 @@ function withCheckpoint(use: (real: NodeNetwork, home: string) => Promise<void>)
   return inTemporaryDirectory(async (home) => {
     const real = await grown()
     try {
-      await (await aKeeper(real, home)).update(real.running.get(0)!.node)
+      await (await aKeeper(real, home)).appendValidatorChanges(real.running.get(0)!.node)
       await use(real, home)
     } finally {
       await real.stopAll()
@@ -58,7 +58,7 @@ function withCheckpoint(use: (real: NodeNetwork, home: string) => Promise<void>)
 }
 
 async function storedIn(home: string, network: NodeNetwork): Promise<Checkpoint> {
-  return unwrap(parseCheckpoint(await readFile(checkpointPath(home)), network))
+  return unwrap(parseAndVerifyCheckpoint(await readFile(checkpointPath(home)), network))
 }
 
 describe('a node with a checkpoint', () => {
@@ -66,14 +66,14 @@ describe('a node with a checkpoint', () => {
     withCheckpoint(async (real, home) => {
       const keeper = await aKeeper(real, home)
       const { node, failures } = await real.start(2, aDisk(), { pin: keeper.createBlockConstraint() })
-      await keeper.update(node)
+      await keeper.appendValidatorChanges(node)
       assert.deepEqual([node.chain.height() < CHANGE, keeper.createBlockConstraint().height], [true, CHANGE])
       await real.runUntil(
         () => real.height(2) > CHANGE && !node.vitals().isCatchingUp,
         LIMIT_MS,
         'catching up',
       )
-      await keeper.update(node)
+      await keeper.appendValidatorChanges(node)
       assert.deepEqual([(await storedIn(home, real)).changes.length, failures], [1, []])
     }))
 
@@ -85,7 +85,7 @@ describe('a node with a checkpoint', () => {
         { type: 'remove', key: buildBucketKey(BUCKET.block, encodeUint64(CHANGE)) },
       ])
       const { node } = await real.start(0)
-      await (await aKeeper(real, home)).update(node)
+      await (await aKeeper(real, home)).appendValidatorChanges(node)
       assert.deepEqual(await storedIn(home, real), before)
     }))
 
@@ -93,12 +93,12 @@ describe('a node with a checkpoint', () => {
     inTemporaryDirectory(async (home) => {
       const real = await grown(0, 5)
       const [keeper, { node }] = [await aKeeper(real, home), real.running.get(0)!]
-      await keeper.update(node)
+      await keeper.appendValidatorChanges(node)
       const before = await storedIn(home, real)
       const place = { networkId: real.networkId, state: node.chain.state() }
       assert.equal(await real.submit(0, aPublication(place, nameOf(1), at(2))), 'accepted')
       await real.runUntil(() => node.chain.state().inside.amendments.length === 2, LIMIT_MS, 'the addresses')
-      await keeper.update(node)
+      await keeper.appendValidatorChanges(node)
       await real.stopAll()
       assert.deepEqual(before.addresses[1], at(1))
       assert.deepEqual(await storedIn(home, real), { ...before, addresses: [before.addresses[0], at(2)] })
@@ -139,12 +139,12 @@ describe('a node with a checkpoint', () => {
       const written = await storedIn(home, real)
       for (const forged of [await alone(500), await grown(500)]) {
         await forged.runUntil(() => forged.height(0) > CHANGE, LIMIT_MS, 'a second chain')
-        const updating = (await aKeeper(real, home)).update(forged.running.get(0)!.node)
+        const updating = (await aKeeper(real, home)).appendValidatorChanges(forged.running.get(0)!.node)
         await assert.rejects(updating, { code: 'checkpoint-conflict' })
         await forged.stopAll()
       }
       await writeFile(checkpointPath(home), encodeCheckpointFile(real.networkId, written).subarray(9))
-      await (await aKeeper(real, home)).update(real.running.get(0)!.node)
+      await (await aKeeper(real, home)).appendValidatorChanges(real.running.get(0)!.node)
       assert.deepEqual(await storedIn(home, real), written)
     }))
 })

@@ -32,7 +32,6 @@ import {
   type Block,
   buildBlock,
   type Change,
-  chooseRequestToSign,
   closingOf,
   commitmentTo,
   draftBody,
@@ -44,6 +43,7 @@ import {
   electionOf,
   electionRecord,
   executeBlock,
+  findOrCreateRequestToSign,
   type Genesis,
   genesisAt,
   genesisFile,
@@ -510,7 +510,7 @@ export function aRequestFor(
   const { time } = state.head
   const records = parts.flatMap(({ uuid }) => electionRecord(state, uuid) ?? [])
   const wanted = { parts, reason: 'The board has decided so', expiresAt: time - (time % DAY_MS) + 3 * DAY_MS }
-  return chooseRequestToSign(records, { ...wanted, ...more }, keyOf(name), time)
+  return findOrCreateRequestToSign(records, { ...wanted, ...more }, keyOf(name), time)
 }
 
 /** Signs a request, or retracts the signature. */

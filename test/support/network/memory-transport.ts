@@ -9,18 +9,18 @@ import {
   createDeadlineFactory,
   type RestartableDeadline,
 } from '../../../network/deadline.ts'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
+import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
 import {
-  createAdmission,
+  createRequestAdmission,
   type RequestAdmission,
   rejectRequestAsBusy,
 } from '../../../network/rpc/admission.ts'
 import { encodeResponse, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
-import { monotonicNowMs, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
+import { monotonicNowMs, type TransportTuning, tunedLimitsOf } from '../../../network/tuning.ts'
 import {
   type FairScheduler,
   type GossipHandler,
@@ -81,7 +81,7 @@ export class MemoryTransport implements Transport {
   readonly kept: Set<PeerName> = new Set()
   readonly isPersistent = (peer: PeerName): boolean => this.kept.has(peer)
   /** Work takes no time here, so that the order of turns does not depend on the machine. */
-  readonly takeTurn: FairScheduler = createFairScheduler(this.isPersistent, () => 0)
+  readonly takeTurn: FairScheduler = createFairCpuScheduler(this.isPersistent, () => 0)
   readonly #queues = new Map<Topic, ValidationQueue>()
   readonly #served = new Map<Protocol, Served>()
   /** The time at which each message was seen, oldest first. */
@@ -163,7 +163,7 @@ export class MemoryTransport implements Transport {
   }
 
   handle(protocol: Protocol, handler: RequestHandler): void {
-    const admission = createAdmission(protocolLimits(this.#tuning, protocol), this.isPersistent)
+    const admission = createRequestAdmission(tunedLimitsOf(this.#tuning, protocol), this.isPersistent)
     this.#served.set(protocol, { handler, admission })
   }
 
@@ -174,7 +174,7 @@ export class MemoryTransport implements Transport {
     signal?: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
     this.#assertStarted()
-    const limits = protocolLimits(this.#tuning, protocol)
+    const limits = tunedLimitsOf(this.#tuning, protocol)
     const what = `${protocol} from ${peer}`
     if (request.length > limits.requestBytes) {
       throw new NetworkError('too-large', `${what}: a request has at most ${limits.requestBytes} bytes`)
@@ -207,7 +207,7 @@ export class MemoryTransport implements Transport {
     request: Uint8Array,
     gone: AbortSignal,
   ): AsyncGenerator<Uint8Array> {
-    const limits = protocolLimits(this.#tuning, protocol)
+    const limits = tunedLimitsOf(this.#tuning, protocol)
     const served = this.#served.get(protocol)
     if (served === undefined) {
       throw new NetworkError(

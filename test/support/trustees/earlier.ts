@@ -26,7 +26,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import {
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
@@ -53,7 +53,7 @@ export function earlierPart(on: NodeChain, uuid: string, name: string): readonly
   const keys = ceremonyKeys(deriveCeremonySeed(seed, at, attempt))
   const secret =
     index === 0
-      ? [deriveMandatoryKey(seed, at, attempt)]
+      ? [deriveMandatoryTrusteeKey(seed, at, attempt)]
       : derivePolynomial(seed, at, attempt, context.threshold)
   if (duty.kind === 'certificate') {
     const certificate = encodeTrusteeCertificate(createCertificate(context, index, keys, random))

@@ -1,8 +1,8 @@
 /** A trustee's envelopes without a thread, with randomness from a seed. */
-import { createEnvelopeSealer, type Sealer } from '../../../node/trustee/sealer.ts'
+import { createInlineEnvelopeSealer, type Sealer } from '../../../node/trustee/sealer.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 export function createInlineSealer(seed: string): Sealer {
-  const seal = createEnvelopeSealer(seededRandom(`sealer of ${seed}`))
+  const seal = createInlineEnvelopeSealer(seededRandom(`sealer of ${seed}`))
   return { seal: async (job) => seal(job), stop: async () => undefined }
 }

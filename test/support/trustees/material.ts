@@ -15,7 +15,7 @@ import {
   type CeremonyKeyContext,
   type DealingKeyContext,
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
@@ -94,7 +94,9 @@ export function materialFromSeeds(
   const points = members.map((name) =>
     coefficientPoints(derivePolynomial(seed(name), dealing, attempt, draft.trusteeThreshold)),
   )
-  const singles = draft.mandatoryTrustees.map(({ name }) => deriveMandatoryKey(seed(name), place, attempt))
+  const singles = draft.mandatoryTrustees.map(({ name }) =>
+    deriveMandatoryTrusteeKey(seed(name), place, attempt),
+  )
   const combined = combinedCoefficients(points)
   const all = singles.map((secret) => multiplySecret(GENERATOR, secret))
   return {

@@ -5,7 +5,7 @@ import { ceremonyKeys, polynomialAt } from '../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import {
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
@@ -32,7 +32,7 @@ export function secretsOf(
     ...attempts.flatMap(({ attempt, members }) => {
       const { place, dealing } = contextsOf(networkId, draft, attempt, members)
       const singles = draft.mandatoryTrustees.map(({ name }) =>
-        deriveMandatoryKey(seedOf(name), place, attempt),
+        deriveMandatoryTrusteeKey(seedOf(name), place, attempt),
       )
       const seeds = members.map((name) => deriveCeremonySeed(seedOf(name), place, attempt))
       const polynomials = members.map((name) =>

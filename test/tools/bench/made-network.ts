@@ -33,7 +33,7 @@ import {
 import { derivePeerName, type OfferedTransaction } from '../../../network/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
-import { mergeStoredTurnouts } from '../../../node/chain/migration.ts'
+import { downgradeStoredTurnouts } from '../../../node/chain/migration.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { createHome, deriveTrusteePublicKey, systemClock, systemRandom } from '../../../node/index.ts'
@@ -260,7 +260,7 @@ async function makeChain(
       toldAt = performance.now()
       progress(`${at + count} of ${ballots} ballots on the chain`)
     }
-    await mergeStoredTurnouts(store)
+    await downgradeStoredTurnouts(store)
     const offered = Array.from({ length: spare }, (_, i) => offer(election, make(ballots + i)))
     const { height, id } = chain.state().head
     return {

@@ -37,7 +37,7 @@ import {
 } from '../../../core/ledger/trees/list-tree.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
-import { measureSizesByKind, openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { estimateDiskSizeByKind, openChainStore, openLevelDatabase } from '../../../storage/index.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
@@ -62,7 +62,7 @@ async function reportDisk(
   const path = dataPaths(nodes[0]!.home).database
   const database = await openLevelDatabase(path)
   await database.compact()
-  const kinds = await measureSizesByKind(database)
+  const kinds = await estimateDiskSizeByKind(database)
   await database.close()
   let bytes = 0
   for (const name of await readdir(path)) bytes += (await stat(join(path, name))).size

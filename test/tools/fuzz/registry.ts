@@ -57,7 +57,7 @@ export const READERS: Readonly<Record<string, string>> = {
     'decodeElectionProof, decodeGovernanceProof, decodeTransaction',
   'client/light/light-block.ts decodeSignedHead': 'decodeHeader, decodeCertificate',
   'client/light/light-block.ts decodeSignedHeader': 'inside verifyForkFile and openLightStore',
-  'client/light/light-block.ts decodeSentLightBlock': 'inside parseCheckpoint and openLightStore',
+  'client/light/light-block.ts decodeSentLightBlock': 'inside parseAndVerifyCheckpoint and openLightStore',
   'client/light/verify-skipping.ts decodeLightTrace': 'decodeLightBlock',
   'client/queries/status.ts readElectionStatus': 'decodeElectionProof',
   'client/verdict/lots.ts openTieOf': 'nothing: it finds a tie that is open',
@@ -143,13 +143,13 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/home/trustee-decryptions.ts openDecryptionRecords':
     'nothing yet; each file is read under a schema of zod',
   'core/ledger/blocks/execute.ts openBlockWorkspace': 'nothing: a state that is there already',
-  'storage/file-database.ts openFileDatabase': 'decodeWal; what is in the file, openChainStore',
+  'storage/file-database.ts openAppendOnlyFileDatabase': 'decodeWal; what is in the file, openChainStore',
   'storage/level-database.ts openLevelDatabase':
     "LevelDB's own files, which it checks; what is in them, openChainStore",
   'storage/indexed-database.ts openSharedIndexedDatabase': 'nothing: it calls openIndexedDatabase',
   'storage/indexed-database.ts openIndexedDatabase':
     "the browser's own files, which it checks; what is in them, openLightStore",
-  'node/chain/migration.ts openStoredChain': 'openChainStore, decodeBlock, decodeTransaction',
+  'node/chain/migration.ts openAndMigrateChainStore': 'openChainStore, decodeBlock, decodeTransaction',
   'node/home/home.ts loadHomeWithKeys': 'readHome, decodeOrDecryptKeyFile',
   'node/repair/repair.ts prepareRepair': 'checkStoredChain, deriveLastSignedFromWal, readLastSigned',
   'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
@@ -203,7 +203,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/desk/store/keys.ts openKey': 'loadKey',
   'apps/desk/assets.ts readAsset': 'nothing: files of psephos itself',
   'core/ledger/loading/merge-turnouts.ts readTurnoutMergeChanges': 'decodeRecord',
-  'client/rpc/query.ts readStreamedResponse': 'nothing: the query brings its own reader',
+  'client/rpc/query.ts fetchResponseIntoReader': 'nothing: the query brings its own reader',
   'network/patches/gossip-openings.ts openGossipStreamsInParallel': 'nothing: it opens streams',
   'node/home/home.ts parseGenesisOrThrow': 'parseGenesis',
   'node/home/notes.ts openDamageRecorder': 'nothing: what the node itself has stored',

@@ -21,8 +21,8 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '5a7ab3770c': 'seatCandidates: readers treat a `tie` that is undefined like a missing one.',
   '015d6c6b1f': 'verifySkipping: every overlap but `quorum` means a third.',
   e175901e23: 'sortPartsByUuid: no two parts of a request have the same uuid.',
-  '3d2d150d6d': 'selectRecentElections: looking a group up again finds the same elections.',
-  '03c649c188': 'selectRecentElections: looking a group up again finds the same elections.',
+  '36b1ac8684': 'selectRecentAndLinkedElections: looking a group up again finds the same elections.',
+  d4ad2ebae3: 'selectRecentAndLinkedElections: looking a group up again finds the same elections.',
   '596dd25947':
     'evictEndedElectionLists: canEvictElectionLists decides for each election. The test only saves look-ups.',
   '3684140f65': 'computeElectionCountWait: no election closes one millisecond after 1970 began.',

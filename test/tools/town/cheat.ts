@@ -1,5 +1,10 @@
 /** A third registrar who signs whatever might change or block the result. It uses no plans. */
-import { type Act, releaseFigures, resultFigures, splitIntoStrikeActs } from '../../../core/ledger/index.ts'
+import {
+  type Act,
+  chunkVotersIntoStrikeActs,
+  releaseFigures,
+  resultFigures,
+} from '../../../core/ledger/index.ts'
 import { anAct, keyOf } from '../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../simulate/types.ts'
 import { totalsOf } from './clerks.ts'
@@ -16,7 +21,7 @@ export function cheat({ network, setting: { contest } }: DraftingContext, ward: 
   }
   const record = network.record(ward.uuid)
   const credential = credentialOf(ward, dice.pick(ward.people))
-  const [strike] = splitIntoStrikeActs(record, keyOf(CHEAT), 'strike', [credential])
+  const [strike] = chunkVotersIntoStrikeActs(record, keyOf(CHEAT), 'strike', [credential])
   const others: readonly Act[] = [
     { kind: 'totals', totals: totalsOf(contest, [{ choice: dice.pick(CHOICES[contest]), weight: 1 }]) },
     { kind: 'release', figures: releaseFigures(record) },

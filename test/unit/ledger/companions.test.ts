@@ -6,7 +6,7 @@ import { MAX_COMPANION_BYTES } from '../../../core/election/rules/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import { MAX_DRAFT_BYTES } from '../../../core/ledger/limits.ts'
 import { toAnnexedRecord } from '../../../core/ledger/record/annex.ts'
-import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
 import { aDraftWith, COMPANION, draftBy, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
@@ -120,7 +120,7 @@ describe('the companion of a draft', () => {
 
   it("counts towards the administrator's places", () => {
     const room = 4096 - draftCodec.encode(ATHENS).length
-    assert.equal(measureQuotaCost({ draft: ATHENS, companion: companionOfSize(room - 1) }), 1)
+    assert.equal(measureElectionQuotaCost({ draft: ATHENS, companion: companionOfSize(room - 1) }), 1)
     const chain = aChain()
     extend(chain, [draftBy(chain, aDraftWith(companionOfSize(room)))])
     assert.deepEqual([...chain.state.inside.usedPlaces.values()], [2])

@@ -161,7 +161,7 @@ describe('a board that is being loaded', () => {
   it('keeps ballots on both sides of the end of a page, and knows its gaps', () => {
     const board = new BoardParts()
     const ids = [zeros(32).fill(1), zeros(32).fill(2)]
-    board.putBallots(1023, image.boardEntries(ids, [70_000, 0]))
+    board.putBallots(1023, image.packBoardEntries(ids, [70_000, 0]))
     assert.deepEqual(
       [board.findBallotAt(1023), board.findBallotAt(1024)],
       [

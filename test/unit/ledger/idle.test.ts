@@ -108,7 +108,7 @@ describe('a rest', () => {
     const transactions = [encodeWithId(aVote(chain, uuid, 0))]
     const isLate = (second: number): boolean => {
       const header = { ...chain.blocks.at(-1)!.header, time: atSecond(second) }
-      return times.isProposalTooOld({ id: `${second}`, header, transactions }, 0)
+      return times.isProposalHarmfullyOld({ id: `${second}`, header, transactions }, 0)
     }
     assert.deepEqual([71, 497, 498].map(isLate), [true, true, false])
   })
@@ -119,7 +119,7 @@ describe('a rest', () => {
     const times = new BlockTimes({ clock, chain: { state: () => chain.state } })
     for (const second of [670, 1270, 1870, 2400]) {
       const header = { ...chain.blocks.at(-1)!.header, time: atSecond(second) }
-      assert.equal(times.isProposalTooOld({ id: `${second}`, header, transactions: [] }, 0), false)
+      assert.equal(times.isProposalHarmfullyOld({ id: `${second}`, header, transactions: [] }, 0), false)
       extend(chain, [], header.time)
     }
     extend(chain, [], clock.now())

@@ -10,7 +10,7 @@ import {
   checkTransaction,
   decodeGovernanceProof,
   encodeGovernanceProof,
-  measureLifetimeLimitUsage,
+  measureNetworkLifetimeUsage,
   proveGovernance,
   type State,
   stateRoot,
@@ -51,7 +51,11 @@ describe('an old network', () => {
   it('gets room for more amendments by an upgrade, and proves them to clients', () => {
     const chain = anOldChain(5, { amendments: Array(MAX_AMENDMENTS).fill(FILLER) })
     assert.match(refusalOf(chain, aMotionFor(chain, ONE, CLERK)), /amended 512 times/)
-    assert.deepEqual(measureLifetimeLimitUsage(chain.state)[0], { limit: 'amendments', used: 512, max: 512 })
+    assert.deepEqual(measureNetworkLifetimeUsage(chain.state)[0], {
+      limit: 'amendments',
+      used: 512,
+      max: 512,
+    })
     extend(chain, [aMotion(chain, ONE, { version: 6, from: 4 })])
     while (chain.state.head.height < 4) extend(chain, [])
     extend(chain, [aMotionFor(chain, ONE, CLERK)])
@@ -61,7 +65,7 @@ describe('an old network', () => {
     }
     const proof = unwrap(decodeGovernanceProof(encodeGovernanceProof(proveGovernance(chain.state))))
     assert.equal(unwrap(verifyGovernance(header, proof)).amendments.length, 513)
-    assert.equal(measureLifetimeLimitUsage(chain.state)[0]?.limit, 'places')
+    assert.equal(measureNetworkLifetimeUsage(chain.state)[0]?.limit, 'places')
   })
 
   it('takes the last amendment of protocol version 6, and no further one', () => {
@@ -74,7 +78,7 @@ describe('an old network', () => {
   it('gives an administrator with a new key all places again', () => {
     const { name, publicKey } = aGenesis().administrators[0]!
     const chain = anOldChain(6, { usedPlaces: new Map([[toHex(publicKey), MAX_QUOTA_EVER]]) })
-    assert.deepEqual(measureLifetimeLimitUsage(chain.state)[0], {
+    assert.deepEqual(measureNetworkLifetimeUsage(chain.state)[0], {
       limit: 'places',
       name,
       used: 65_536,
@@ -82,7 +86,7 @@ describe('an old network', () => {
     })
     const changes = [aChange('administrator', { leaving: name, joining: 'new key' })]
     extend(chain, [aMotionFor(chain, ONE, { kind: 'offices', changes, from: 20 })])
-    assert.equal(measureLifetimeLimitUsage(chain.state)[0]?.used, 0)
+    assert.equal(measureNetworkLifetimeUsage(chain.state)[0]?.used, 0)
   })
 
   it('refuses evidence for which the state has no room, instead of stopping', () => {

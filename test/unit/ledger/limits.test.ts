@@ -9,7 +9,7 @@ import {
   decodeTransaction,
   type State,
 } from '../../../core/ledger/index.ts'
-import { checkInContext } from '../../../core/ledger/kinds/check.ts'
+import { checkTransactionInContext } from '../../../core/ledger/kinds/check.ts'
 import { RELEASE } from '../../../core/ledger/kinds/release.ts'
 import {
   BOARD_DEPTH,
@@ -23,9 +23,9 @@ import {
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
-import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import { NO_VOTERS } from '../../../core/ledger/state/voter-indexes.ts'
 import { createZeroMerkleList } from '../../../core/ledger/trees/list-tree.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
@@ -66,7 +66,7 @@ describe('the ledger takes no more than its limit', () => {
     })
     const block = { versionRules: RELEASE.versions[0], find: () => undefined, time: state.head.time }
     const check = (length: number, live: number): string =>
-      codeOf(checkInContext(draft, { ...block, state: sized(length, live) }))
+      codeOf(checkTransactionInContext(draft, { ...block, state: sized(length, live) }))
     assert.equal(check(MAX_ELECTIONS - 1, 0), 'ok')
     assert.equal(check(MAX_ELECTIONS, 0), 'draft-invalid')
     assert.equal(check(MAX_LIVE_ELECTIONS, MAX_LIVE_ELECTIONS - 1), 'ok')
@@ -76,7 +76,7 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElectionWithLists(chain.state, uuid)!
+    const election = findElectionAndRequireLists(chain.state, uuid)!
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
     const check = (ballots: number): string => {
       const sized = { ...election, ballots: createZeroMerkleList(BOARD_DEPTH, ballots) }
@@ -90,7 +90,7 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
     const sized = {
-      ...findElectionWithLists(chain.state, uuid)!,
+      ...findElectionAndRequireLists(chain.state, uuid)!,
       ballots: createZeroMerkleList(BOARD_DEPTH, MAX_BALLOTS - 2),
       voters: createZeroMerkleList(NO_VOTERS.depth, MAX_BALLOTS / 8),
     }
@@ -107,7 +107,7 @@ describe('the ledger takes no more than its limit', () => {
   it('of ballots on one board, and goes on if the archive has too many files', () => {
     const chain = aChain()
     const uuid = anOpenElection(chain)
-    const election = findElectionWithLists(chain.state, uuid)!
+    const election = findElectionAndRequireLists(chain.state, uuid)!
     const { draft, board } = election.record
     const long = withElectionRecordFields(election, { board: { ...board!, height: MAX_BALLOTS - 1 } })
     const ballot = cast(aBallot(beleniosOf(chain, uuid), 0))
@@ -115,7 +115,10 @@ describe('the ledger takes no more than its limit', () => {
     const voted = buildBlock(withElection(chain.state, long), [ballot], chain.state.head.time + 1, inputs)
     assert.equal(voted.block.transactions.length, 1)
     const closed = buildBlock(voted.execution.state, [], draft.closesAt, inputs)
-    assert.equal(findElectionWithLists(closed.execution.state, uuid)?.record.board?.height, MAX_BALLOTS + 2)
+    assert.equal(
+      findElectionAndRequireLists(closed.execution.state, uuid)?.record.board?.height,
+      MAX_BALLOTS + 2,
+    )
   })
 
   it('of places that an administrator ever drafts', () => {
@@ -123,7 +126,7 @@ describe('the ledger takes no more than its limit', () => {
     const { state } = chain
     const check = (total: number): string => {
       const usedPlaces = new Map([
-        [toHex(keyOf('administrator 1')), total - measureQuotaCost({ draft: aDraft() })],
+        [toHex(keyOf('administrator 1')), total - measureElectionQuotaCost({ draft: aDraft() })],
       ])
       const sized = { ...state, inside: { ...state.inside, usedPlaces } }
       return codeOf(checkTransaction(sized, draftBy(chain, aDraft()), state.head.time))
@@ -136,11 +139,14 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     extend(chain, [draftBy(chain, aDraft())])
     extend(chain, [], aDraft().opensAt)
-    const ended = findElectionWithLists(chain.state, aDraft().uuid)!
+    const ended = findElectionAndRequireLists(chain.state, aDraft().uuid)!
     const midnight = GENESIS_TIME + 86_400_000
     const draft = aDraft({ uuid: 'Second1Bridge2', opensAt: midnight + 60_000, closesAt: midnight + 120_000 })
     const check = (total: number, time: number, name = 'administrator 1'): string => {
-      const pieces = { ids: [], own: total - measureQuotaCost(ended.record) - measureQuotaCost({ draft }) }
+      const pieces = {
+        ids: [],
+        own: total - measureElectionQuotaCost(ended.record) - measureElectionQuotaCost({ draft }),
+      }
       const sized = withElection(
         chain.state,
         withElectionRecordFields(ended, { pieces, administrator: keyOf(name) }),

@@ -18,7 +18,6 @@ import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
 import { SLICE_VALUES } from '../../../core/ledger/loading/slices.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
 import {
-  boardEntries,
   encodeBoardDbKey,
   encodeCeremonyDbKey,
   encodeElectionRecordDbKey,
@@ -26,6 +25,7 @@ import {
   encodeStrikeDbKey,
   headCodec,
   type KeyRange,
+  packBoardEntries,
 } from '../../../core/ledger/state/image.ts'
 import {
   countVoterBallotsThisMinute,
@@ -303,12 +303,12 @@ describe('the refusal of a damaged image', () => {
     [
       'a gap in the board',
       /ballot 0 is missing/,
-      [encodeBoardDbKey(0, 1), boardEntries([sha256('id')], [0])],
+      [encodeBoardDbKey(0, 1), packBoardEntries([sha256('id')], [0])],
     ],
     [
       'a ballot from beyond the roll',
       /^election 0: a ballot has a voter beyond/,
-      [encodeBoardDbKey(0, 0), boardEntries([sha256('id')], [record.roll!.voters])],
+      [encodeBoardDbKey(0, 0), packBoardEntries([sha256('id')], [record.roll!.voters])],
     ],
     [
       'a revoked credential that is not on the roll',

@@ -7,7 +7,7 @@ import { extendMixingPartsHashChain } from '../../../core/ledger/mixing/mixing.t
 import { splitMixing, splitProvedDecryption } from '../../../core/ledger/mixing/mixing-work.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   anOpenElection,
@@ -42,7 +42,7 @@ describe('the parts of a trustee’s work', () => {
 
   /** Turn 0 is the time for decryptions. */
   function atTurn(turn: number, voted: number): TestChain {
-    const election = findElectionWithLists(closed.state, uuid)!
+    const election = findElectionAndRequireLists(closed.state, uuid)!
     const sized = withElectionRecordFields(election, { voted, mixing: { ...election.record.mixing!, turn } })
     return { ...closed, state: withElection(closed.state, sized), image: new Map(), blocks: [] }
   }

@@ -17,7 +17,7 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -206,7 +206,7 @@ describe('an election with lists and rankings', () => {
     const voted = 2000
     chain.state = withElection(
       chain.state,
-      withElectionRecordFields(findElectionWithLists(chain.state, uuid)!, { voted }),
+      withElectionRecordFields(findElectionAndRequireLists(chain.state, uuid)!, { voted }),
     )
     for (const byte of [1, 2]) {
       const [first] = splitMixing(uuid, keyOf('trustee 1'), new Uint8Array(shuffleBytes(1, voted)).fill(byte))

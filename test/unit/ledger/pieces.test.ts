@@ -14,7 +14,7 @@ import {
   missingPieces,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { aDocument } from '../../support/ledger/appearance.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -104,7 +104,7 @@ describe('the pieces of files', () => {
     extend(chain, [aPiece(chain, 0), draftBy(chain, naming(referenceTo(FILE), OTHER))])
     restart(chain)
     assert.deepEqual(
-      [uuid, OTHER].map((id) => measureQuotaCost(recordOf(chain, id))),
+      [uuid, OTHER].map((id) => measureElectionQuotaCost(recordOf(chain, id))),
       [3, 2],
     )
     assert.equal(missingPieces(recordOf(chain, OTHER)), 1)

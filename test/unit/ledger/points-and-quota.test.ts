@@ -6,9 +6,9 @@ import { strict as assert } from 'node:assert'
 import { findQuotaError } from '../../../core/ledger/drafts/draft-quota.ts'
 import type { ElectionDraft, Transaction } from '../../../core/ledger/index.ts'
 import { rulesOfKind } from '../../../core/ledger/kinds/kinds.ts'
-import { measureQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
+import { measureElectionQuotaCost } from '../../../core/ledger/record/quota-usage.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import type { CeremonySize } from '../../../core/ledger/transactions/kind.ts'
 import { draftBy } from '../../support/ledger/companions.ts'
 import {
@@ -88,7 +88,7 @@ describe('the places of an election', () => {
       thresholdTrustees(16, 16),
     ]
     assert.deepEqual(
-      drafts.map((changes) => measureQuotaCost({ draft: aDraft(changes) })),
+      drafts.map((changes) => measureElectionQuotaCost({ draft: aDraft(changes) })),
       [1, 2, 1, 2, 3, 4],
     )
   })
@@ -97,7 +97,7 @@ describe('the places of an election', () => {
     const chain = aChain()
     const draft = aDraft()
     extend(chain, [draftBy(chain, draft)])
-    const live = findElectionWithLists(chain.state, draft.uuid)!
+    const live = findElectionAndRequireLists(chain.state, draft.uuid)!
     const sized = (places: number) => ({ draft, pieces: { ids: [], own: places - 1 } })
     for (const [taken, name, most] of [
       [3000, 'administrator 1', 288],

@@ -17,12 +17,12 @@ import {
 import { awaitsValidators, mixingPieces } from '../../../core/ledger/mixing/review.ts'
 import {
   findVoterCiphertexts,
-  iterateCiphertexts,
+  iterateVoterCiphertexts,
   NO_NUMBERS,
   withVoterCiphertexts,
 } from '../../../core/ledger/state/cast-numbers.ts'
 import { withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import { extend, recordOf, signed } from '../../support/ledger/ledger-builders.ts'
@@ -208,7 +208,7 @@ describe('a count that validators review', () => {
     const voted = 3000
     chain.state = withElection(
       chain.state,
-      withElectionRecordFields(findElectionWithLists(chain.state, uuid)!, { voted }),
+      withElectionRecordFields(findElectionAndRequireLists(chain.state, uuid)!, { voted }),
     )
     const pieces = mixingPieces(uuid, { owner: 1, step: 0 }, new Uint8Array(shuffleBytes(1, voted)))
     extend(chain, [
@@ -285,7 +285,7 @@ describe('the table of encrypted rankings', () => {
     const entry = (place: number, value: number) => [place, Uint8Array.of(value, value)] as const
     const first = withVoterCiphertexts(NO_NUMBERS, [entry(999_999, 1), entry(129, 0), entry(128, 3)])
     const second = withVoterCiphertexts(first, [entry(128, 4)])
-    assert.deepEqual([...iterateCiphertexts(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
+    assert.deepEqual([...iterateVoterCiphertexts(second)], [entry(128, 4), entry(129, 0), entry(999_999, 1)])
     assert.deepEqual(
       [128, 130, 0].map((place) => findVoterCiphertexts(first, place)?.[0]),
       [3, undefined, undefined],

@@ -14,8 +14,8 @@ import {
   updateRoots,
 } from '../../../core/ledger/state/election-state.ts'
 import { encodeElectionRecordDbKey, encodeHeadDbKey, headCodec } from '../../../core/ledger/state/image.ts'
-import { beginRebuildingBoard } from '../../../core/ledger/state/lifecycle.ts'
-import { findElectionWithLists, withElection } from '../../../core/ledger/state/state.ts'
+import { beginSortingOutBallots } from '../../../core/ledger/state/lifecycle.ts'
+import { findElectionAndRequireLists, withElection } from '../../../core/ledger/state/state.ts'
 import {
   aBallot,
   aChain,
@@ -52,11 +52,11 @@ const AT = { time: 0 }
 describe('a board without the ballots of voters struck off', () => {
   it('is the chain of events of the other ballots, however many are sorted at a time', () => {
     const { chain, uuid, left } = aMixedBoard()
-    const open = findElectionWithLists(chain.state, uuid)!
+    const open = findElectionAndRequireLists(chain.state, uuid)!
     let head = computeBoardHeadAfterSetup(open)
     for (const id of left) head = nextEvent(head, 'Ballot', id).head
     for (const room of [1, 2, 3, 5, 100]) {
-      let election = beginRebuildingBoard(open, AT.time)
+      let election = beginSortingOutBallots(open, AT.time)
       const boards: (string | undefined)[] = []
       for (let blocks = 0; election.record.phase === 'sorting'; blocks++) {
         assert.ok(blocks < 5)
@@ -74,7 +74,7 @@ describe('a board without the ballots of voters struck off', () => {
     assert.equal(phase, 'decrypting')
     assert.equal(
       toHex(board!.hash),
-      toHex(continueRebuildingBoard(beginRebuildingBoard(open, AT.time), 100, AT).record.board!.hash),
+      toHex(continueRebuildingBoard(beginSortingOutBallots(open, AT.time), 100, AT).record.board!.hash),
     )
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
@@ -83,7 +83,7 @@ describe('a board without the ballots of voters struck off', () => {
     const { chain, uuid } = aMixedBoard()
     const half: ElectionState = updateRoots(
       continueRebuildingBoard(
-        beginRebuildingBoard(findElectionWithLists(chain.state, uuid)!, AT.time),
+        beginSortingOutBallots(findElectionAndRequireLists(chain.state, uuid)!, AT.time),
         3,
         AT,
       ),
@@ -100,7 +100,7 @@ describe('a board without the ballots of voters struck off', () => {
     put(encodeHeadDbKey(), headCodec.encode({ ...state.head, stateRoot: stateRoot(state), elections: 1 }))
     const loaded = unwrap(loadState(chain.genesis, chain.networkId, image.values()))
     const [resumed, straight] = [loaded, state].map(
-      (from) => continueRebuildingBoard(findElectionWithLists(from, uuid)!, 100, AT).record.board!.hash,
+      (from) => continueRebuildingBoard(findElectionAndRequireLists(from, uuid)!, 100, AT).record.board!.hash,
     )
     assert.equal(toHex(resumed!), toHex(straight!))
   })

@@ -6,7 +6,7 @@ import {
   type NamedTicket,
   type TicketStatus,
   ticketPosition,
-  withTickets,
+  withTicketBookEntries,
 } from '../../../core/ledger/state/ticket-book.ts'
 import { trieRoot } from '../../../core/ledger/trees/id-trie.ts'
 
@@ -23,25 +23,28 @@ const upTo = (length: number): readonly number[] => Array.from({ length }, (_, a
 
 describe('the book of named tickets', () => {
   it('lists those who wait by their positions, in whatever order they began to wait', () => {
-    const named = withTickets(emptyTicketBook(), entries(upTo(6), 'named'))
+    const named = withTicketBookEntries(emptyTicketBook(), entries(upTo(6), 'named'))
     assert.deepEqual(named.waiting, [])
-    const waiting = withTickets(withTickets(named, entries([4, 1], 'waiting')), entries([2, 6], 'waiting'))
+    const waiting = withTicketBookEntries(
+      withTicketBookEntries(named, entries([4, 1], 'waiting')),
+      entries([2, 6], 'waiting'),
+    )
     assert.deepEqual(waiting.waiting, [1, 2, 4, 6])
     assert.equal(ticketPosition(waiting, ticket(6)), 6)
-    assert.deepEqual(withTickets(waiting, entries([4, 1], 'opened')).waiting, [2, 6])
+    assert.deepEqual(withTicketBookEntries(waiting, entries([4, 1], 'opened')).waiting, [2, 6])
   })
 
   it('indexes a ticket once, however often its entry changes', () => {
-    const named = withTickets(emptyTicketBook(), entries([0, 1], 'named'))
+    const named = withTicketBookEntries(emptyTicketBook(), entries([0, 1], 'named'))
     assert.deepEqual(
-      trieRoot(withTickets(named, entries([1], 'waiting')).positions),
+      trieRoot(withTicketBookEntries(named, entries([1], 'waiting')).positions),
       trieRoot(named.positions),
     )
   })
 
   it('reads a long list of those who wait once for many tickets, not once for each', () => {
     const length = 1000
-    const book = withTickets(emptyTicketBook(), entries(upTo(length), 'waiting'))
+    const book = withTicketBookEntries(emptyTicketBook(), entries(upTo(length), 'waiting'))
     let reads = 0
     const waiting = new Proxy(book.waiting, {
       get: (target, name, receiver) => {
@@ -54,7 +57,7 @@ describe('the book of named tickets', () => {
       upTo(100).map((at) => length + at),
       'waiting',
     )
-    assert.equal(withTickets({ ...book, waiting }, [...batch, ...more]).waiting.length, length)
+    assert.equal(withTicketBookEntries({ ...book, waiting }, [...batch, ...more]).waiting.length, length)
     assert.ok(reads < 5 * length, `${reads} reads`)
   })
 })

@@ -12,18 +12,18 @@ import { compareCredentials } from '../../../core/election/index.ts'
 import { transactionsRoot } from '../../../core/ledger/blocks/transactions-root.ts'
 import { CHUNK_ENTRIES, MAX_BLOCK_TRANSACTIONS, MAX_TRANSACTION_BYTES } from '../../../core/ledger/limits.ts'
 import {
-  buildRoll,
   buildRollBranch,
   buildRollChunkMerkleTree,
+  buildRollFromChunks,
   findIndexOnRoll,
   findRollLowerBound,
   isProvedOnRoll,
   packRollEntries,
 } from '../../../core/ledger/state/roll.ts'
-import { EMPTY_TRIE, findIdPosition, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
+import { EMPTY_TRIE, findPositionStoredForId, withIdInTrie } from '../../../core/ledger/trees/id-trie.ts'
 import {
   buildListBranch,
-  buildMerkleList,
+  buildMerkleListFromGetter,
   buildMerkleListFromValues,
   computeMerkleListRoot,
   computeMerkleListRoots,
@@ -143,7 +143,7 @@ describe('a list tree', () => {
     ] as const) {
       const start = createZeroMerkleList(DEPTH, length)
       const one = indexes.reduce((list, index) => withListValue(list, index, value(index)), start)
-      const built = buildMerkleList(DEPTH, length, (i) =>
+      const built = buildMerkleListFromGetter(DEPTH, length, (i) =>
         indexes.some((at) => at === i) ? value(i) : undefined,
       )
       assert.equal(toHex(computeMerkleListRoot(built)), toHex(computeMerkleListRoot(one)))
@@ -156,7 +156,7 @@ describe('a list tree', () => {
       }
     }
     assert.throws(() => withListValue(createZeroMerkleList(DEPTH, 50), 50, value(0)), /inside/)
-    assert.throws(() => buildMerkleList(DEPTH, 65, value), /not longer than its limit/)
+    assert.throws(() => buildMerkleListFromGetter(DEPTH, 65, value), /not longer than its limit/)
   })
 
   it('of any depth has the SSZ root and proves its values, also beyond its pages', () => {
@@ -215,20 +215,20 @@ describe('an id trie', () => {
     for (const [i, id] of ids.entries()) versions.push(withIdInTrie(versions[i]!, id, i))
     for (const length of [0, 1, 17, 300])
       for (const [i, id] of ids.entries())
-        assert.equal(findIdPosition(versions[length]!, id), i < length ? i : undefined)
-    assert.equal(findIdPosition(versions[300]!, value(301)), undefined)
-    assert.equal(findIdPosition(versions[300]!, new Uint8Array()), undefined)
+        assert.equal(findPositionStoredForId(versions[length]!, id), i < length ? i : undefined)
+    assert.equal(findPositionStoredForId(versions[300]!, value(301)), undefined)
+    assert.equal(findPositionStoredForId(versions[300]!, new Uint8Array()), undefined)
   })
 
   it('tells ids apart that share all but their last bits', () => {
     const ids = Array.from({ length: 256 }, (_, last) => new Uint8Array(32).fill(7).with(31, last))
     let trie = EMPTY_TRIE
     for (const [count, id] of ids.entries()) {
-      assert.equal(findIdPosition(trie, id), undefined)
+      assert.equal(findPositionStoredForId(trie, id), undefined)
       trie = withIdInTrie(trie, id, count)
       if ([1, 14, 15, 16, 17, 255].includes(count))
         for (const [i, known] of ids.slice(0, count + 1).entries())
-          assert.equal(findIdPosition(trie, known), i)
+          assert.equal(findPositionStoredForId(trie, known), i)
     }
   })
 
@@ -237,10 +237,10 @@ describe('an id trie', () => {
     const positions = [0, 5, 2 ** 32 - 1]
     let trie = EMPTY_TRIE
     for (const [i, id] of ids.entries()) {
-      assert.equal(findIdPosition(trie, id), undefined)
+      assert.equal(findPositionStoredForId(trie, id), undefined)
       trie = withIdInTrie(trie, id, positions[i]!)
     }
-    for (const [i, id] of ids.entries()) assert.equal(findIdPosition(trie, id), positions[i])
+    for (const [i, id] of ids.entries()) assert.equal(findPositionStoredForId(trie, id), positions[i])
     assert.throws(() => withIdInTrie(trie, value(1), 2 ** 32), /has four bytes/)
   })
 })
@@ -285,7 +285,7 @@ describe('a roll', () => {
 
   it('has the SSZ root of its list of entries, and its sum of weights', () => {
     for (const count of [1, 2, 3, 5, 8]) {
-      const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(entries(count)))])
+      const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(entries(count)))])
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot([...entries(count)])))
       assert.equal(roll.voters, count)
       assert.equal(
@@ -307,12 +307,12 @@ describe('a roll', () => {
         ),
       )
     for (const count of [CHUNK_ENTRIES, CHUNK_ENTRIES + 1, 2 * CHUNK_ENTRIES, 2 * CHUNK_ENTRIES + 3]) {
-      const roll = buildRoll(chunksOf(count))
+      const roll = buildRollFromChunks(chunksOf(count))
       assert.equal(toHex(roll.root), toHex(LIST.hashTreeRoot(many.slice(0, count))))
       for (const place of [0, 1, 15, 16, 100, CHUNK_ENTRIES - 17, CHUNK_ENTRIES - 1, count - 1])
         assert.ok(isProvedOnRoll(roll.root, many[place]!, place, buildRollBranch(roll, place)))
     }
-    assert.throws(() => buildRoll(chunksOf(CHUNK_ENTRIES + 1).toReversed()), /full/)
+    assert.throws(() => buildRollFromChunks(chunksOf(CHUNK_ENTRIES + 1).toReversed()), /full/)
   })
 
   it('finds the place of each credential, also if they crowd at one end', () => {
@@ -321,7 +321,7 @@ describe('a roll', () => {
         .map((bytes, i) => (top === undefined || i % 10 === 0 ? bytes : bytes.fill(top, 29)))
         .sort(compareCredentials)
       const listed = sorted.filter((_, i) => i % 2 === 1).map((credential) => ({ credential, weight: 1n }))
-      const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(listed))])
+      const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(listed))])
       for (const [i, credential] of sorted.entries()) {
         assert.equal(findRollLowerBound(roll, credential), i >> 1)
         assert.equal(findIndexOnRoll(roll, credential), i % 2 === 1 ? i >> 1 : undefined)
@@ -331,7 +331,7 @@ describe('a roll', () => {
 
   it('finds and proves each of its entries, and nobody else', () => {
     const all = entries(6)
-    const roll = buildRoll([buildRollChunkMerkleTree(packRollEntries(all))])
+    const roll = buildRollFromChunks([buildRollChunkMerkleTree(packRollEntries(all))])
     for (const [place, entry] of all.entries()) {
       assert.equal(findIndexOnRoll(roll, entry.credential), place)
       assert.ok(isProvedOnRoll(roll.root, entry, place, buildRollBranch(roll, place)))

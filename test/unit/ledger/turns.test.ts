@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import {
-  addAnnouncementAttempt,
+  countAnnouncementWithBackoff,
   endExpiredTrusteePauses,
   isPaused,
 } from '../../../core/ledger/mixing/attempts.ts'
@@ -23,7 +23,7 @@ import {
 } from '../../../core/ledger/mixing/turns.ts'
 import { type ElectionState, withElectionRecordFields } from '../../../core/ledger/state/election-state.ts'
 import { createChangeLog, encodeMixingPartDbKey } from '../../../core/ledger/state/image.ts'
-import { findElectionWithLists } from '../../../core/ledger/state/state.ts'
+import { findElectionAndRequireLists } from '../../../core/ledger/state/state.ts'
 import type { Mixing, Review, ReviewedWork } from '../../../core/ledger/types.ts'
 import { aClosedCount } from '../../support/ledger/review-builders.ts'
 
@@ -46,7 +46,7 @@ const attempt = (owner: number, times: number, pausedUntil = 0): Review['attempt
 
 describe('the mixing by two of three trustees', () => {
   const { chain, uuid } = aClosedCount()
-  const closed = findElectionWithLists(chain.state, uuid)!
+  const closed = findElectionAndRequireLists(chain.state, uuid)!
   const at = (time: number, stalledMs = 0) => ({ time, stalledMs, bounds: chain.genesis.parameters })
   const turnOf = ({ record }: ElectionState): readonly number[] => [
     record.mixing!.turn,
@@ -151,7 +151,7 @@ describe('the mixing by two of three trustees', () => {
   it('pauses a trustee from its third announcement on, twice as long each time', () => {
     for (const [times, until] of [0, 0, 7 + TURN_MS, 7 + 2 * TURN_MS, 7 + 4 * TURN_MS].entries()) {
       const attempts = [attempt(2, 9), ...(times === 0 ? [] : [attempt(1, times)]), attempt(3, 1)]
-      assert.deepEqual(addAnnouncementAttempt(anElection({}, { attempts }), 1, at(7)), [
+      assert.deepEqual(countAnnouncementWithBackoff(anElection({}, { attempts }), 1, at(7)), [
         attempt(2, 9),
         attempt(3, 1),
         attempt(1, times + 1, until),

@@ -10,7 +10,7 @@ import {
   type SlotHolder,
   type Transport,
 } from '../../../network/index.ts'
-import { createAdmission } from '../../../network/rpc/admission.ts'
+import { createRequestAdmission } from '../../../network/rpc/admission.ts'
 import { libp2p } from '../../support/contract/transport-libp2p.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
@@ -20,7 +20,7 @@ const isPersistent = (peer: string): boolean => peer.endsWith('validator')
 
 describe('admission', () => {
   it('T32 has so many places in all and for one peer, and gives them back', () => {
-    const admission = createAdmission({ ...PROTOCOL_LIMITS.status, streams: 3, streamsPerPeer: 2 })
+    const admission = createRequestAdmission({ ...PROTOCOL_LIMITS.status, streams: 3, streamsPerPeer: 2 })
     assert.deepEqual(
       ['a', 'a', 'a', 'b', 'c'].map((peer) => admission.enter(peer)),
       [true, true, false, true, false],
@@ -34,7 +34,7 @@ describe('admission', () => {
 
   it('T32 has places for a validator although other peers hold all of theirs', () => {
     for (const limits of Object.values(PROTOCOL_LIMITS)) {
-      const admission = createAdmission(limits, isPersistent)
+      const admission = createRequestAdmission(limits, isPersistent)
       const entered = STRANGERS.filter((peer) => admission.enter(peer))
       assert.equal(entered.length, limits.streams)
       const faulty = STRANGERS.filter(() => admission.enter('faulty validator'))
@@ -65,7 +65,7 @@ describe('a host that has all places for requests', () => {
   afterEach(() => harness.close())
 
   it('loses its newest one to another host, until both have about as many', () => {
-    const admission = createAdmission({ ...PROTOCOL_LIMITS.submit, streams: 5 })
+    const admission = createRequestAdmission({ ...PROTOCOL_LIMITS.submit, streams: 5 })
     const ended: number[] = []
     const holders = [...'aaaaaabbba'].map((host, i) => ({ host, end: () => void ended.push(i) }))
     const entered = holders.flatMap((holder, i) => (admission.enter(`peer ${i}`, holder) ? i : []))

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import {
-  createPendingConnectionLimit,
-  hostOf,
+  createPerHostHandshakeLimit,
+  hostOfMultiaddr,
   pickConnectionToPrune,
 } from '../../../network/peers/connection-pruning.ts'
 import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
@@ -25,7 +25,7 @@ describe('room for newcomers', () => {
   })
 
   it('takes an IPv6 network of 64 bits for one host', () => {
-    const host = (address: string): string => hostOf(multiaddr(address))
+    const host = (address: string): string => hostOfMultiaddr(multiaddr(address))
     assert.equal(host('/ip4/192.0.2.1/tcp/1'), '192.0.2.1')
     assert.equal(host('/ip6/2001:db8::1/tcp/1'), host('/ip6/2001:db8:0:0:5:6:7:8/tcp/1/ws'))
     assert.notEqual(host('/ip6/2001:db8::1/tcp/1'), host('/ip6/2001:db8:0:1::1/tcp/1'))
@@ -37,7 +37,7 @@ describe('room for newcomers', () => {
       Object.assign(new EventTarget(), {
         remoteAddr: multiaddr(`/ip4/${host}/tcp/1`),
       }) as unknown as MultiaddrConnection
-    const door = createPendingConnectionLimit(2)
+    const door = createPerHostHandshakeLimit(2)
     const [first, second] = [connection('192.0.2.1'), connection('192.0.2.1')]
     const enters = (host: string): boolean => door.enter(connection(host))
     assert.deepEqual([door.enter(first), door.enter(second)], [true, true])

@@ -1,6 +1,6 @@
 /** The turns on a node's only thread. Time is counted here, so the machine's speed does not matter. */
 import assert from 'node:assert/strict'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
+import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import * as network from '../../../network/index.ts'
 import { type OfferedTransaction, type Transport, withHttpResponder } from '../../../network/index.ts'
@@ -14,7 +14,7 @@ const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 /** The queues of one host. Each message costs its first byte in milliseconds, after a few promises. */
 function aHost() {
   const time = { ms: 0 }
-  const takeTurn = createFairScheduler(isPersistent, () => time.ms)
+  const takeTurn = createFairCpuScheduler(isPersistent, () => time.ms)
   const handler: network.GossipHandler = async (_, payload) => {
     for (let i = 0; i < 20; i++) await Promise.resolve()
     time.ms += payload[0]!
@@ -100,7 +100,7 @@ const COST_MS = 20
 /** A thread on which each chunk of work is costly. `done` has the sender of each. */
 function aThread() {
   const done: string[] = []
-  const takeTurn = createFairScheduler(
+  const takeTurn = createFairCpuScheduler(
     () => false,
     () => done.length * COST_MS,
   )

@@ -1,9 +1,9 @@
 /** Gossip frames that cost their sender a few bytes, and their receiver much work. */
 import assert from 'node:assert/strict'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
+import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { countGossipFrameFields } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
-import { type FrameReading, throttleInboundGossipFrames } from '../../../network/patches/gossip-frames.ts'
+import { type FrameReading, readGossipFramesInFairTurns } from '../../../network/patches/gossip-frames.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
@@ -27,9 +27,9 @@ function aReader(isPersistent: boolean, msPerFrame = 0) {
       for await (const _frame of frames) seen.frames++
     },
   }
-  throttleInboundGossipFrames(
+  readGossipFramesInFairTurns(
     pubsub,
-    createFairScheduler(
+    createFairCpuScheduler(
       () => isPersistent,
       () => seen.frames * msPerFrame,
     ),

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
-import { createHost } from '../../../network/hosts/libp2p-host.ts'
+import { createLibp2pHost } from '../../../network/hosts/libp2p-host.ts'
 import type { GossipTables } from '../../../network/patches/gossip-tables.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
 import { MAX_DELIVERY_RECORDS, MAX_SEEN_IDS } from '../../../network/wire-limits.ts'
@@ -37,7 +37,7 @@ describe('the tables of gossip', () => {
       pubsub = service as typeof pubsub
       return createGossip(service, ...rest)
     }
-    const host = await createHost(
+    const host = await createLibp2pHost(
       { networkId: NETWORK_ID, privateKey: randomBytes(32), listen: [LOOPBACK], bootstrap: [], gossip: true },
       { transports: [tcp()], gossip: { createService: createGossipService, createGossip: over } },
     )

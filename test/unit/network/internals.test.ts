@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { tcp } from '@libp2p/tcp'
 import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
-import { createHost } from '../../../network/hosts/libp2p-host.ts'
+import { createLibp2pHost } from '../../../network/hosts/libp2p-host.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { requireLibp2pInternals } from '../../../network/patches/internals.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
@@ -45,7 +45,7 @@ describe("libp2p's private members", () => {
       transports: [tcp()],
       gossip: { createService: createGossipService, createGossip: over },
     }
-    await assert.rejects(createHost(OPTIONS, platform), /needs gossipsub\.idontwants/)
+    await assert.rejects(createLibp2pHost(OPTIONS, platform), /needs gossipsub\.idontwants/)
   })
 
   for (const [name, suffix] of [

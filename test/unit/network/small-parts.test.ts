@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { awaitUnlessAborted, createDeadline, iterateUntilAborted, sleep } from '../../../network/deadline.ts'
 import { computeGossipMessageId } from '../../../network/gossip/gossip.ts'
 import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
-import { isWebSocket, preferNonWebSocketAddresses } from '../../../network/multiaddrs.ts'
+import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'
 import { networkIdHexPrefix, protocolId, topicName } from '../../../network/protocol-ids.ts'
 
@@ -38,8 +38,8 @@ describe('addresses for pages', () => {
     for (const address of pages) assert.ok(isWebSocket(address), address)
     for (const address of [tcp, '/dns4/ws/tcp/1', 'ws://example.org/ws/', '/ws/?'])
       assert.ok(!isWebSocket(address), address)
-    assert.deepEqual(preferNonWebSocketAddresses([...pages, tcp]), [tcp])
-    assert.deepEqual(preferNonWebSocketAddresses(pages), pages)
+    assert.deepEqual(omitWebSocketsIfPossible([...pages, tcp]), [tcp])
+    assert.deepEqual(omitWebSocketsIfPossible(pages), pages)
   })
 })
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { NetworkError } from '../../../network/index.ts'
-import { redactClientPeerIds } from '../../../node/daemon.ts'
+import { stripClientIdsFromLogFields } from '../../../node/daemon.ts'
 import { NodeError } from '../../../node/index.ts'
 import { toNodeErrorWithAdvice } from '../../../node/system/process/lifetime.ts'
 import { StorageError } from '../../../storage/index.ts'
@@ -9,14 +9,14 @@ describe('a daemon', () => {
   it('T38 writes down the peers it is configured with, and no others', () => {
     const nodes = ['/ip4/127.0.0.1/tcp/1/p2p/validator']
     const fields = { peer: 'validator', direction: 'inbound' }
-    assert.deepEqual(redactClientPeerIds(fields, nodes), fields)
+    assert.deepEqual(stripClientIdsFromLogFields(fields, nodes), fields)
     for (const client of [
       { peer: 'voter', direction: 'inbound' },
       { from: 'voter', topic: 'transactions' },
       { address: '/ip4/10.0.0.7/tcp/5555' },
       { peer: 'voter', points: 5, reason: 'voter sent a malformed ballot' },
     ]) {
-      const written = JSON.stringify(redactClientPeerIds(client, nodes))
+      const written = JSON.stringify(stripClientIdsFromLogFields(client, nodes))
       assert.doesNotMatch(written, /voter|10\.0\.0\.7/)
     }
   })

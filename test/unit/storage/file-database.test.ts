@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { mock } from 'node:test'
-import { type BatchOperation, openFileDatabase, systemFiles } from '../../../storage/index.ts'
+import { type BatchOperation, openAppendOnlyFileDatabase, systemFiles } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const put = (key: number): BatchOperation => ({
@@ -14,7 +14,7 @@ const put = (key: number): BatchOperation => ({
 function withTwoBatches(use: (path: string) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const path = join(directory, 'chain')
-    const database = await openFileDatabase(path)
+    const database = await openAppendOnlyFileDatabase(path)
     await database.write([put(1)])
     await database.write([put(2), put(3)])
     await database.close()
@@ -26,10 +26,10 @@ describe('a database in one file', () => {
   it('drops the whole of a torn batch, and goes on behind the one before', () =>
     withTwoBatches(async (path) => {
       truncateSync(path, statSync(path).size - 1)
-      const torn = await openFileDatabase(path)
+      const torn = await openAppendOnlyFileDatabase(path)
       await torn.write([put(4)])
       await torn.close()
-      const database = await openFileDatabase(path)
+      const database = await openAppendOnlyFileDatabase(path)
       const values = await Promise.all([1, 2, 3, 4].map((key) => database.get(Uint8Array.of(key))))
       await database.close()
       assert.deepEqual(values.map(Boolean), [true, false, false, true])
@@ -43,12 +43,12 @@ describe('a database in one file', () => {
         if (bytes.length > 500) throw new Error('no space left on device')
       }
       const opening = mock.method(systemFiles, 'open', async () => ({ ...file, write }))
-      const full = await openFileDatabase(path).finally(() => opening.mock.restore())
+      const full = await openAppendOnlyFileDatabase(path).finally(() => opening.mock.restore())
       await assert.rejects(full.write(Array.from({ length: 100 }, () => put(4))), { code: 'failed' })
       await full.write([put(5)])
       await full.close()
 
-      const database = await openFileDatabase(path)
+      const database = await openAppendOnlyFileDatabase(path)
       const values = await Promise.all([3, 4, 5].map((key) => database.get(Uint8Array.of(key))))
       await database.close()
       assert.deepEqual(values.map(Boolean), [true, false, true])
@@ -57,12 +57,12 @@ describe('a database in one file', () => {
   it('refuses a file that is damaged before its last batch', () =>
     withTwoBatches(async (path) => {
       writeFileSync(path, readFileSync(path).fill(9, 40, 41))
-      await assert.rejects(openFileDatabase(path), { code: 'damaged' })
+      await assert.rejects(openAppendOnlyFileDatabase(path), { code: 'damaged' })
     }))
 
   it('opens at its largest size, and refuses to grow', () =>
     withTwoBatches(async (path) => {
-      const database = await openFileDatabase(path, statSync(path).size)
+      const database = await openAppendOnlyFileDatabase(path, statSync(path).size)
       await assert.rejects(database.write([put(4)]), { code: 'full' })
       assert.equal(await database.get(Uint8Array.of(4)), undefined)
       await database.close()

@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { checkLevelTables, openLevelDatabase, repairLevelDatabase } from '../../../storage/index.ts'
+import {
+  openLevelDatabase,
+  repairLevelDatabase,
+  requireWellFormedLevelTables,
+} from '../../../storage/index.ts'
 import { crc32c, isDamagedTable } from '../../../storage/level-tables.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
@@ -40,7 +44,7 @@ describe("the check of LevelDB's tables", () => {
   it('leaves a wrong value and an unfinished table to others', () =>
     inTemporaryDirectory(async (directory) => {
       const { bytes } = await aTable(directory)
-      await checkLevelTables(directory)
+      await requireWellFormedLevelTables(directory)
       assert.equal(isDamagedTable(flipped(bytes, 100, 0)), false)
       assert.equal(isDamagedTable(bytes.subarray(0, -1)), false)
       // These bytes lie in a compressed block.
@@ -57,9 +61,12 @@ describe("the check of LevelDB's tables", () => {
       await inTemporaryDirectory(async (directory) => {
         const { path, bytes } = await aTable(directory)
         writeFileSync(path, flipped(bytes, at, bit))
-        await assert.rejects(checkLevelTables(directory), { code: 'damaged', message: /\.ldb is malformed/ })
+        await assert.rejects(requireWellFormedLevelTables(directory), {
+          code: 'damaged',
+          message: /\.ldb is malformed/,
+        })
         await repairLevelDatabase(directory)
-        await checkLevelTables(directory)
+        await requireWellFormedLevelTables(directory)
         assert.ok(readdirSync(join(directory, 'lost')).some((name) => path.endsWith(name)))
       })
   })
@@ -67,7 +74,7 @@ describe("the check of LevelDB's tables", () => {
   it('refuses a database that is open', () =>
     inTemporaryDirectory(async (directory) => {
       const database = await openLevelDatabase(directory)
-      await assert.rejects(checkLevelTables(directory), { code: 'locked' })
+      await assert.rejects(requireWellFormedLevelTables(directory), { code: 'locked' })
       await database.close()
     }))
 })

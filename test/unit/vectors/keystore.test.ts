@@ -14,7 +14,7 @@ import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/inde
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
-  encodeTrusteeBackup,
+  encryptTrusteeBackup,
 } from '../../../node/home/trustee-backup.ts'
 import { decodeOrDecryptKeyFile, encodeKeyFile } from '../../../node/keys/keys.ts'
 import {
@@ -55,12 +55,12 @@ async function vectors(): Promise<Vectors> {
   }
   const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }
   made['trustee backup'] =
-    fromUtf8(await encodeTrusteeBackup(trustee, protection, seededRandom('backup'))) ?? ''
+    fromUtf8(await encryptTrusteeBackup(trustee, protection, seededRandom('backup'))) ?? ''
   const secret = encodeSeedAndMonthKey({ seed: KEY, months: MONTHS })
   const files = {
     'trustee with a month key': await encryptKey(secret, 'trustee', protection, seededRandom('months')),
     'trustee with a month key, unencrypted': await encodeKeyFile(secret, 'trustee'),
-    'backup with a month key': await encodeTrusteeBackup(
+    'backup with a month key': await encryptTrusteeBackup(
       { ...trustee, months: MONTHS },
       protection,
       seededRandom('2'),

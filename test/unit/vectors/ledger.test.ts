@@ -44,7 +44,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
 import { computeElectionRecordRoot } from '../../../core/ledger/record/record.ts'
-import { encodeSignedStatements } from '../../../core/ledger/state/evidence-ssz.ts'
+import { encodeEquivocationStatements } from '../../../core/ledger/state/evidence-ssz.ts'
 import { encodeGovernance } from '../../../core/ledger/state/governance-ssz.ts'
 import { encodeMeasure } from '../../../core/ledger/state/measure.ts'
 import { encodeTransactionForSigning } from '../../../core/ledger/transactions/transaction-ssz.ts'
@@ -238,7 +238,7 @@ function evidenceVectors(): Vectors {
   const { convictions, branch } = proveConvictions(chain.state)
   return {
     ...transactionVectors(chain.networkId, evidence),
-    'evidence signed bytes': encodeSignedStatements(chain.networkId, evidence).map(toHex).join(' '),
+    'evidence signed bytes': encodeEquivocationStatements(chain.networkId, evidence).map(toHex).join(' '),
     'convictions with evidence': toHex(convictions),
     'branch of convictions with evidence': branch.map(toHex).join(' '),
     'state root with evidence': toHex(stateRoot(chain.state)),

@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import {
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
@@ -31,8 +31,8 @@ function computed(): Vectors {
   return {
     'signing key': toHex(deriveTrusteeSigningKey(SEED)),
     'public key': toHex(deriveTrusteePublicKey(SEED)),
-    'mandatory key, attempt 1': String(deriveMandatoryKey(SEED, PLACE, 1)),
-    'mandatory key, attempt 12': String(deriveMandatoryKey(SEED, PLACE, 12)),
+    'mandatory key, attempt 1': String(deriveMandatoryTrusteeKey(SEED, PLACE, 1)),
+    'mandatory key, attempt 12': String(deriveMandatoryTrusteeKey(SEED, PLACE, 12)),
     'ceremony seed, attempt 1': deriveCeremonySeed(SEED, PLACE, 1),
     'ceremony seed, attempt 12': deriveCeremonySeed(SEED, PLACE, 12),
     'polynomial, attempt 1': derivePolynomial(SEED, PLACE, 1, 2).join(),
@@ -87,7 +87,7 @@ describe("a trustee's secrets", () => {
     const memberKeys = [new Uint8Array(64).fill(1), new Uint8Array(64).fill(2)]
     const bound = `2|${toHex(place.draftHash)}|1,3`
     const keys = createHash('sha256').update(Buffer.concat(memberKeys)).digest('hex')
-    assert.equal(deriveMandatoryKey(SEED, place, 7), scalar(`psephos/trustee/single/${bound}|7`))
+    assert.equal(deriveMandatoryTrusteeKey(SEED, place, 7), scalar(`psephos/trustee/single/${bound}|7`))
     assert.equal(
       deriveCeremonySeed(SEED, place, 7),
       lowDigits(derive(`psephos/trustee/ceremony/${bound}|7`, 64)),
@@ -114,7 +114,7 @@ describe("a trustee's secrets", () => {
     ]
     const all = places.flatMap((place) =>
       [1, 2, 11].flatMap((attempt) => [
-        String(deriveMandatoryKey(SEED, place, attempt)),
+        String(deriveMandatoryTrusteeKey(SEED, place, attempt)),
         deriveCeremonySeed(SEED, place, attempt),
         ...derivePolynomial(SEED, place, attempt, 3).map(String),
       ]),

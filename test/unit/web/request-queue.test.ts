@@ -69,14 +69,14 @@ describe('the room for requests', () => {
     const room = new MemoryQuota(10, 6)
     const a = { host: 'a', end: assert.fail }
     const b = { host: 'b', end: assert.fail }
-    assert.equal(room.reserve(a, 7), false)
-    assert.equal(room.reserve(a, 5), true)
-    assert.equal(room.reserve(b, 6), false)
-    assert.equal(room.reserve(b, 4), true)
+    assert.equal(room.tryReserve(a, 7), false)
+    assert.equal(room.tryReserve(a, 5), true)
+    assert.equal(room.tryReserve(b, 6), false)
+    assert.equal(room.tryReserve(b, 4), true)
     room.release(a)
     room.release(a)
-    assert.equal(room.reserve(b, 2), true)
-    assert.equal(room.reserve(a, 4), true)
+    assert.equal(room.tryReserve(b, 2), true)
+    assert.equal(room.tryReserve(a, 4), true)
   })
 
   it('holds the ballots of a school that votes at the same time', () => {
@@ -91,7 +91,7 @@ describe('hosts that fill the line or the room', () => {
     const room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
     const ended: string[] = []
     const take = (host: string, name: string, bytes: number): boolean =>
-      room.reserve({ host, end: () => ended.push(`${host} ${name}`) }, bytes)
+      room.tryReserve({ host, end: () => ended.push(`${host} ${name}`) }, bytes)
     for (const host of 'abcd')
       for (const name of ['old', 'new']) assert.ok(take(host, name, MAX_HELD_HOST_BYTES / 2))
     assert.ok(take('voter', 'ballot', 2500))

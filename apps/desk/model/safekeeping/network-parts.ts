@@ -1,6 +1,6 @@
 /** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
 import * as z from 'zod'
-import { encodeCheckpointFile, parseCheckpoint, type TrustRoot } from '../../../../client/index.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint, type TrustRoot } from '../../../../client/index.ts'
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../../office/error.ts'
@@ -38,6 +38,6 @@ export function networkIn(parts: HandoverFiles): CarriedNetwork | undefined {
   const settings = addresses && ADDRESSES.safeParse(unicodeJson(addresses)).data
   if (genesis === undefined || settings === undefined) return undefined
   const founding = { genesis: orFail(parseGenesis(genesis)), networkId: networkIdOf(genesis) }
-  const checkpoint = changes && orFail(parseCheckpoint(changes, founding))
+  const checkpoint = changes && orFail(parseAndVerifyCheckpoint(changes, founding))
   return { genesis, settings, trust: { ...founding, ...(checkpoint && { checkpoint }) } }
 }

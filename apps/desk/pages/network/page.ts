@@ -3,7 +3,7 @@
  * genesis file instead. The desk then checks that the network's id matches the id that the clerk was given.
  */
 
-import { lastValidatorChangeOf, parsePageAddress } from '../../../../client/index.ts'
+import { lastCheckpointChangeOf, parsePageAddress } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { idText } from '../../../office/format/text.ts'
@@ -93,7 +93,7 @@ async function chosen(
     const own = all.map(({ name }) => name)
     return formatOf(texts).names(own)
   }
-  const hasChanged = lastValidatorChangeOf(trust) !== undefined
+  const hasChanged = lastCheckpointChangeOf(trust) !== undefined
   const isInDoubt = ['fork', 'untrusted-answer'].includes(reading.problem?.code ?? '')
   const id = (bytes: Uint8Array): Html => html`<span class="exact id">${idText(bytes)}</span>`
   return {

@@ -1,7 +1,7 @@
 /**
  * Compares the checkpoints of several sites. Only block ids count, because signatures differ between nodes.
  */
-import { compareCheckpoints, parseCheckpoint } from '../../../../client/index.ts'
+import { classifyCheckpointRelation, parseAndVerifyCheckpoint } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { CHECKPOINT_FILE, type SiteSettings } from '../../../../node/web/index.ts'
 import { presentIds } from '../../plans/founding/checkpoint.ts'
@@ -29,7 +29,9 @@ export function changesIn(
   if (file === undefined) return { changes: [], differences: [] }
   const genesis = parseGenesis(genesisFile)
   const networkId = networkIdOf(genesisFile)
-  const checkpoint = genesis.ok ? parseCheckpoint(file, { genesis: genesis.value, networkId }) : genesis
+  const checkpoint = genesis.ok
+    ? parseAndVerifyCheckpoint(file, { genesis: genesis.value, networkId })
+    : genesis
   if (!checkpoint.ok)
     return { differences: [fault(`the pages refuse their checkpoint: ${checkpoint.error.detail}`)] }
   const ids = presentIds(networkId, checkpoint.value)
@@ -47,7 +49,7 @@ export function withCheckpointsCompared<T extends Server>(servers: readonly T[])
           changes &&
           other.changes &&
           other.site?.network === site?.network &&
-          compareCheckpoints({ changes }, { changes: other.changes }) === relation,
+          classifyCheckpointRelation({ changes }, { changes: other.changes }) === relation,
       )?.address
     const [rival, newer] = [thatIs('conflicting'), thatIs('older')]
     const text = rival

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import {
   checkpointOrGenesisValidators,
   encodeCheckpointFile,
-  lastValidatorChangeOf,
+  lastCheckpointChangeOf,
 } from '../../../../client/index.ts'
 import { equalBytes, listText, toHex, utf8 } from '../../../../core/base/index.ts'
 import { genesisPath, readHome } from '../../../../node/home/index.ts'
@@ -154,7 +154,7 @@ async function siteOf(
   return {
     site,
     genesis,
-    checkpoint: lastValidatorChangeOf(trust) && encodeCheckpointFile(networkId, trust.checkpoint!),
+    checkpoint: lastCheckpointChangeOf(trust) && encodeCheckpointFile(networkId, trust.checkpoint!),
   }
 }
 

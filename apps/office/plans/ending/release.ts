@@ -13,8 +13,8 @@ import {
 import {
   awaitsCount,
   companionOf,
-  countUncertainBallots,
-  countUnfinishedStrikes,
+  countUnfinishedVoterStrikes,
+  countUnmatchedAndSealedBallots,
   type ElectionRecord,
   hasCountBegun,
   hasEndedWithoutResult,
@@ -284,7 +284,7 @@ function unfinishedWork(
   const missing = uncarried?.get(uuid)?.length
   const count =
     missing === undefined
-      ? countUnfinishedStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
+      ? countUnfinishedVoterStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
       : undecidedStrikes(record)
   const isCutOff = waitingActs([record], now).some(
     ({ request }) => !['release', 'totals', 'succeed'].includes(request.change.kind),
@@ -310,7 +310,7 @@ function unfinishedWork(
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
 function differenceIn(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
-  if (ballots === voters && !countUncertainBallots(record).weightDifference) return []
+  if (ballots === voters && !countUnmatchedAndSealedBallots(record).weightDifference) return []
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>
     ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })

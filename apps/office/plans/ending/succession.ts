@@ -9,7 +9,7 @@ import {
   type ElectionRecord,
   findActStatusError,
   findRegistrarActError,
-  findSuccessorError,
+  findSeatSuccessionError,
   findVacantRegistrarSeatsAt,
   hasEndedWithoutResult,
   hasLeftOffice,
@@ -18,9 +18,9 @@ import {
   isDraft,
   isMeetingMotion,
   isNamedCodeMaker,
+  listOfficeSeatHolders,
   type Party,
   type SuccessionAct,
-  seatHolders,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
@@ -94,7 +94,7 @@ export function vacanciesOf(
   if (!offersOf(decisions.version).hasSuccessors) return []
   const seats = all.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
-      seatHolders(record, office)
+      listOfficeSeatHolders(record, office)
         .filter((key) => hasLeftOffice(decisions, office, key, Infinity))
         .map((leaving) => ({ office, leaving, record })),
     ),
@@ -137,7 +137,7 @@ function faultOf(
   act: SuccessionAct,
   decisions: ValidatorDecisions,
 ): string | undefined {
-  return findRegistrarActError(record, act, 0) ?? findSuccessorError(decisions, record, act)
+  return findRegistrarActError(record, act, 0) ?? findSeatSuccessionError(decisions, record, act)
 }
 
 /**
@@ -153,7 +153,9 @@ export function planSuccession(
 ): SuccessionPlan {
   requireSuccessors(decisions)
   const change = { kind: 'succeed', office, leaving, joining } as const
-  const seated = all.filter((record) => seatHolders(record, office).some((key) => equalBytes(key, leaving)))
+  const seated = all.filter((record) =>
+    listOfficeSeatHolders(record, office).some((key) => equalBytes(key, leaving)),
+  )
   const records = seated.filter(needsOfficers)
   if (records.length === 0)
     throw rejectionError(all[0]!, `the leaving ${office} has no seat that needs a successor`)

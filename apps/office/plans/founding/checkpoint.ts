@@ -12,16 +12,16 @@ import {
   asResult,
   type Checkpoint,
   checkpointHeadOrGenesis,
-  compareCheckpoints,
+  classifyCheckpointRelation,
   encodeCheckpointFile,
-  lastValidatorChangeOf,
+  lastCheckpointChangeOf,
   NO_CHANGES,
   type TrustRoot,
 } from '../../../../client/index.ts'
 import { fromHex, toHex, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
-import { checkpointPath, loadTrustRoot } from '../../../../node/home/index.ts'
+import { checkpointPath, loadCheckpointIntoTrustRoot } from '../../../../node/home/index.ts'
 import { NodeError } from '../../../../node/system/index.ts'
 import { changeFile } from '../../files/change-file.ts'
 import { idText, indent } from '../../format/text.ts'
@@ -91,7 +91,7 @@ export async function newerCheckpoint({
   client,
 }: Pick<NetworkConnection, 'client'>): Promise<Checkpoint | undefined> {
   const checkpoint = await client.newerCheckpoint()
-  const floor = lastValidatorChangeOf({ checkpoint })
+  const floor = lastCheckpointChangeOf({ checkpoint })
   const offices = floor && (await asResult(client.genesis()))
   if (checkpoint === undefined || floor === undefined || !offices?.ok) return undefined
   const { validators }: Genesis = offices.value.at(floor.header.height + 1)
@@ -108,8 +108,8 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
   const { networkId, checkpoint } = trust
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
   const ifNewer = async (): Promise<Uint8Array | undefined> => {
-    const own = await loadTrustRoot(home, trust).catch(() => undefined)
-    const relation = compareCheckpoints(checkpoint, own?.checkpoint ?? NO_CHANGES)
+    const own = await loadCheckpointIntoTrustRoot(home, trust).catch(() => undefined)
+    const relation = classifyCheckpointRelation(checkpoint, own?.checkpoint ?? NO_CHANGES)
     if (relation === 'conflicting')
       throw new NodeError(
         'checkpoint-conflict',
@@ -124,7 +124,7 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */
 export function presentIdLines(trust: TrustRoot): readonly string[] {
-  if (lastValidatorChangeOf(trust) === undefined) return []
+  if (lastCheckpointChangeOf(trust) === undefined) return []
   return [
     '',
     'The validators have changed. Compare this present id with an institution:',

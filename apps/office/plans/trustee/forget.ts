@@ -34,8 +34,8 @@ import {
   readHome,
   readKeyFile,
   runAsRootIfPathNamed,
-  savePendingKeyForgetting,
-  settlePendingKeyForgettings,
+  savePendingForgettingRecord,
+  settlePendingForgettingRecords,
   type TrusteeCard,
   timeToMonthNumber,
   withKeyFilesLock,
@@ -91,7 +91,8 @@ export async function withStoppedHome<T>(
         ? { passphrase: await askOnce(), scryptN: keystore.value.kdf.n }
         : undefined
       await deleteTemporaryKeyFiles(directory)
-      if (home.keys.trusteeMonths) await settlePendingKeyForgettings(directory, home.keys.trusteeMonths.month)
+      if (home.keys.trusteeMonths)
+        await settlePendingForgettingRecords(directory, home.keys.trusteeMonths.month)
       const store = async (months: MonthKey): Promise<void> =>
         replaceFileAtomically(
           path,
@@ -164,9 +165,9 @@ export async function forget(
     keptBySeed: named('seed'),
     givenUp: plan.givenUp,
   }
-  await savePendingKeyForgetting(directory, record)
+  await savePendingForgettingRecord(directory, record)
   await store(months)
-  await settlePendingKeyForgettings(directory, plan.before)
+  await settlePendingForgettingRecords(directory, plan.before)
   return record
 }
 

@@ -14,7 +14,7 @@ import {
   type Client,
   type ClientConnection,
   checkpointHeadOrGenesis,
-  compareCheckpoints,
+  classifyCheckpointRelation,
   connect,
   createClientTransport,
   createRecount,
@@ -31,20 +31,20 @@ import {
   deriveTrusteePublicKey,
   type Home,
   homeKeyFiles,
-  loadTrustRoot,
+  loadCheckpointIntoTrustRoot,
   openDecryptionRecords,
 } from '../../../../node/home/index.ts'
 import { createVerifierPool } from '../../../../node/index.ts'
 import {
-  createLifetime,
+  createServiceStopHandle,
   type Logger,
   NodeError,
+  rethrowAsNodeError,
   type ServiceLifetime,
   stopOnAbort,
   systemClock,
   systemRandom,
   type Timer,
-  throwNodeError,
   toNodeErrorWithAdvice,
 } from '../../../../node/system/index.ts'
 import {
@@ -83,7 +83,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
       'key-missing',
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
     )
-  const trust = await loadTrustRoot(home.directory, home)
+  const trust = await loadCheckpointIntoTrustRoot(home.directory, home)
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
   // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
   if (
@@ -98,7 +98,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
   }
   const { data, database } = dataPaths(home.directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
-  const lock = await openLevelDatabase(database).catch(throwNodeError)
+  const lock = await openLevelDatabase(database).catch(rethrowAsNodeError)
   try {
     return await run(options, seed, lock, await connectTo(options, trust, join(data, 'light')))
   } catch (error) {
@@ -157,7 +157,7 @@ async function run(
     closing ??= close()
     return closing
   }
-  const lifetime = createLifetime('trustee', closeOnce, { logger })
+  const lifetime = createServiceStopHandle('trustee', closeOnce, { logger })
   const onFailure = lifetime.fail
   const client = wrapReader(reader)
   const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = applyDefaultSettings(home.settings)
@@ -210,7 +210,7 @@ function chainFollower(client: Client, given: TrustRoot, directory: string): () 
     const checkpoint = await newerCheckpoint({ client })
     if (
       checkpoint === undefined ||
-      compareCheckpoints(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
+      classifyCheckpointRelation(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
     )
       return
     await giveCheckpoint(directory, { ...given, checkpoint })

@@ -10,11 +10,11 @@ import { toHex } from '../../../../core/base/index.ts'
 import {
   cardPath,
   createHome,
-  createTrusteeCard,
+  createUnsignedTrusteeCard,
   decodeTrusteeCard,
   encodeCard,
   encodeSeedAndMonthKey,
-  encodeTrusteeBackup,
+  encryptTrusteeBackup,
   generateNodeKeys,
   genesisPath,
   type Home,
@@ -61,7 +61,7 @@ export async function createTrusteeHome(
   const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
   const settings = { name, listen: [], peers, logLevel: 'info' } as const
   const home = await createHome(directory, { genesisFile, settings, keys }, protection)
-  return { home, card: createTrusteeCard(name, keys.trusteeSeed) }
+  return { home, card: createUnsignedTrusteeCard(name, keys.trusteeSeed) }
 }
 
 /** Returns the trustee's seed. Fails with `trustee-missing` if the home has no trustee. */
@@ -86,8 +86,8 @@ export async function backupTrustee(
   const written = (await pathExists(path))
     ? decodeTrusteeCard(new Uint8Array(await readFile(path)))
     : undefined
-  const card = createTrusteeCard(written?.name ?? settings.name, seed)
-  const file = await encodeTrusteeBackup(
+  const card = createUnsignedTrusteeCard(written?.name ?? settings.name, seed)
+  const file = await encryptTrusteeBackup(
     { name: card.name, networkId, seed, months },
     protection,
     systemRandom,
@@ -147,7 +147,7 @@ export async function restoreTrustee(
     const { genesisFile } = target
     return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
   }
-  const card = createTrusteeCard(trustee.name, trustee.seed)
+  const card = createUnsignedTrusteeCard(trustee.name, trustee.seed)
   const { path, purpose } = homeKeyFiles(directory).trusteeSeed
   // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
   // trustee or an interrupted restore.

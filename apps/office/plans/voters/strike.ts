@@ -19,6 +19,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import {
   canStrikeVotersOff,
+  chunkVotersIntoStrikeActs,
   currentCredential,
   type ElectionRecord,
   hasResult,
@@ -29,7 +30,6 @@ import {
   type Strike as List,
   provisionsOf,
   registrarSeatOf,
-  splitIntoStrikeActs,
   statusOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -327,13 +327,13 @@ async function strikeOff(
   ]
   const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
   const lists = [
-    ...splitIntoStrikeActs(
+    ...chunkVotersIntoStrikeActs(
       before,
       publicKey,
       'strike',
       keysOf(credentials.filter((one) => !removed.includes(one))),
     ),
-    ...splitIntoStrikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
+    ...chunkVotersIntoStrikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
   ]
   const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
   let sent = 0

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../../client/index.ts'
 import { reasonOf } from '../../../../core/base/index.ts'
-import { createChunkWriter } from '../../../../node/system/index.ts'
+import { createSequentialFileWriter } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../error.ts'
 import type { SharedFile } from './file-source.ts'
 
@@ -36,7 +36,7 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
     try {
       // Windows cannot remove an open file. On Windows, this call fails and the file is removed at the end.
       await remove().catch(() => {})
-      const { length, ...sink } = createChunkWriter(file, failed)
+      const { length, ...sink } = createSequentialFileWriter(file, failed)
       return await use({ ...sink, shared: () => ({ path: 'the archive', file: file.fd, length: length() }) })
     } finally {
       await file.close()

@@ -16,7 +16,7 @@ import {
   type Genesis,
   isBeforeCount,
   isUpcoming,
-  longestHeartbeatMs,
+  longestAwakeBlockGapMs,
   longestRestMs,
   MIN_STANDSTILL_MS,
   statusOf,
@@ -62,7 +62,7 @@ export interface Sighting extends Pace {
 
 /** Whether a network that is awake would have made another block by `now`. */
 export function isOverdue({ time, version, parameters }: Pace, now: number): boolean {
-  return now - time > longestHeartbeatMs(parameters, version) + MIN_STANDSTILL_MS
+  return now - time > longestAwakeBlockGapMs(parameters, version) + MIN_STANDSTILL_MS
 }
 
 /**
@@ -97,6 +97,7 @@ export function judgeCondition(sighting: Sighting): NetworkCondition {
   if (time - sighting.receivedAt > MIN_STANDSTILL_MS || sighting.hasArrivedOld) return 'mistimed'
   if (!isOverdue(sighting, now)) return 'working'
   if (restEnd !== undefined && now <= restEnd + MIN_STANDSTILL_MS) return 'resting'
-  if (sighting.watchedMs < longestHeartbeatMs(parameters, version) + parameters.roundTimeoutMs) return 'late'
+  if (sighting.watchedMs < longestAwakeBlockGapMs(parameters, version) + parameters.roundTimeoutMs)
+    return 'late'
   return sighting.isConfirmed ? 'stopped' : 'unconfirmed'
 }

@@ -12,7 +12,7 @@ import {
   type Transaction,
   transactionId,
 } from '../../../../core/ledger/index.ts'
-import { checkInContext } from '../../../../core/ledger/kinds/check.ts'
+import { checkTransactionInContext } from '../../../../core/ledger/kinds/check.ts'
 import { MAX_TOTALS_MS } from '../../../../core/ledger/limits.ts'
 import { createElectionFinder, nextBlockRulesOf } from '../../../../core/ledger/state/state.ts'
 import { aChange, aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
@@ -61,7 +61,7 @@ export function isAccepted({ state }: OrderWorld, { transaction }: SentTransacti
     time: state.head.time + 1,
     versionRules: nextBlockRulesOf(state),
   }
-  return checkInContext(transaction, { ...at, isPool: true }).ok
+  return checkTransactionInContext(transaction, { ...at, isPool: true }).ok
 }
 
 function withBlock(

@@ -3,8 +3,8 @@ import { toHex } from '../../../../core/base/index.ts'
 import { SIGNATURE_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type Act,
-  chooseRequestToSign,
   electionRecord,
+  findOrCreateRequestToSign,
   findOrCreateUnstrikeAct,
   isPlanChange,
   type PaperTotals,
@@ -97,7 +97,7 @@ export function signing(
   const requests =
     world.poll.version < 5
       ? parts.map((part) => ({ ...terms, parts: [part] }))
-      : [chooseRequestToSign(records, { ...terms, parts }, registrarKey(signer), world.state.head.time)]
+      : [findOrCreateRequestToSign(records, { ...terms, parts }, registrarKey(signer), world.state.head.time)]
   return requests.flatMap((request) => {
     const { kind } = request.parts[0]!.act
     const effects = ELECTORATES.filter((one) =>

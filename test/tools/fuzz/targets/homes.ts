@@ -10,7 +10,7 @@ import { createHome, readHome } from '../../../../node/home/home.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
-  encodeTrusteeBackup,
+  encryptTrusteeBackup,
 } from '../../../../node/home/trustee-backup.ts'
 import { decodeOrDecryptKeyFile, generateNodeKeys } from '../../../../node/keys/keys.ts'
 import { decodeKeystore, encryptKey } from '../../../../node/keys/keystore.ts'
@@ -32,9 +32,9 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   const seed = privateKeyOf('a trustee')
   const keystore = await encryptKey(seed, 'network', PROTECTION, random)
   const trustee = { name: 'Notary', networkId: privateKeyOf('a network'), seed }
-  const backup = await encodeTrusteeBackup(trustee, PROTECTION, random)
+  const backup = await encryptTrusteeBackup(trustee, PROTECTION, random)
   const months = { month: 24_374, key: privateKeyOf('a month'), isBackedUp: true }
-  const withMonths = await encodeTrusteeBackup({ ...trustee, months }, PROTECTION, random)
+  const withMonths = await encryptTrusteeBackup({ ...trustee, months }, PROTECTION, random)
   return [
     {
       name: 'keystore under its passphrase',

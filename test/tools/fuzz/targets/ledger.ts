@@ -110,7 +110,7 @@ export function chainDecoders(): readonly FuzzTarget[] {
         name: 'whole block',
         covers: [
           'core/ledger/blocks/whole-block.ts decodeWholeBlock',
-          'core/ledger/blocks/whole-block.ts decodeTransactions',
+          'core/ledger/blocks/whole-block.ts decodeTransactionsToWholeBlock',
         ],
         samples: blocks.map(({ bytes }) => bytes),
       },

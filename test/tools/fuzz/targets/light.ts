@@ -1,6 +1,6 @@
 /** Decoders of the light client: its messages, and the store that it opens. */
 
-import { encodeCheckpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { openLightStore } from '../../../../client/light/trusted-store.ts'
@@ -67,12 +67,12 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
     ofBytes(
       {
         name: 'checkpoint',
-        covers: 'client/light/checkpoint-file.ts parseCheckpoint',
+        covers: 'client/light/checkpoint-file.ts parseAndVerifyCheckpoint',
         samples: [
           encodeCheckpointFile(chain.networkId, { changes: [chain.light(4)], addresses: [['/memory/a']] }),
         ],
       },
-      (bytes) => parseCheckpoint(bytes, chain.trust),
+      (bytes) => parseAndVerifyCheckpoint(bytes, chain.trust),
     ),
     {
       name: 'store of a light client',

@@ -453,11 +453,11 @@ export function responses(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'id as the subject of a request',
-        covers: 'network/messages/queries.ts decodeTransactionIdPrefix',
+        covers: 'network/messages/queries.ts parseIdPrefixQuery',
         form: 'text',
-        samples: [network.encodeTransactionIdPrefix(hash(1))],
+        samples: [network.formatIdPrefixQuery(hash(1))],
       },
-      (text) => network.decodeTransactionIdPrefix(text),
+      (text) => network.parseIdPrefixQuery(text),
     ),
   ]
 }

@@ -38,11 +38,16 @@ import {
 } from '../../../../node/backup/manifest.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
-import { createTrusteeCard, decodeCard, decodeTrusteeCard, encodeCard } from '../../../../node/home/card.ts'
+import {
+  createUnsignedTrusteeCard,
+  decodeCard,
+  decodeTrusteeCard,
+  encodeCard,
+} from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
 import { decodeTrusteeBackup } from '../../../../node/home/trustee-backup.ts'
 import { decodeOrDecryptKeyFile } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, encodeStrictJsonFile } from '../../../../node/keys/keystore.ts'
+import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/keys/keystore.ts'
 import { parseMonth } from '../../../../node/keys/trustee-months.ts'
 import { parseListenAddress } from '../../../../node/web/index.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
@@ -125,14 +130,14 @@ export function homeFiles(): readonly FuzzTarget[] {
   const keystores = Object.values(vectors<Readonly<Record<string, string>>>('node/keystore.json')).slice(0, 2)
   const { version, ...sealed } = JSON.parse(keystores[0]!) as { readonly version: number }
   const about = { name: 'Notary', network: 'ab'.repeat(32), publicKey: toHex(keyOf('Notary')) }
-  const backup = encodeStrictJsonFile({ version, backup: 'trustee', ...about, ...sealed })
+  const backup = encodeCanonicalJsonFile({ version, backup: 'trustee', ...about, ...sealed })
   const settings = { name: 'Bar association', listen: ['/ip4/0.0.0.0/tcp/7000'], peers: [], logLevel: 'info' }
-  const card = encodeCard(createTrusteeCard('Notary', new Uint8Array(32).fill(3)))
+  const card = encodeCard(createUnsignedTrusteeCard('Notary', new Uint8Array(32).fill(3)))
   return [
     ofBytes(
       {
         name: 'keystore',
-        covers: ['node/keys/keystore.ts decodeKeystore', 'node/keys/keystore.ts decodeStrictJsonFile'],
+        covers: ['node/keys/keystore.ts decodeKeystore', 'node/keys/keystore.ts decodeCanonicalJsonFile'],
         form: 'json',
         samples: keystores.map((text) => withoutNewline(utf8(text))),
       },

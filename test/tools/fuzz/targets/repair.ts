@@ -4,7 +4,7 @@
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
-import { openStoredChain } from '../../../../node/chain/migration.ts'
+import { openAndMigrateChainStore } from '../../../../node/chain/migration.ts'
 import { encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
@@ -144,7 +144,7 @@ async function chainUnderRepair(): Promise<FuzzTarget> {
     take: (input) =>
       declaredLater(NodeError, async () => {
         try {
-          const stored = await openStoredChain(await databaseOf(unpackedEntries(input)), networkId)
+          const stored = await openAndMigrateChainStore(await databaseOf(unpackedEntries(input)), networkId)
           const [fault] = (await checkStoredChain(stored, { genesis, networkId })).faults
           if (fault !== undefined) throw new NodeError('storage-damaged', fault)
         } catch (error) {

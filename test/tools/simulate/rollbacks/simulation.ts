@@ -11,7 +11,7 @@ const BUGS: readonly PlantedBug[] = [
   {
     name: 'start-without-copy',
     rule: 'the only validator signs nothing until its live copy has answered',
-    edits: [{ file: GATE, find: 'this.#listUnconfirmedCopies().some(isAwaited)', replace: 'false' }],
+    edits: [{ file: GATE, find: 'this.#listChainCopiesYetToConfirm().some(isAwaited)', replace: 'false' }],
     convictedBy: ['one-chain'],
     profile: 'copy-late',
     seeds: FIRST,

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
 import { AncestryVerifier } from '../../../../client/light/ancestry.ts'
-import { compareCheckpoints, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
-import { encodeCheckpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
+import { classifyCheckpointRelation, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
+import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
 import { type Checkpoint, encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
@@ -32,7 +32,7 @@ function checkpointOf(own: LightChain, heights = own.ends(1, own.height)): Check
 const pinned: TrustRoot = { ...chain.trust, checkpoint: checkpointOf(chain) }
 
 function faultOf(checkpoint: Checkpoint, { trust }: LightChain = chain): string {
-  const parsed = parseCheckpoint(encodeCheckpointFile(trust.networkId, checkpoint), trust)
+  const parsed = parseAndVerifyCheckpoint(encodeCheckpointFile(trust.networkId, checkpoint), trust)
   return parsed.ok ? 'none' : parsed.error.detail
 }
 
@@ -40,7 +40,7 @@ describe("a checkpoint's file", () => {
   it('has the changes and the addresses, without those that no client can dial', () => {
     const addresses = [['/dns4/a.example/tcp/7000/p2p/A', 'two\nlines'], [], ['/ip6/::1/tcp/7000/p2p/B']]
     const file = encodeCheckpointFile(chain.networkId, { ...checkpointOf(chain), addresses })
-    const checkpoint = unwrap(parseCheckpoint(file, chain.trust))
+    const checkpoint = unwrap(parseAndVerifyCheckpoint(file, chain.trust))
     assert.deepEqual(checkpoint.changes, checkpointOf(chain).changes)
     assert.deepEqual(
       interleaveValidatorAddresses(checkpointOrGenesisValidators({ ...chain.trust, checkpoint })),
@@ -63,7 +63,7 @@ describe("a checkpoint's file", () => {
     })
     assert.match(faultOf(checkpointOf(own, [4])), /is not the next change/)
     const other = aLightChain({ length: 1, sets: SETS, network: 'other' })
-    assert.ok(!parseCheckpoint(encodeCheckpointFile(other.networkId, NO_CHANGES), chain.trust).ok)
+    assert.ok(!parseAndVerifyCheckpoint(encodeCheckpointFile(other.networkId, NO_CHANGES), chain.trust).ok)
   })
 
   it('has at most one list of addresses for each validator', () => {
@@ -76,8 +76,8 @@ describe("a checkpoint's file", () => {
   it('has at most 16 MiB', () => {
     const file = encodeCheckpointFile(chain.networkId, NO_CHANGES)
     const padded = (bytes: number): Uint8Array => concat(file, new Uint8Array(bytes - file.length).fill(10))
-    assert.ok(parseCheckpoint(padded(CHECKPOINT_BYTES_MAX), chain.trust).ok)
-    assert.ok(!parseCheckpoint(padded(CHECKPOINT_BYTES_MAX + 1), chain.trust).ok)
+    assert.ok(parseAndVerifyCheckpoint(padded(CHECKPOINT_BYTES_MAX), chain.trust).ok)
+    assert.ok(!parseAndVerifyCheckpoint(padded(CHECKPOINT_BYTES_MAX + 1), chain.trust).ok)
   })
 
   it('has at most 256 changes, and a client learns further ones from its peers', async () => {
@@ -99,7 +99,7 @@ describe('two checkpoints', () => {
     const resigned = { changes: [chain.light(10, validatorNames(3, 2))], addresses: [] }
     const forged = checkpointOf(forkOf(chain, 5))
     assert.deepEqual(
-      [resigned, all, NO_CHANGES, forged].map((other) => compareCheckpoints(first, other)),
+      [resigned, all, NO_CHANGES, forged].map((other) => classifyCheckpointRelation(first, other)),
       ['same', 'older', 'newer', 'conflicting'],
     )
   })
@@ -163,8 +163,8 @@ describe('a light client', () => {
     const light = new HeaderClient({ trust: chain.trust, peers: ['peer'] }, { transport, store })
     const old = encodeSignedHead(chain.light(5))
     const [state, past] = [
-      await light.verifyCurrentHead(old, 'peer'),
-      await light.verifyPastHead(old, 'peer'),
+      await light.verifyReceivedCurrentHead(old, 'peer'),
+      await light.verifyReceivedPastHead(old, 'peer'),
     ]
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
   })

@@ -18,7 +18,7 @@ function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: s
     store,
     createPeerSet([], createMemoryHub().transport('client'), undefined),
     {
-      fetchHeaderAtSameHeight: async (peer, { header }) => {
+      fetchVerifiedSameHeightHeader: async (peer, { header }) => {
         asked.push(`${peer} ${header.height}`)
         return ok(chain.light(header.height))
       },

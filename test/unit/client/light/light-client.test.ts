@@ -273,10 +273,10 @@ describe('a peer that falls silent', () => {
       yield* honest(chain)(request)
     }
     const { light } = aLight({ silent, other: stale(chain, 190) })
-    unwrap(await light.verifyCurrentHead(toSentHeader(chain.light(200)), 'silent'))
+    unwrap(await light.verifyReceivedCurrentHead(toSentHeader(chain.light(200)), 'silent'))
     isSilent = true
     for (const height of [180, 185, 190])
-      unwrap(await light.verifyCurrentHead(toSentHeader(chain.light(height)), 'other'))
+      unwrap(await light.verifyReceivedCurrentHead(toSentHeader(chain.light(height)), 'other'))
     assert.deepEqual(asked, [180])
   })
 })
@@ -353,7 +353,7 @@ describe('the time', () => {
   it('asks for no way to a head from the future, also if blocks are stored', async () => {
     const setup = aLight({ a: honest(chain) }, { now: now - 3_600_000, trustingPeriodMs })
     await setup.store.add([chain.light(120)])
-    const verified = await setup.light.verifyCurrentHead(toSentHeader(chain.light(200)), 'a')
+    const verified = await setup.light.verifyReceivedCurrentHead(toSentHeader(chain.light(200)), 'a')
     assert.match(verified.ok ? 'ok' : verified.error.detail, /clock here says/)
     assert.deepEqual(setup.asked, [])
   })
@@ -379,16 +379,19 @@ describe('a head that comes with a response', () => {
 
   it('is verified by itself where its validators are known', async () => {
     const setup = aLight({ a: honest(chain) })
-    assert.equal(unwrap(await setup.light.verifyCurrentHead(headAt(chain, 40), 'a')).header.height, 40)
+    assert.equal(
+      unwrap(await setup.light.verifyReceivedCurrentHead(headAt(chain, 40), 'a')).header.height,
+      40,
+    )
     assert.deepEqual(setup.asked, [])
   })
 
   it('is verified over the blocks between where they are not, and the next one by itself', async () => {
     const setup = aLight({ a: honest(chain) })
-    unwrap(await setup.light.verifyCurrentHead(headAt(chain, 199), 'a'))
+    unwrap(await setup.light.verifyReceivedCurrentHead(headAt(chain, 199), 'a'))
     assert.equal(setup.asked.length, 1)
-    unwrap(await setup.light.verifyCurrentHead(headAt(chain, 200), 'a'))
-    unwrap(await setup.light.verifyPastHead(headAt(chain, 100), 'a'))
+    unwrap(await setup.light.verifyReceivedCurrentHead(headAt(chain, 200), 'a'))
+    unwrap(await setup.light.verifyReceivedPastHead(headAt(chain, 100), 'a'))
     assert.equal(setup.asked.length, 1)
   })
 
@@ -402,8 +405,8 @@ describe('a head that comes with a response', () => {
       yield* honest(chain)(request)
     }
     const { light } = aLight({ slow, fast: honest(chain) })
-    const verified = light.verifyCurrentHead(headAt(chain, 199), 'slow')
-    unwrap(await light.verifyCurrentHead(headAt(chain, 200), 'fast'))
+    const verified = light.verifyReceivedCurrentHead(headAt(chain, 199), 'slow')
+    unwrap(await light.verifyReceivedCurrentHead(headAt(chain, 200), 'fast'))
     answer()
     assert.equal(unwrap(await verified).header.height, 199)
   })
@@ -411,16 +414,16 @@ describe('a head that comes with a response', () => {
   it('is refused where the peer shows another one of its height', async () => {
     const fork = forkOf(chain, 190)
     const { light } = aLight({ a: honest(chain) })
-    const refused = await light.verifyCurrentHead(headAt(fork, 200), 'a')
+    const refused = await light.verifyReceivedCurrentHead(headAt(fork, 200), 'a')
     assert.equal(refused.ok ? '' : refused.error.code, 'bad-proof')
   })
 
   it('is refused with a certificate that is not good, even after it was seen with a good one', async () => {
     const { light } = aLight({ a: honest(chain) })
     const head = headAt(chain, 40)
-    unwrap(await light.verifyCurrentHead(head, 'a'))
+    unwrap(await light.verifyReceivedCurrentHead(head, 'a'))
     const few = toSentHeader(chain.light(40, validatorNames(2)))
-    const refused = await light.verifyCurrentHead({ ...head, certificate: few.certificate }, 'a')
+    const refused = await light.verifyReceivedCurrentHead({ ...head, certificate: few.certificate }, 'a')
     assert.equal(refused.ok ? '' : refused.error.code, 'no-quorum')
   })
 
@@ -428,29 +431,29 @@ describe('a head that comes with a response', () => {
     const fork = forkOf(chain, 190)
     const { light, store } = aLight({ a: honest(fork) })
     await store.add([50, 120, 194].map((height) => chain.light(height)))
-    const refused = await light.verifyCurrentHead(headAt(fork, 195), 'a')
+    const refused = await light.verifyReceivedCurrentHead(headAt(fork, 195), 'a')
     assert.equal(refused.ok ? '' : refused.error.code, 'not-adjacent')
     assert.equal(light.fork()?.first.header.height, 194)
     const first = aLight({ a: honest(chain) })
     const header = { ...chain.header(1), parent: chain.header(2).parent }
     const orphan = toSentHeader(aSignedHeader(header, validatorNames(4), validatorNames(4)))
-    const alone = await first.light.verifyCurrentHead(orphan, 'a')
+    const alone = await first.light.verifyReceivedCurrentHead(orphan, 'a')
     assert.equal(alone.ok ? '' : alone.error.code, 'not-adjacent')
   })
 
   it('of a past block is compared with the chains of other peers, too', async () => {
     const fork = forkOf(chain, 190)
     const { light } = aLight({ a: honest(chain), b: honest(fork) })
-    unwrap(await light.verifyCurrentHead(headAt(chain, 200), 'a'))
-    unwrap(await light.verifyPastHead(headAt(fork, 195), 'b'))
+    unwrap(await light.verifyReceivedCurrentHead(headAt(chain, 200), 'a'))
+    unwrap(await light.verifyReceivedPastHead(headAt(fork, 195), 'b'))
     assert.equal(light.fork()?.first.header.height, 195)
   })
 
   it('is held against what other peers have shown', async () => {
     const fork = forkOf(chain, 190)
     const { light } = aLight({ a: honest(chain), b: honest(fork) })
-    unwrap(await light.verifyCurrentHead(headAt(chain, 200), 'a'))
-    unwrap(await light.verifyCurrentHead(headAt(fork, 195), 'b'))
+    unwrap(await light.verifyReceivedCurrentHead(headAt(chain, 200), 'a'))
+    unwrap(await light.verifyReceivedCurrentHead(headAt(fork, 195), 'b'))
     assert.equal(light.fork()?.first.header.height, 195)
   })
 })

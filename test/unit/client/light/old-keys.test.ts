@@ -6,7 +6,7 @@ import { orThrow } from '../../../../client/error.ts'
 import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { encodeSignedHead, type SignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
-import { queryUpToDatePeers } from '../../../../client/light/reached-heights.ts'
+import { queryUntilPeerIsUpToDate } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { createLightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
@@ -49,11 +49,13 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
     let turn: Promise<unknown> = Promise.resolve()
     const check: PeerQuery<SignedHead>['check'] = (_, peer) => {
       const own = sources[Number(peer)]!.chain
-      const verified = turn.then(() => light.verifyCurrentHead(encodeSignedHead(own.light(own.height)), peer))
+      const verified = turn.then(() =>
+        light.verifyReceivedCurrentHead(encodeSignedHead(own.light(own.height)), peer),
+      )
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await queryUpToDatePeers(
+    const { answers } = await queryUntilPeerIsUpToDate(
       { peers, light, now: () => 0, sleep: async () => {} },
       { ...createLightBlockQuery({ from: 0, to: 1 }), check },
       wanted,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { fetchHeaderProof } from '../../../../client/light/fetch-header-proof.ts'
+import { fetchHeaderProofIfIncomplete } from '../../../../client/light/fetch-header-proof.ts'
 import { type LightBlock, toSentHeader } from '../../../../client/light/light-block.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import {
@@ -53,8 +53,12 @@ describe('the header proof from a genesis to a head', () => {
         return { answers: [], lies: [], silent: [] }
       },
     }
-    await fetchHeaderProof(chain.light(35), { path: [], validators: [] }, chain.trust, peers, () =>
-      assert.fail('asked for more'),
+    await fetchHeaderProofIfIncomplete(
+      chain.light(35),
+      { path: [], validators: [] },
+      chain.trust,
+      peers,
+      () => assert.fail('asked for more'),
     )
     assert.deepEqual(verdicts, [false])
   })

@@ -64,7 +64,7 @@ describe('an election that reconciles its paper', () => {
     const chain = closed([0, 1, 2, 3])
     assertImpossible(chain, UUID, end.RELEASE, /first agree on the paper totals/)
     end.agreeOn(chain, UUID, end.noOnPaper(2))
-    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).surplus, 2)
+    assert.equal(ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID)).surplus, 2)
   })
 
   it('waits for a late list beyond any deadline, and lets the network rest meanwhile', () => {
@@ -77,7 +77,7 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0, 1)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 0n]])
-    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(!ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
   })
 
   it('is released although one registrar keeps signing lists and totals alone', () => {
@@ -107,9 +107,11 @@ describe('an election that reconciles its paper', () => {
     end.strikeOff(chain, UUID, 0)
     reach(chain, 20)
     end.agreeOn(chain, UUID, end.noOnPaper(1, 5n))
-    const { surplus, missing, weightDifference } = ledger.countUncertainBallots(recordOf(chain, UUID))
+    const { surplus, missing, weightDifference } = ledger.countUnmatchedAndSealedBallots(
+      recordOf(chain, UUID),
+    )
     assert.deepEqual([surplus, missing, weightDifference], [0, 0, 3n])
-    assert.ok(ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
   })
 })
 
@@ -124,12 +126,12 @@ describe('taking back a strike', () => {
     assertNeedsReason(chain, end.unstriking(0, 3))
     end.agreeOn(chain, UUID, end.noOnPaper(0))
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 1'])
-    assert.equal(ledger.countUncertainBallots(recordOf(chain, UUID)).missing, 2)
+    assert.equal(ledger.countUnmatchedAndSealedBallots(recordOf(chain, UUID)).missing, 2)
     end.agreeOn(chain, UUID, end.unstriking(0, 3), ['registrar 3'])
     restart(chain)
     end.releaseAndCount(chain, UUID)
     assert.deepEqual(recordOf(chain, UUID).result, [[2n, 1n]])
-    assert.ok(!ledger.hasUncertainBallots(recordOf(chain, UUID)))
+    assert.ok(!ledger.hasUnmatchedOrSealedBallots(recordOf(chain, UUID)))
   })
 
   it('lets the voter vote again, even in the block of the strike', () => {

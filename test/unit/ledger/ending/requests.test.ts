@@ -7,9 +7,9 @@ import {
   type Act,
   agreedTotals,
   checkTransaction,
-  chooseRequestToSign,
   decodeTransaction,
   encodeTransaction,
+  findOrCreateRequestToSign,
   MAX_CHANGE_ACTS,
   MAX_OTHER_REQUESTS,
   type Request,
@@ -57,7 +57,7 @@ describe('a request', () => {
     const chain = opened()
     const waiting = requestFor(end.CANCEL)
     const toSign = (wanted: Request): Request =>
-      chooseRequestToSign([recordOf(chain, UUID)], wanted, keyOf('registrar 2'), chain.state.head.time)
+      findOrCreateRequestToSign([recordOf(chain, UUID)], wanted, keyOf('registrar 2'), chain.state.head.time)
     extend(chain, [aRequestSignature(chain, 'registrar 1', waiting)])
     assert.deepEqual(toSign({ ...waiting, expiresAt: atSecond(99) }), waiting)
     assert.equal(toSign({ ...waiting, reason: 'Rain' }).reason, 'Rain')

@@ -4,7 +4,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import type { VerifiedHistory } from '../../../../node/home/notes.ts'
 import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
 import { hashAndCompareChainHistory } from '../../../../node/repair/verified-history.ts'
-import { BUCKET, bucketKeyRangeOf } from '../../../../storage/buckets.ts'
+import { BUCKET, keyRangeOfBucket } from '../../../../storage/buckets.ts'
 import { openChainStore, openLevelDatabase } from '../../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
@@ -75,7 +75,7 @@ describe('the verified history of a backup', () => {
         BUCKET.state,
         BUCKET.subject,
       ])
-        for await (const [key, value] of database.entries({ ...bucketKeyRangeOf(bucket), limit: 8 })) {
+        for await (const [key, value] of database.entries({ ...keyRangeOfBucket(bucket), limit: 8 })) {
           const flipped = value.map((byte, at) => (at === value.length >> 1 ? byte ^ 1 : byte))
           const damages = [
             { type: 'remove', key },

@@ -3,7 +3,7 @@ import { encodeCertificate } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import {
-  commitFetchedBlocks,
+  commitNextBlockOrEmptyRun,
   type ProvenBlock,
   verifyCertifiedBlock,
 } from '../../../../node/chain/block-import.ts'
@@ -35,7 +35,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const seen: number[][] = []
     node.chain.onCommit(({ height }) => seen.push([height, node.chain.height(), node.store.height()]))
-    await commitFetchedBlocks(blocks, parts)
+    await commitNextBlockOrEmptyRun(blocks, parts)
     assert.deepEqual(seen, [
       [1, 1, 3],
       [2, 2, 3],
@@ -48,7 +48,10 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const heights: number[] = []
     node.chain.onCommit(({ height }) => heights.push(height))
-    await Promise.all([commitFetchedBlocks(blocks.slice(0, 2), parts), commitFetchedBlocks(blocks, parts)])
+    await Promise.all([
+      commitNextBlockOrEmptyRun(blocks.slice(0, 2), parts),
+      commitNextBlockOrEmptyRun(blocks, parts),
+    ])
     assert.deepEqual(heights, [1, 2, 3])
   })
 
@@ -56,7 +59,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const { block } = await node.chain.buildBlock([], node.clock.now() + 7)
     const other = node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
-    await assert.rejects(commitFetchedBlocks(blocks, parts), { code: 'fork' })
+    await assert.rejects(commitNextBlockOrEmptyRun(blocks, parts), { code: 'fork' })
     await other
   })
 
@@ -66,8 +69,8 @@ describe('fetched empty blocks', () => {
     const wrong = { header: { ...header, stateRoot: new Uint8Array(32) }, transactions: [] }
     const certificate = encodeCertificate(aCertificate(source.networkId, wrong, [0, 1]))
     const last = proven(source, { block: encodeBlock(wrong), certificate })
-    await commitFetchedBlocks([...blocks, last], parts)
+    await commitNextBlockOrEmptyRun([...blocks, last], parts)
     assert.equal(node.chain.height(), 3)
-    await assert.rejects(commitFetchedBlocks([last], parts), { code: 'divergence' })
+    await assert.rejects(commitNextBlockOrEmptyRun([last], parts), { code: 'divergence' })
   })
 })

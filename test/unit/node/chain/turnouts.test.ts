@@ -7,7 +7,7 @@ import {
   stateRoot,
 } from '../../../../core/ledger/index.ts'
 import { encodeElectionRecordDbKey, encodeTurnoutDbKey } from '../../../../core/ledger/state/image.ts'
-import { mergeStoredTurnouts } from '../../../../node/chain/migration.ts'
+import { downgradeStoredTurnouts } from '../../../../node/chain/migration.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
 
 describe('the stored state of elections that get ballots', () => {
@@ -21,7 +21,7 @@ describe('the stored state of elections that get ballots', () => {
 
   it('has whole records after a merge, as release 0.7 stores them, and takes further ballots', async () => {
     const { on, uuids } = await afterBallots()
-    await mergeStoredTurnouts(on.store)
+    await downgradeStoredTurnouts(on.store)
 
     const entries = await entriesOf(on)
     for (const [index, uuid] of uuids.entries()) {
@@ -35,8 +35,8 @@ describe('the stored state of elections that get ballots', () => {
 
   it('keeps a damaged turnout through a merge, so that loading reports it', async () => {
     const { on } = await afterBallots()
-    await on.store.rewriteState([{ key: encodeTurnoutDbKey(0), value: Uint8Array.of(1) }])
-    await mergeStoredTurnouts(on.store)
+    await on.store.writeStateChanges([{ key: encodeTurnoutDbKey(0), value: Uint8Array.of(1) }])
+    await downgradeStoredTurnouts(on.store)
     await assert.rejects(assertLoads(on), /election 0: turnout/)
   })
 })

@@ -155,7 +155,10 @@ describe('the pace of blocks', () => {
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
       pace.setAwaitedHeight(4)
-      assert.equal(pace.computeBallotSlackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
+      assert.equal(
+        pace.computeHarmlessBallotDelayMs(),
+        leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0,
+      )
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[4, waitMs]])
     }

@@ -44,7 +44,7 @@ function dated(
   { chain }: Pick<Judge, 'chain'>,
   time: number,
   id = 'a',
-): Parameters<BlockTimes['isProposalTooOld']>[0] {
+): Parameters<BlockTimes['isProposalHarmfullyOld']>[0] {
   return { id: id.repeat(64), header: { ...chain.blocks.at(-1)!.header, time }, transactions: [] }
 }
 
@@ -108,10 +108,10 @@ describe('[T2] a new block that comes late', () => {
       const judge = aJudge()
       judge.clock.jump(maxProposalAgeMs(round) - 1)
       const block = dated(judge, CLOSES_AT - 1)
-      assert.equal(judge.times.isProposalTooOld(block, round), false)
+      assert.equal(judge.times.isProposalHarmfullyOld(block, round), false)
       judge.clock.jump(1)
-      assert.equal(judge.times.isProposalTooOld(block, round), true)
-      assert.equal(judge.times.isProposalTooOld(block, round + 1), false)
+      assert.equal(judge.times.isProposalHarmfullyOld(block, round), true)
+      assert.equal(judge.times.isProposalHarmfullyOld(block, round + 1), false)
     }
     assert.equal(maxProposalAgeMs(2 ** 32 - 1), Number.POSITIVE_INFINITY)
   })
@@ -119,8 +119,8 @@ describe('[T2] a new block that comes late', () => {
   it('[T3] may be any age when no election was due since its time', () => {
     const judge = aJudge()
     judge.clock.jump(HOUR_MS)
-    assert.equal(judge.times.isProposalTooOld(dated(judge, CLOSES_AT), 0), false)
-    assert.equal(judge.times.isProposalTooOld(dated(judge, CLOSES_AT - 1), 0), true)
+    assert.equal(judge.times.isProposalHarmfullyOld(dated(judge, CLOSES_AT), 0), false)
+    assert.equal(judge.times.isProposalHarmfullyOld(dated(judge, CLOSES_AT - 1), 0), true)
   })
 
   it('[T3] an election is due at its opening, its closing, and the deadlines of its key ceremony', () => {
@@ -153,13 +153,13 @@ describe('[T4] a validator whose clock is ahead', () => {
     const judge = aJudge()
     for (const [index, ageMs] of ages.entries()) {
       const block = dated(judge, judge.clock.now() - ageMs, `${index}`)
-      judge.times.isProposalTooOld(block, 0)
-      judge.times.noteFinalised(block.id, n)
+      judge.times.isProposalHarmfullyOld(block, 0)
+      judge.times.noteFinalisedBlockAge(block.id, n)
     }
     judge.clock.jump(60_000)
     return judge
   }
-  const isLate = (judge: Judge): boolean => judge.times.isProposalTooOld(dated(judge, CLOSES_AT - 1), 0)
+  const isLate = (judge: Judge): boolean => judge.times.isProposalHarmfullyOld(dated(judge, CLOSES_AT - 1), 0)
 
   it('finds out when the last f + 1 final blocks were all late, and allows as much', () => {
     assert.equal(isLate(afterAges(4, 60_000, 60_000)), false)
@@ -177,7 +177,7 @@ describe('[T4] a validator whose clock is ahead', () => {
 
   it('learns nothing from blocks that it did not see arrive', () => {
     const judge = aJudge()
-    for (const id of ['b', 'c']) judge.times.noteFinalised(id.repeat(64), 4)
+    for (const id of ['b', 'c']) judge.times.noteFinalisedBlockAge(id.repeat(64), 4)
     judge.clock.jump(60_000)
     assert.equal(isLate(judge), true)
   })

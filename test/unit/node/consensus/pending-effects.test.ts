@@ -35,22 +35,22 @@ describe('what the core is owed', () => {
       { type: 'setTimer', round: 0, afterMs: 10 },
     )
     assert.deepEqual(
-      requests.takeStartable(ANY).map(({ type }) => type),
+      requests.claimStartable(ANY).map(({ type }) => type),
       ['sign', 'checkBlock', 'setTimer'],
     )
-    assert.deepEqual(requests.takeStartable(ANY), [])
+    assert.deepEqual(requests.claimStartable(ANY), [])
     assert.equal(requests.list().length, 3, 'begun is not answered')
   })
 
   it('waits while it may not be begun', () => {
     const requests = pending({ type: 'sign', draft: prepare }, { type: 'finalise', certificate })
-    const silent = requests.takeStartable(({ type }) => type === 'finalise')
+    const silent = requests.claimStartable(({ type }) => type === 'finalise')
     assert.deepEqual(
       silent.map(({ type }) => type),
       ['finalise'],
     )
     assert.deepEqual(
-      requests.takeStartable(ANY).map(({ type }) => type),
+      requests.claimStartable(ANY).map(({ type }) => type),
       ['sign'],
     )
   })

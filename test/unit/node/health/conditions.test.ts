@@ -5,7 +5,7 @@ import {
   listNodeProblems,
   type NodeCondition,
 } from '../../../../node/health/conditions.ts'
-import { findLateValidators } from '../../../../node/health/heights.ts'
+import { blameValidatorsForTimeouts } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/health/limits.ts'
 import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
@@ -171,22 +171,28 @@ describe('who was late at a height', () => {
   const votes = { round: 0, proposal: ID, prepares: [], commits: [], roundChanges: [] }
 
   it('is the proposer of each lost round that had no proposal, or one that hardly anybody could prepare in time', () => {
-    assert.deepEqual(findLateValidators(aReport(), 0, 4), [])
-    assert.deepEqual(findLateValidators(aReport(), 2, 4), [1, 2])
-    assert.deepEqual(findLateValidators(aReport({ rounds: [{ ...votes, prepares: [1] }] }), 1, 4), [1])
+    assert.deepEqual(blameValidatorsForTimeouts(aReport(), 0, 4), [])
+    assert.deepEqual(blameValidatorsForTimeouts(aReport(), 2, 4), [1, 2])
+    assert.deepEqual(
+      blameValidatorsForTimeouts(aReport({ rounds: [{ ...votes, prepares: [1] }] }), 1, 4),
+      [1],
+    )
   })
 
   it('is a proposer whose proposal came too late for the commits of validators that were there', () => {
     const lost = { ...votes, prepares: [0, 1, 2, 3], commits: [1] }
     const next = { ...votes, round: 1, roundChanges: [0, 2, 3] }
-    assert.deepEqual(findLateValidators(aReport({ rounds: [lost, next] }), 1, 4), [1])
+    assert.deepEqual(blameValidatorsForTimeouts(aReport({ rounds: [lost, next] }), 1, 4), [1])
   })
 
   it('is whoever did not prepare or, after a quorum of prepares, did not commit', () => {
-    assert.deepEqual(findLateValidators(aReport({ rounds: [{ ...votes, prepares: [0, 1] }] }), 1, 4), [2, 3])
+    assert.deepEqual(
+      blameValidatorsForTimeouts(aReport({ rounds: [{ ...votes, prepares: [0, 1] }] }), 1, 4),
+      [2, 3],
+    )
     const prepares = [0, 1, 2]
     assert.deepEqual(
-      findLateValidators(aReport({ rounds: [{ ...votes, prepares, commits: [0, 2] }] }), 1, 4),
+      blameValidatorsForTimeouts(aReport({ rounds: [{ ...votes, prepares, commits: [0, 2] }] }), 1, 4),
       [1, 3],
     )
   })

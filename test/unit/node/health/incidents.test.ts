@@ -1,12 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { createIncidentReader } from '../../../../node/health/incidents.ts'
+import { createPortAndLogFaultReader } from '../../../../node/health/incidents.ts'
 import { INCIDENT_MEMORY_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 describe("a daemon's incidents", () => {
   it('include a loss for a while', async () => {
     const clock = createManualClock(0)
-    const read = createIncidentReader({
+    const read = createPortAndLogFaultReader({
       clock,
       isShortOfFiles: false,
       closedPorts: () => [],

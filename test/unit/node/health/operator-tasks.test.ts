@@ -14,7 +14,7 @@ import {
   type NodeFacts,
   type OperatorTask,
 } from '../../../../node/health/operator-tasks.ts'
-import { buildInstallCommand } from '../../../../node/home/service.ts'
+import { buildPackageInstallCommand } from '../../../../node/home/service.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
 const DAY_MS = 86_400_000
@@ -176,7 +176,7 @@ describe("the operator's tasks", () => {
 
   it('install a release in the way in which this one was installed', () => {
     assert.match(tasks(decided(6, false))[0]!.command, /^npm install/)
-    assert.match(buildInstallCommand('file:///usr/lib/psephos/dist/program/main.js'), /^apt install/)
+    assert.match(buildPackageInstallCommand('file:///usr/lib/psephos/dist/program/main.js'), /^apt install/)
   })
 
   it('give for a near limit only a command that the network takes now', () => {

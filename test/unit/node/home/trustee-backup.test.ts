@@ -1,11 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
-import { createTrusteeCard } from '../../../../node/home/card.ts'
+import { createUnsignedTrusteeCard } from '../../../../node/home/card.ts'
 import { MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
-  encodeTrusteeBackup,
+  encryptTrusteeBackup,
 } from '../../../../node/home/trustee-backup.ts'
 import { encryptKey } from '../../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES, MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
@@ -16,7 +16,7 @@ const SEED = privateKeyOf('a trustee')
 const NETWORK_ID = privateKeyOf('a network')
 
 function aBackup(name = 'Notary of Athens'): Promise<Uint8Array> {
-  return encodeTrusteeBackup({ name, networkId: NETWORK_ID, seed: SEED }, PROTECTION, seededRandom('backup'))
+  return encryptTrusteeBackup({ name, networkId: NETWORK_ID, seed: SEED }, PROTECTION, seededRandom('backup'))
 }
 
 async function outcome(file: Uint8Array, passphrase = PROTECTION.passphrase): Promise<string> {
@@ -32,7 +32,7 @@ describe("a trustee's backup", () => {
     const backup = unwrap(decodeTrusteeBackup(file))
     assert.equal(backup.name, 'Notary of Athens')
     assert.equal(backup.network, toHex(NETWORK_ID))
-    assert.equal(backup.publicKey, createTrusteeCard('', SEED).publicKey)
+    assert.equal(backup.publicKey, createUnsignedTrusteeCard('', SEED).publicKey)
     assert.deepEqual(unwrap(await decryptTrusteeBackup(backup, PROTECTION.passphrase)), SEED)
     assert.ok(!(fromUtf8(file) ?? '').includes(toHex(SEED)))
   })
@@ -52,7 +52,7 @@ describe("a trustee's backup", () => {
     for (const [from, to] of [
       [toHex(NETWORK_ID), toHex(privateKeyOf('another network'))],
       ['Notary of Athens', 'Notary of Sparta'],
-      [createTrusteeCard('', SEED).publicKey, createTrusteeCard('', NETWORK_ID).publicKey],
+      [createUnsignedTrusteeCard('', SEED).publicKey, createUnsignedTrusteeCard('', NETWORK_ID).publicKey],
     ] as const)
       assert.equal(await outcome(utf8(text.replace(from, to))), 'passphrase-wrong', to)
   })
@@ -61,7 +61,11 @@ describe("a trustee's backup", () => {
     const keystore = await encryptKey(SEED, 'trustee', PROTECTION, seededRandom('keystore'))
     assert.equal(await outcome(keystore), 'backup-invalid')
     const { version, ...sealed } = JSON.parse(fromUtf8(keystore) ?? '')
-    const about = { backup: 'trustee', ...createTrusteeCard('Notary', SEED), network: toHex(NETWORK_ID) }
+    const about = {
+      backup: 'trustee',
+      ...createUnsignedTrusteeCard('Notary', SEED),
+      network: toHex(NETWORK_ID),
+    }
     const { backup, name, network, publicKey } = about
     const dressed = { version, backup, name, network, publicKey, ...sealed }
     assert.equal(await outcome(utf8(JSON.stringify(dressed))), 'passphrase-wrong')

@@ -128,10 +128,10 @@ describe('a shared record of decryptions that is full', () => {
       tickets: [ticket],
     })
     const decryptions = openDecryptionRecords('home', await aRecordOf(4, batch('01', 'a1')))
-    await decryptions.recordTicketDecryption(batch('02', 'a2'))
-    await decryptions.recordTicketDecryption(batch('03', 'a3'))
+    await decryptions.recordTicketBatchDecryption(batch('02', 'a2'))
+    await decryptions.recordTicketBatchDecryption(batch('03', 'a3'))
     for (const ticket of ['a1', 'a2', 'a3'])
-      await assert.rejects(decryptions.recordTicketDecryption(batch('04', ticket)), /in another batch/)
+      await assert.rejects(decryptions.recordTicketBatchDecryption(batch('04', ticket)), /in another batch/)
   })
 
   it('does not grow, and is marked so that earlier releases cannot overlook the other files', async () => {

@@ -2,14 +2,14 @@ import { strict as assert } from 'node:assert'
 import { readdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { MAX_ROUND } from '../../../../consensus/index.ts'
-import { hasNoVoteMarker } from '../../../../node/consensus/wal-record.ts'
+import { hasDoNotVoteWalRecord } from '../../../../node/consensus/wal-record.ts'
 import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
 import {
   HomeGuards,
   isHomeMarkedRestored,
+  markFirstToResumeVoting,
   markHomeRestored,
-  markHomeVotesFirst,
-  planVotingAfterSilentHeight,
+  planVotingAfterSkippingHeight,
 } from '../../../../node/repair/restored-home.ts'
 import { createSigningBarrier } from '../../../../node/repair/signed-slots.ts'
 import { openDoubleSignGuards, saveLastSigned } from '../../../../storage/index.ts'
@@ -28,24 +28,24 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       assert.equal(await isHomeMarkedRestored(paths), true)
-      await guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41)))
+      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
       assert.equal(await isHomeMarkedRestored(paths), false)
       await guards.wal.close()
       await guards.lastSigned.close()
       const { wal, lastSigned } = await openDoubleSignGuards(paths, 39)
       assert.deepEqual(lastSigned.lastSlot(), { height: 41, round: MAX_ROUND, step: 3 })
-      assert.deepEqual([wal.height(), hasNoVoteMarker(wal.records())], [42, true])
+      assert.deepEqual([wal.height(), hasDoNotVoteWalRecord(wal.records())], [42, true])
       await wal.close()
       await lastSigned.close()
     }))
 
   it('T31 begin above a round, and forget the word to go first, where that was given', () =>
     withMarked(async (paths) => {
-      await markHomeVotesFirst(paths)
+      await markFirstToResumeVoting(paths)
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      assert.equal(guards.votesFirstAfterRestore, true)
+      assert.equal(guards.isFirstToResumeVoting, true)
       const slot = { height: 42, round: 3, step: 0 }
-      await guards.unlockSigning({
+      await guards.saveGuardsAndUnlockSigning({
         recorded: { slot, hash: new Uint8Array(32) },
         height: 42,
         isSilent: false,
@@ -55,7 +55,7 @@ describe('the guards of a restored home', () => {
       assert.deepEqual(await readdir(paths.data), ['journal', 'last-signed'])
       const { wal, lastSigned } = await openDoubleSignGuards(paths, 41)
       assert.deepEqual(
-        [lastSigned.lastSlot(), wal.height(), hasNoVoteMarker(wal.records())],
+        [lastSigned.lastSlot(), wal.height(), hasDoNotVoteWalRecord(wal.records())],
         [slot, 42, false],
       )
       await wal.close()
@@ -66,7 +66,7 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       await saveLastSigned(paths.lastSigned, createSigningBarrier(50))
       const guards = await HomeGuards.open(dirname(paths.data), 0)
-      await guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41)))
+      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
       assert.equal(guards.lastSigned.lastSlot()?.height, 50)
       assert.equal(guards.wal.height(), 51)
       await guards.wal.close()
@@ -76,9 +76,12 @@ describe('the guards of a restored home', () => {
     withMarked(async (paths) => {
       const guards = await HomeGuards.open(dirname(paths.data), 0)
       await writeFile(paths.lastSigned, 'no record')
-      await assert.rejects(guards.unlockSigning(planVotingAfterSilentHeight(createSigningBarrier(41))), {
-        code: 'damaged',
-      })
+      await assert.rejects(
+        guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41))),
+        {
+          code: 'damaged',
+        },
+      )
       assert.equal(await isHomeMarkedRestored(paths), true)
       const slot = { height: 100, round: 0, step: 2 }
       assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)

@@ -4,8 +4,8 @@ import { copyFile, link, mkdir, open, readdir, readFile, rename, rmdir, writeFil
 import { join } from 'node:path'
 import {
   type FileSystem,
-  linkOrCopyIfAbsent,
-  moveDirectory,
+  linkOrCopyExclusively,
+  renameOverEmptyDirectory,
   renameWithRetries,
   syncDirectory,
 } from '../../../../node/system/files/durable-writes.ts'
@@ -56,12 +56,12 @@ describe('files on Windows and on drives of little ability', () => {
       await writeFile(draft, 'key')
       for (const code of ['EPERM', 'EISDIR', 'ENOTSUP']) {
         const system = { ...WINDOWS, link: () => fails(code) }
-        await linkOrCopyIfAbsent(draft, path, system)
+        await linkOrCopyExclusively(draft, path, system)
         assert.equal(await readFile(path, 'utf8'), 'key')
-        await assert.rejects(linkOrCopyIfAbsent(draft, path, system), { code: 'EEXIST' })
+        await assert.rejects(linkOrCopyExclusively(draft, path, system), { code: 'EEXIST' })
         await rename(path, draft)
       }
-      await assert.rejects(linkOrCopyIfAbsent(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
+      await assert.rejects(linkOrCopyExclusively(draft, path, { ...WINDOWS, link: () => fails('ENOSPC') }), {
         code: 'ENOSPC',
       })
     }))
@@ -90,10 +90,10 @@ describe('files on Windows and on drives of little ability', () => {
       await mkdir(draft)
       await mkdir(path)
       await writeFile(join(draft, 'card.json'), '{}')
-      await moveDirectory(draft, path, WINDOWS)
+      await renameOverEmptyDirectory(draft, path, WINDOWS)
       assert.deepEqual(await readdir(path), ['card.json'])
       await mkdir(draft)
-      await assert.rejects(moveDirectory(draft, path, WINDOWS), { code: 'ENOTEMPTY' })
+      await assert.rejects(renameOverEmptyDirectory(draft, path, WINDOWS), { code: 'ENOTEMPTY' })
       assert.deepEqual(await readdir(path), ['card.json'])
     }))
 })

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { syncBuiltinESMExports } from 'node:module'
 import { mock } from 'node:test'
 import v8 from 'node:v8'
-import { scheduleEndOfJitDelay } from '../../../../node/system/process/jit-delay.ts'
+import { endJitDelayAfterTransactions } from '../../../../node/system/process/jit-delay.ts'
 
 /** Returns the V8 flags that a daemon sets for blocks with these numbers of transactions. */
 function flagsAfter(blocks: readonly number[]): readonly string[] {
@@ -10,7 +10,7 @@ function flagsAfter(blocks: readonly number[]): readonly string[] {
   mock.method(v8, 'setFlagsFromString', (flag: string) => void flags.push(flag))
   syncBuiltinESMExports()
   try {
-    scheduleEndOfJitDelay({
+    endJitDelayAfterTransactions({
       onBlock: (listener) => {
         for (const transactions of blocks) listener({ transactions })
       },

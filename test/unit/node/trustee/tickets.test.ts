@@ -122,7 +122,7 @@ describe('the trustees of an exchange', () => {
       voters: 1,
       at: new Date(0).toISOString(),
     }
-    await decryptions.recordTicketDecryption({
+    await decryptions.recordTicketBatchDecryption({
       ...of,
       hash: 'that of another batch',
       tickets: tickets.map(toHex),

@@ -16,7 +16,7 @@ import {
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
-import { newSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
+import { createNewDraftSafeguards } from '../../../../core/ledger/drafts/safeguards.ts'
 import { checkDraft, encodeTransaction, MAX_VOTERS, maxMixedVoters } from '../../../../core/ledger/index.ts'
 import { MAX_TRUSTEES } from '../../../../core/ledger/limits.ts'
 import { aDraft, aGenesis, aTrustee, keyOf, signed } from '../../../support/ledger/ledger-builders.ts'
@@ -92,7 +92,10 @@ describe('the exchange of a draft file', () => {
   it('fits the largest roll into a large exchange, also with the most trustees', () => {
     const trustees = Array.from({ length: MAX_TRUSTEES }, () => ELECTION.trustees[0]!)
     const [draft] = exchangeDrafts({ ...ELECTION, trustees }, unwrap(plan(true, { isLarge: true })))
-    assert.equal(maxMixedVoters({ draft: draft!, safeguards: newSafeguards(draft!, NOW) }), MAX_VOTERS)
+    assert.equal(
+      maxMixedVoters({ draft: draft!, safeguards: createNewDraftSafeguards(draft!, NOW) }),
+      MAX_VOTERS,
+    )
   })
 
   it('promises no number of voters for the times of a large exchange whose size is unknown', () => {

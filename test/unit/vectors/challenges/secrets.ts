@@ -23,7 +23,7 @@ import {
   type CeremonyKeyContext,
   deriveCeremonyFileNumber,
   deriveCeremonySeed,
-  deriveMandatoryKey,
+  deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteeSigningKey,
 } from '../../../../node/keys/trustee-secrets.ts'
@@ -71,7 +71,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
     return hashDraft(the.bytes('network'), { draft, administrator: the.bytes('administrator') })
   },
   "a mandatory trustee's key": (the) =>
-    deriveMandatoryKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
+    deriveMandatoryTrusteeKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
   "a member's seed": (the) => deriveCeremonySeed(the.bytes('seed'), placeOf(the), the.number('attempt')),
   "a member's two keys": (the) => ceremonyKeys(the.text("member's seed")),
   "a member's polynomial": (the) => {
@@ -82,7 +82,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
     const [seed, attempt] = [the.bytes('seed'), the.number('attempt')]
     const place = { networkId: the.bytes('network'), uuid: the.text('uuid') }
     const [key, polynomial] = [
-      deriveMandatoryKey(seed, place, attempt),
+      deriveMandatoryTrusteeKey(seed, place, attempt),
       derivePolynomial(seed, place, attempt, 1),
     ]
     return { key, polynomial, seed: deriveCeremonySeed(seed, place, attempt) }

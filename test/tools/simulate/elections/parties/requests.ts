@@ -17,7 +17,7 @@ export function requestFor(
   const records = parts.map(({ uuid }) => world.record(uuid)!)
   const reason = parts.some(({ act }) => ledger.doesActNeedPublicReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }
-  return ledger.chooseRequestToSign(records, wanted, keyOf(name), world.clock.now())
+  return ledger.findOrCreateRequestToSign(records, wanted, keyOf(name), world.clock.now())
 }
 
 export function signedRequest(
@@ -42,7 +42,7 @@ export function signedStrike(
     const split = kind === 'strike' ? ledger.splitStrikes : ledger.splitTicketStrikes
     return world.sign(name, split(uuid, keyOf(name), voters)[0]!)
   }
-  const act = ledger.splitIntoStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
+  const act = ledger.chunkVotersIntoStrikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
   return signedRequest(world, name, requestFor(world, name, [{ uuid, act }]), isRetraction)
 }
 

@@ -9,7 +9,7 @@ import { choiceElectionOf, returnKeyBody, type TransactionOf } from '../../../..
 import { NetworkError } from '../../../../../network/index.ts'
 import { SILENT } from '../../../../../node/index.ts'
 import { EnvelopeHandler } from '../../../../../node/trustee/envelopes.ts'
-import { createEnvelopeSealer, type SealJob } from '../../../../../node/trustee/sealer.ts'
+import { createInlineEnvelopeSealer, type SealJob } from '../../../../../node/trustee/sealer.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { RETURN_SECRET } from '../../../../support/ledger/return-codes.ts'
@@ -63,7 +63,7 @@ function startAnswering(
   name: string,
 ): (ballot: Ballot) => Promise<Uint8Array | undefined> {
   const { networkId, node, final } = world.site
-  const honestly = createEnvelopeSealer(seededRandom(`sealer of ${name}`))
+  const honestly = createInlineEnvelopeSealer(seededRandom(`sealer of ${name}`))
   const seal = async (job: SealJob): Promise<Uint8Array> => {
     const trick = world.isFaulty(name) ? world.plays.find(({ seals }) => seals)?.seals : undefined
     return trick ? trick(job, honestly) : honestly(job)

@@ -31,8 +31,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: REQUEST,
-        find: 'if (!isMade) return updateWaitingRequests',
-        replace: 'if (!isMade || election !== noted[0]!.election) return updateWaitingRequests',
+        find: 'if (!isMade) return editRequestsAndDropUnsigned',
+        replace: 'if (!isMade || election !== noted[0]!.election) return editRequestsAndDropUnsigned',
       },
     ],
     convictedBy: ['consent', 'declaration', 'together'],
@@ -73,7 +73,11 @@ export const ENDINGS: readonly PlantedBug[] = [
     name: 'count-before-late-strike',
     rule: 'a count waits while a strike is half signed',
     edits: [
-      { file: CLOSED, find: "if (countUnfinishedStrikes(record, find) > 0) return 'strikes'", replace: '' },
+      {
+        file: CLOSED,
+        find: "if (countUnfinishedVoterStrikes(record, find) > 0) return 'strikes'",
+        replace: '',
+      },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
@@ -119,7 +123,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/mixing/mixing.ts',
-        find: 'if (shortage !== undefined) return failElection(closed, shortage)',
+        find: 'if (shortage !== undefined) return failOrAbandonElection(closed, shortage)',
         replace: '',
       },
       { file: 'core/ledger/mixing/mixing.ts', find: 'excludeAllBallotsFromTally(closed)', replace: 'closed' },

@@ -20,7 +20,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
       },
       {
         file: 'core/ledger/record/exchange.ts',
-        find: 'if (hasGroupRoomForExchange(exchange, counting)) ',
+        find: 'if (isVoterGroupSlotFree(exchange, counting)) ',
         replace: '',
       },
     ],
@@ -64,7 +64,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'findTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??',
+        find: 'findMisleadingTrusteeNameError(listNonInheritedTrustees(transaction, at), genesis) ??',
         replace: '',
       },
     ],

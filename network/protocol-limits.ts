@@ -52,8 +52,8 @@ export interface TopicLimits {
 const MIB = 1024 * 1024
 
 /**
- * Returns the limits for a response of one chunk. The defaults suit a short response that is read from
- * memory.
+ * Returns the limits for a response that is refused if it is too large, instead of being cut short. The
+ * defaults suit a short response that is read from memory.
  */
 function createAtomicResponseLimits(
   requestBytes: number,

@@ -5,7 +5,7 @@
  *
  * The store treats blocks, certificates and state changes as opaque bytes, so the caller must have verified
  * them. On opening, the store checks the schema version and the network id. It allows no gaps between
- * heights, and fails with `createDamagedDatabaseError` if a required entry is missing.
+ * heights, and fails with the code `damaged` if a required entry is missing.
  *
  * If its log is damaged, LevelDB can lose the last writes without reporting an error. The node therefore
  * checks the root of the stored state when it starts.

@@ -70,7 +70,7 @@ export async function openAppendOnlyFileDatabase(
   }
 }
 
-/** Opens the file, creating it if necessary, and cuts off everything after `length` bytes. */
+/** Opens or creates the file, writes its header, and cuts off everything after `length` bytes. */
 async function openAndTruncate(path: string, length: number): Promise<OpenFile> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await (await open(path, 'a', 0o600)).close()

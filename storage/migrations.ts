@@ -61,7 +61,7 @@ export const OLDEST_SCHEMA: number = STEPS[0].from
 
 /**
  * Upgrades a database from `version` to `SCHEMA_VERSION`. `version` must be at least `OLDEST_SCHEMA`. Rejects
- * with `createDamagedDatabaseError` if a block cannot be read.
+ * with the code `damaged` if a block cannot be read.
  */
 export async function migrateDatabaseSchema(
   database: Database,

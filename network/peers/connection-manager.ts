@@ -107,7 +107,7 @@ export class ConnectionManager {
     node.libp2p.peerStore.merge(id, { tags }).catch(() => undefined)
   }
 
-  /** Returns the open connection to a peer, or dials its known addresses like {@link open}. */
+  /** Returns the open connection to a peer, or dials its known addresses like {@link dialFastestAddress}. */
   async connect(peer: PeerName, signal: AbortSignal, awaitsIdentity: boolean = true): Promise<Connection> {
     if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
     this.#assertNotDenied(peer, peer)

@@ -38,7 +38,7 @@ interface PeerRecord {
    * are clients.
    */
   readonly silentUntil: number
-  /** When the peer was last connected, but was not asked because this node rested. */
+  /** When the peer was last connected, but was not asked because of a rest or punctual blocks. */
   readonly skippedAt?: number
 }
 

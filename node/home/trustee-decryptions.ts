@@ -260,8 +260,8 @@ export class DecryptionRecords {
   }
 
   /**
-   * Returns when this home was restored from a backup, in milliseconds since 1970. Returns undefined if it
-   * was never restored.
+   * Returns when this home was restored from a backup or found to be rolled back, in milliseconds since 1970.
+   * Returns undefined if it has no such mark.
    */
   async loadRestoredAt(): Promise<number | undefined> {
     return (await this.loadRestoreMark())?.at

@@ -230,7 +230,7 @@ async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: W
     case 'go-first':
       return markFirstToResumeVoting(paths)
     case 'try-on-copy':
-      // `carryOut` has done this before all other steps.
+      // `executeRepairPlan` has done this before all other steps.
       return
     case 'leave-chain':
     case 'mend-database':

@@ -28,7 +28,7 @@ const SUBJECTS: readonly (readonly [title: string, rules: string, places: RegExp
   ['All transactions', 'transactions', /^(kinds|transactions)\/|-ssz#|^state\/measure|#decodePiles/],
   ['Drafts', 'drafts', /^drafts\/|^record\/(companion|series)|^changes\/copy/],
   ['Ceremonies', 'ceremony', /^dkg\//],
-  ['Rolls', 'rolls', /^roll\/|pending-roll|#checkSpares/],
+  ['Rolls', 'rolls', /^roll\/|pending-roll|#checkSpareRollIndexes/],
   ['Ballots', 'checks', /^ballots\//],
   ['Requests and changes', 'requests', /^(requests|changes)\/|^record\/group/],
   ['Paper and tickets', 'paper', /^(paper|tickets)\/|^record\/(paper-details|piles)/],

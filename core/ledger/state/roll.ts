@@ -87,13 +87,13 @@ export function unpackRollEntries(bytes: Uint8Array): readonly RollEntry[] {
   return entries
 }
 
-export function unpackRollEntry(bytes: Uint8Array, rollIndex: number): RollEntry {
-  const at = rollIndex * ENTRY_BYTES
-  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackVoterWeight(bytes, rollIndex) }
+export function unpackRollEntry(bytes: Uint8Array, indexInChunk: number): RollEntry {
+  const at = indexInChunk * ENTRY_BYTES
+  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackVoterWeight(bytes, indexInChunk) }
 }
 
-export function unpackVoterWeight(bytes: Uint8Array, rollIndex: number): bigint {
-  const view = new DataView(bytes.buffer, bytes.byteOffset + rollIndex * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
+export function unpackVoterWeight(bytes: Uint8Array, indexInChunk: number): bigint {
+  const view = new DataView(bytes.buffer, bytes.byteOffset + indexInChunk * ENTRY_BYTES + CREDENTIAL_BYTES, 8)
   return view.getBigUint64(0, true)
 }
 

@@ -12,7 +12,7 @@
  *
  * - The first three lists have the public keys of those who hold these roles at the next height.
  * - A single Merkle branch proves an election's record.
- * - `computeElectionUuidsRoot` commits to the set of uuids, each hashed with SHA-256 (id-trie.ts). So a single path can
+ * - `uuidsRoot` commits to the set of uuids, each hashed with SHA-256 (id-trie.ts). So a single path can
  *   prove that no election has a given uuid.
  * - In protocol version 1, the root of `governance` is all zeros as long as there are no decisions and no
  *   open motions.

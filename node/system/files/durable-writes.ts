@@ -272,7 +272,7 @@ export async function createDirectoryAtomically<T>(
 
 /**
  * Makes the entries of a directory durable. Does nothing on Windows, which cannot sync a directory and writes
- * entries to the file system's WAL instead.
+ * entries to the file system's journal instead.
  */
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
   if (system.platform === 'win32') return

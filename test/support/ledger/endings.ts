@@ -86,7 +86,7 @@ export function requestOfAct(
   return aRequestFor(chain, 'registrar 1', parts)
 }
 
-/** Returns one registrar's signature under {@link asking}. */
+/** Returns one registrar's signature under {@link requestOfAct}. */
 export function requestedBy(
   chain: TestChain,
   name: string,

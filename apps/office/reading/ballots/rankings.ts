@@ -102,7 +102,7 @@ export function rejectFile(detail: string): never {
   throw new FileFault(detail)
 }
 
-/** Runs a reader that can call {@link fault}. */
+/** Runs a reader that can call {@link rejectFile}. */
 export function catchRejection<T>(read: () => T): Result<T, RankingsRejection> {
   try {
     return ok(read())

@@ -3,7 +3,7 @@
  * files survive a power cut. A new file is durable once both the file and its directory are synced. To
  * replace a file, the code writes a complete new file and renames it over the old one.
  */
-import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, fsync, openSync, writeFileSync } from 'node:fs'
 import {
   constants,
   copyFile,
@@ -15,7 +15,7 @@ import {
   rm,
   stat,
 } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
@@ -44,10 +44,23 @@ export const NO_FILES: DurableFiles = {
   open: async () => NO_FILE,
 }
 
+/** Creates a directory and its missing parents, and calls `sync` for each directory that gets a new entry. */
+export async function createDirectoryDurably(
+  path: string,
+  sync: (directory: string) => Promise<void>,
+): Promise<void> {
+  const directory = resolve(path)
+  const parent = dirname(directory)
+  if (existsSync(directory) || parent === directory) return
+
+  await createDirectoryDurably(parent, sync)
+  await mkdir(directory, { recursive: true, mode: 0o700 })
+  await sync(parent)
+}
+
 async function createAndSyncParentDirectory(path: string): Promise<void> {
   const directory = dirname(path)
-  const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
-  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
+  await createDirectoryDurably(directory, syncDirectory)
 
   // An earlier process may have been killed between renaming a file and syncing the directory. Sync now, or a
   // power cut could still undo that rename.

@@ -1,2 +1,2 @@
 /** Lets a command write files without loading the database, the WAL and their compression. */
-export { writeAllBytes } from './files.ts'
+export { createDirectoryDurably, writeAllBytes } from './files.ts'

@@ -14,7 +14,6 @@ import {
   copyFile,
   type FileHandle,
   link,
-  mkdir,
   mkdtemp,
   open,
   readdir,
@@ -25,7 +24,7 @@ import {
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { writeAllBytes } from '../../../storage/writes.ts'
+import { createDirectoryDurably, writeAllBytes } from '../../../storage/writes.ts'
 import { NodeError } from '../../error.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
@@ -255,8 +254,7 @@ export async function createDirectoryAtomically<T>(
     )
   if ((await readdir(directory).catch(() => [])).length > 0) throw notEmptyError()
 
-  const firstCreated = await mkdir(dirname(directory), { recursive: true, mode: 0o700 })
-  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
+  await createDirectoryDurably(dirname(directory), syncDirectory)
 
   const draft = await mkdtemp(`${directory}.new-`)
   try {

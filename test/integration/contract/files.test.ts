@@ -1,5 +1,8 @@
+import { strict as assert } from 'node:assert'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createMemoryFiles, systemFiles } from '../../../storage/index.ts'
+import { createDirectoryDurably } from '../../../storage/writes.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { filesSuite } from '../../support/contract/files-suite.ts'
 
@@ -8,4 +11,17 @@ filesSuite('in memory', { with: (use) => use(createMemoryFiles(), '/home/data/fi
 filesSuite('of the system', {
   with: (use) =>
     inTemporaryDirectory((directory) => use(systemFiles, join(directory, 'home', 'data', 'file'))),
+})
+
+describe('a new directory', () => {
+  it('is synced into its parent at each level that was missing', () =>
+    inTemporaryDirectory(async (top) => {
+      const synced: string[] = []
+      const create = (): Promise<void> =>
+        createDirectoryDurably(join(top, 'a', 'b', 'c'), async (directory) => void synced.push(directory))
+      await create()
+      await create()
+      assert.deepEqual(synced, [top, join(top, 'a'), join(top, 'a', 'b')])
+      assert.ok(statSync(join(top, 'a', 'b', 'c')).isDirectory())
+    }))
 })

@@ -132,8 +132,8 @@ async function serveEndpointsAtAddress(
 
 /** Whether an `Authorization` header has the token. The comparison takes constant time. */
 function hasValidAuthToken(header: string | undefined, token: string): boolean {
-  const [, scheme, value = ''] = /^(Bearer|Basic) (.+)$/.exec(header ?? '') ?? []
-  const given = scheme === 'Basic' ? decodeBasicPassword(value) : value
+  const [, scheme = '', value = ''] = /^(Bearer|Basic) (.+)$/i.exec(header ?? '') ?? []
+  const given = scheme.toLowerCase() === 'basic' ? decodeBasicPassword(value) : value
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))
 }
 

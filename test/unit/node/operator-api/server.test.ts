@@ -48,7 +48,8 @@ describe('the HTTP server of a daemon', () => {
       for (const wrong of [undefined, '', 'Bearer', 'Bearer the right toke', 'the right token'])
         for (const path of ['/status', '/else'])
           assert.equal(await status(path, wrong), 401, `${path} ${wrong}`)
-      assert.equal(await status('/status', 'Bearer the right token'), 200)
+      for (const scheme of ['Bearer', 'bearer'])
+        assert.equal(await status('/status', `${scheme} the right token`), 200)
     }))
 
   it("takes the token as a browser's password, with any name", () =>

@@ -85,7 +85,7 @@ export class BlockAssembly {
       return haveSameTransactionIds(completed.transactions, block.items) && completed
 
     const missing = missingFrom(block, find)
-    if (missing.size === 0) return this.#assemble(block, find) ?? false
+    if (missing.size === 0) return this.#assemble(block, find)
 
     const isPersistent = this.#isPersistentPeer(from)
     const runningFetch = [...this.#fetches].find(
@@ -122,7 +122,7 @@ export class BlockAssembly {
     missing: ReadonlySet<string>,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
-  ): Promise<WholeBlock | undefined> {
+  ): Promise<WholeBlock | false | undefined> {
     const { find, logger } = this.#dependencies
     const isPersistent = this.#isPersistentPeer(from)
     const fetched = this.#partialBlocks.collectEarlierFetched(block.id, missing)
@@ -136,10 +136,10 @@ export class BlockAssembly {
     return isWhole ? this.#assemble(block, findAnywhere) : undefined
   }
 
-  /** Completes and remembers a block. Returns undefined if the transactions do not match its header. */
-  #assemble(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | undefined {
+  /** Completes and remembers a block. Returns false if the transactions do not match its header. */
+  #assemble(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | false {
     const whole = resolve(block, find)
-    if (!whole.ok) return undefined
+    if (!whole.ok) return false
     this.#completedBlocks.set(block.id, whole.value)
     this.#partialBlocks.forget(block.id)
     return whole.value
@@ -284,7 +284,7 @@ interface Fetch {
   readonly isPersistent: boolean
   /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>
-  readonly whole: Promise<WholeBlock | undefined>
+  readonly whole: Promise<WholeBlock | false | undefined>
 }
 
 function transactionIdFromHex(id: string): Uint8Array {

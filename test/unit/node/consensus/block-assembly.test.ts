@@ -296,6 +296,13 @@ describe('the assembly of blocks', () => {
     assert.equal(await assembly.fillInTransactions(turned, 'bearer'), false)
   })
 
+  it('says the same if it had to fetch one of them', async () => {
+    const { assembly, peer } = await aStage(without(first!))
+    await peer('bearer', honest)
+    const turned: ReferringBlock = { ...referring, items: [...referring.items].reverse() }
+    assert.equal(await assembly.fillInTransactions(turned, 'bearer'), false)
+  })
+
   it('T10 fetches few blocks at a time, and of one peer fewer', async () => {
     const { assembly, clock, peer } = await aStage(() => undefined)
     const bearers = Array.from({ length: MAX_ASSEMBLIES }, (_, place) => `bearer ${place}`)

@@ -95,11 +95,11 @@ export class OperatorConsent {
     await this.#files.remove(this.#paths.consent)
   }
 
-  give(wait: ConsentWait): Promise<void> {
+  confirmLastBlock(wait: ConsentWait): Promise<void> {
     return this.#files.replace(this.#paths.consent, utf8(consentTokenOf(wait)))
   }
 
-  async isGiven(wait: ConsentWait): Promise<boolean> {
+  async isLastBlockConfirmed(wait: ConsentWait): Promise<boolean> {
     const bytes = await this.#files.read(this.#paths.consent, MAX_MARK_BYTES)
     return bytes !== undefined && fromUtf8(bytes) === consentTokenOf(wait)
   }

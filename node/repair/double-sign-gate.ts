@@ -405,7 +405,9 @@ export class DoubleSignGate {
     const wait =
       hasCopies || this.#isStalledWhileBarred ? await this.#updateConsentRequest(guards) : undefined
     const isGiven =
-      wait !== undefined && (await guards.consent.isGiven(wait)) && wait.height === chain.height()
+      wait !== undefined &&
+      (await guards.consent.isLastBlockConfirmed(wait)) &&
+      wait.height === chain.height()
 
     this.#consentedAt = isGiven ? (this.#consentedAt ?? clock.monotonic()) : undefined
     return this.#consentedAt !== undefined && clock.monotonic() - this.#consentedAt >= STATUS_INTERVAL_MS

@@ -105,7 +105,7 @@ async function giveConsent(home: string, wait: ConsentWait, context: CommandCont
   const text = formatConsentWarning(wait)
   const done = await context.agrees(text, `Go on after block ${wait.height}?`)
   if (done) {
-    await consent.give(wait)
+    await consent.confirmLastBlock(wait)
     context.say('', 'The consent is recorded.')
     context.say(await awaitEffect(consent, wait, context))
   } else context.say(`\nNothing was changed.${context.terminal ? '' : ' To confirm the block, add --yes'}`)

@@ -33,7 +33,7 @@ export async function sendGzippedElectionArchive(
     'content-type': 'application/gzip',
   }
   if (call.method === 'HEAD') {
-    call.sendHeaders(headers)
+    call.respondToHead(headers)
     return 'done'
   }
 

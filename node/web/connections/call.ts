@@ -101,7 +101,7 @@ export class HttpCall {
   }
 
   /** Answers HEAD for content whose length is not known. */
-  sendHeaders(headers: OutgoingHttpHeaders): void {
+  respondToHead(headers: OutgoingHttpHeaders): void {
     this.#beginResponse(200, headers, false)
   }
 

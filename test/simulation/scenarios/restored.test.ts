@@ -196,7 +196,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   assert.equal(minHeight(network), height, 'nothing becomes final while both wait')
   const waiting = network.running.get(VICTIM)?.node.diagnostics().waiting ?? ''
   assert.match(waiting, /it has 2, and none from validator 4/)
-  await consent.give((await consent.loadRequest())!)
+  await consent.confirmLastBlock((await consent.loadRequest())!)
   await network.runUntil(() => minHeight(network) > height + 6, 120_000, 'both vote again')
   await network.stop(0)
   const last = minHeight(network)

@@ -138,7 +138,7 @@ describe('T31 validators that may not vote at the next height', () => {
           formatConsentWarning(wait),
           new RegExp(`Blocks ${wait.height + 1} to ${height + 8} were final`),
         )
-        await consent.give(wait)
+        await consent.confirmLastBlock(wait)
         await world.until(() => first.height > wait.height + 1)
       }),
     )
@@ -154,7 +154,7 @@ describe('T31 validators that may not vote at the next height', () => {
       await world.until(() => blockToConfirm(third) !== undefined)
       const { height } = first
       const consent = new OperatorConsent(HOME, third.files)
-      await consent.give((await consent.loadRequest())!)
+      await consent.confirmLastBlock((await consent.loadRequest())!)
       await world.until(() => first.height > height)
     }),
   )
@@ -167,7 +167,7 @@ describe('T31 validators that may not vote at the next height', () => {
       await world.until(() => blockToConfirm(first) !== undefined)
       const consent = new OperatorConsent(HOME, first.files)
       const { run, copies, height, time } = (await consent.loadRequest())!
-      await consent.give({ run, copies, height, time })
+      await consent.confirmLastBlock({ run, copies, height, time })
       await world.run(30_000)
       assert.equal(first.height, height)
     }),
@@ -324,7 +324,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         assert.match(waitingOf(validator), /may have signed blocks that its live copy lacks/)
       }
       const consent = new OperatorConsent(HOME, validator.files)
-      await consent.give((await consent.loadRequest())!)
+      await consent.confirmLastBlock((await consent.loadRequest())!)
       await world.until(() => copy.height > height)
     }),
   )
@@ -337,7 +337,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       validator.start()
       await world.until(() => blockToConfirm(validator) !== undefined)
       const consent = new OperatorConsent(HOME, validator.files)
-      await consent.give((await consent.loadRequest())!)
+      await consent.confirmLastBlock((await consent.loadRequest())!)
       const snapshot = [...validator.writes]
       await world.until(() => validator.height > height)
       assert.ok(await openDecryptionRecords(HOME, validator.files).loadRestoredAt())

@@ -82,7 +82,7 @@ export class Operators {
     if (wait === undefined || wait.block !== blockToConfirm(machine)) return
     this.notes.add('confirm')
     this.#confirming = machine
-    void consent.give(wait)
+    void consent.confirmLastBlock(wait)
   }
 
   /** Runs `trustee allow`, unless a count may have begun in blocks that are lost. */

@@ -82,7 +82,7 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   const handlers = new Map<string, network.RequestHandler>()
   registerRpcHandlers({
     ...on,
-    consensus: { computeBallotSlackMs: () => 0 },
+    consensus: { computeHarmlessBallotDelayMs: () => 0 },
     transport: { handle: handlers.set.bind(handlers) },
   } as unknown as RpcDependencies)
   return async (protocol, body) => {

@@ -15,7 +15,7 @@ import {
   rm,
   stat,
 } from 'node:fs/promises'
-import { dirname, resolve } from 'node:path'
+import { dirname } from 'node:path'
 import { promisify } from 'node:util'
 import { reasonOf } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
@@ -46,16 +46,16 @@ export const NO_FILES: DurableFiles = {
 
 /** Creates a directory and its missing parents, and calls `sync` for each directory that gets a new entry. */
 export async function createDirectoryDurably(
-  path: string,
+  directory: string,
   sync: (directory: string) => Promise<void>,
 ): Promise<void> {
-  const directory = resolve(path)
   const parent = dirname(directory)
-  if (existsSync(directory) || parent === directory) return
+  const isNew = !existsSync(directory) && parent !== directory
+  if (isNew) await createDirectoryDurably(parent, sync)
 
-  await createDirectoryDurably(parent, sync)
+  // This also fails if a file is in the way.
   await mkdir(directory, { recursive: true, mode: 0o700 })
-  await sync(parent)
+  if (isNew) await sync(parent)
 }
 
 async function createAndSyncParentDirectory(path: string): Promise<void> {

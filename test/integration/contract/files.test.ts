@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { statSync } from 'node:fs'
+import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createMemoryFiles, systemFiles } from '../../../storage/index.ts'
 import { createDirectoryDurably } from '../../../storage/writes.ts'
@@ -23,5 +23,11 @@ describe('a new directory', () => {
       await create()
       assert.deepEqual(synced, [top, join(top, 'a'), join(top, 'a', 'b')])
       assert.ok(statSync(join(top, 'a', 'b', 'c')).isDirectory())
+    }))
+
+  it('cannot replace a file', () =>
+    inTemporaryDirectory(async (top) => {
+      writeFileSync(join(top, 'data'), '')
+      await assert.rejects(systemFiles.prepare(join(top, 'data', 'file')), /data/)
     }))
 })

@@ -5,7 +5,7 @@
 export {
   isWebSocket,
   omitWebSocketsIfPossible,
-  parseListenHostAndPort,
+  parseListenMultiaddr,
   requirePeerIdInAddress,
   type SocketAddress,
   selectDialableAddressesOfOnePeer,

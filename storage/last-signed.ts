@@ -105,7 +105,7 @@ class FileLastSigned implements LastSigned {
     bytes: Uint8Array,
     sign: (bytes: Uint8Array) => Uint8Array,
   ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
-    assertSlot(slot)
+    assertValidSigningSlot(slot)
     const statement = bytes.slice()
 
     return this.#mutex.runExclusive(async () => {
@@ -138,7 +138,7 @@ class FileLastSigned implements LastSigned {
   }
 
   mayHaveSigned(slot: SigningSlot, bytes: Uint8Array): boolean {
-    assertSlot(slot)
+    assertValidSigningSlot(slot)
     if (this.#recorded === undefined) return false
     const order = compareSlots(slot, this.#recorded.slot)
     return order < 0 || (order === 0 && equalBytes(sha256(bytes), this.#recorded.hash))
@@ -172,7 +172,7 @@ function isNonNegativeInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
 }
 
-function assertSlot({ height, round, step }: SigningSlot): void {
+function assertValidSigningSlot({ height, round, step }: SigningSlot): void {
   assert([height, round, step].every(isNonNegativeInteger), 'height, round and step of a slot are counts')
 }
 

@@ -71,7 +71,7 @@ export interface SocketAddress {
  * Returns the host and port of a listen address. Undefined if the address is not TCP or WebSockets on an IP
  * address.
  */
-export function parseListenHostAndPort(address: string): SocketAddress | undefined {
+export function parseListenMultiaddr(address: string): SocketAddress | undefined {
   try {
     const components = multiaddr(address).getComponents()
     const [host, port] = components

@@ -14,7 +14,7 @@ import {
   type HealthCheckName,
   listMachineWarnings,
 } from './checks.ts'
-import { describeSlowHeight, type PastHeight } from './heights.ts'
+import { describePastSlowHeight, type PastHeight } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
 import { computeValidatorSilenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
 
@@ -226,7 +226,7 @@ function describeRecentSlowHeight({ slow, vitals: { validators } }: ConditionInp
   const isSilent = (name: string): boolean =>
     validators.some((validator) => validator.name === name && validator.isSilent)
   if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
-  return `${describeSlowHeight(slow)}, ${durationText(slow.agoMs)} ago`
+  return `${describePastSlowHeight(slow)}, ${durationText(slow.agoMs)} ago`
 }
 
 function describeWhoIsSilent(

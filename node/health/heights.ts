@@ -168,7 +168,7 @@ export class SlowHeightLog {
       loggedAt: isReminder ? now : before.loggedAt,
     }
 
-    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: describeSlowHeight(past) })
+    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: describePastSlowHeight(past) })
     if (isReminder)
       this.#logger[this.#series.level]('heights are slow', summariseSlowHeights(this.#series, now))
   }
@@ -184,7 +184,7 @@ function summariseSlowHeights(
   return { slow, heights, late, why }
 }
 
-export function describeSlowHeight({ height, tookMs, rounds, late }: PastHeight): string {
+export function describePastSlowHeight({ height, tookMs, rounds, late }: PastHeight): string {
   const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
   return `height ${height} took ${(tookMs / 1000).toFixed(1)} s and ${rounds} round${rounds === 1 ? '' : 's'}${who}`
 }

@@ -11,11 +11,7 @@ import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
-import {
-  parseListenHostAndPort,
-  requirePeerIdInAddress,
-  type SocketAddress,
-} from '../../network/multiaddrs.ts'
+import { parseListenMultiaddr, requirePeerIdInAddress, type SocketAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
@@ -52,7 +48,7 @@ export interface NodeSettings {
 const LISTEN_ADDRESS = z
   .string()
   .refine(
-    (text) => parseListenHostAndPort(text) !== undefined,
+    (text) => parseListenMultiaddr(text) !== undefined,
     'expected an address to listen on, like /ip4/0.0.0.0/tcp/7000 or /ip4/0.0.0.0/tcp/7001/ws',
   )
 const PEER_ADDRESS = z
@@ -234,7 +230,7 @@ function* findSettingConflicts({
     yield [['pages', ...path], reason]
 
   const listeners = [
-    ...listen.map((address, i) => ({ path: ['listen', i], sockets: [parseListenHostAndPort(address)] })),
+    ...listen.map((address, i) => ({ path: ['listen', i], sockets: [parseListenMultiaddr(address)] })),
     { path: ['httpListen'], sockets: expandListenAddress(httpListen) },
     { path: ['pages', 'listen'], sockets: expandListenAddress(pages?.listen) },
     {

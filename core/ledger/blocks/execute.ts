@@ -220,7 +220,7 @@ function applyTallyChanges(entry: ElectionEntry, ballots: readonly WeightedBallo
 }
 
 /** Completes the execution. Returns the state with this block as its head, and all changes to be stored. */
-export function advanceHeadAndListChanges(
+export function finishBlockExecution(
   workspace: BlockWorkspace,
   state: State,
   header: BlockHeader,
@@ -266,7 +266,7 @@ export function executeWholeBlock(
   const next = closeBlockWorkspace(workspace)
   if (!equalBytes(stateRoot(next), header.stateRoot))
     return refuse('wrong-state-root', `execution gives ${toHex(stateRoot(next))}`)
-  return ok(advanceHeadAndListChanges(workspace, next, header))
+  return ok(finishBlockExecution(workspace, next, header))
 }
 
 /**

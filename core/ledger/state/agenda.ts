@@ -38,7 +38,7 @@ export const EMPTY_AGENDA: Agenda = {
 /** Returns the agenda of one live election. Its ballots change it at most once a minute. */
 export function computeElectionAgenda(index: number, record: ElectionRecord): Agenda {
   const { phase, draft, safeguards, mixing, roll } = record
-  const isActive = !isElectionQuiet(record)
+  const isActive = !hasNoWorkUntilNextTurn(record)
   const isOpen = !isActive && phase === 'open'
   return {
     active: isActive ? [index] : EMPTY_AGENDA.active,
@@ -49,7 +49,7 @@ export function computeElectionAgenda(index: number, record: ElectionRecord): Ag
   }
 }
 
-function isElectionQuiet(record: ElectionRecord): boolean {
+function hasNoWorkUntilNextTurn(record: ElectionRecord): boolean {
   const { ending, requests, changes, tickets } = record
   const status = statusOf(record)
   if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false

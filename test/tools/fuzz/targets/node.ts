@@ -30,7 +30,7 @@ import { concatAll, toHex, utf8 } from '../../../../core/base/index.ts'
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../../core/election/index.ts'
 import { encodeTransaction, genesisFile } from '../../../../core/ledger/index.ts'
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../network/index.ts'
-import { parseListenHostAndPort } from '../../../../network/peers/addresses.ts'
+import { parseListenMultiaddr } from '../../../../network/peers/addresses.ts'
 import {
   type BackupManifest,
   decodeBackupManifest,
@@ -214,11 +214,11 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'address to listen at',
-        covers: 'network/peers/addresses.ts parseListenHostAndPort',
+        covers: 'network/peers/addresses.ts parseListenMultiaddr',
         form: 'text',
         samples: ['/ip4/127.0.0.1/tcp/7000', '/ip6/::/tcp/7001/ws'],
       },
-      parseListenHostAndPort,
+      parseListenMultiaddr,
     ),
     ofText(
       {

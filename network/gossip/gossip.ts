@@ -21,7 +21,7 @@ import * as limits from '../limits.ts'
 import { enableOneHopValidatorGossip } from '../patches/direct-gossip.ts'
 import { enableDuplicateValidation } from '../patches/duplicate-validation.ts'
 import { clearCachesOnClockRollback } from '../patches/gossip-clock.ts'
-import { readGossipFramesInFairTurns } from '../patches/gossip-frames.ts'
+import { throttleInboundGossipFrames } from '../patches/gossip-frames.ts'
 import {
   copyMessagesOutOfFrames,
   createValidationReporter,
@@ -218,7 +218,7 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
   openGossipStreamsInParallel(pubsub)
   limitGossipsubTables(pubsub)
   const takeTurn = createFairCpuScheduler(isPersistent)
-  readGossipFramesInFairTurns(pubsub, takeTurn, onBroken)
+  throttleInboundGossipFrames(pubsub, takeTurn, onBroken)
   copyMessagesOutOfFrames(pubsub)
   ignoreMessagesOnTopic(pubsub, topicName(networkId, 'direct'))
   prioritiseVotesOverBatches(pubsub, topicName(networkId, 'transactions'))

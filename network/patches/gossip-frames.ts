@@ -34,7 +34,7 @@ const MAX_WAITING_STREAMS = 4
  * stream is aborted for a bad frame. A high rate of frames is not penalised, because other peers can make an
  * honest node send many frames, such as IDONTWANT.
  */
-export function readGossipFramesInFairTurns(
+export function throttleInboundGossipFrames(
   service: object,
   takeTurn: FairScheduler,
   onBroken: (from: PeerName, reason: string) => void,

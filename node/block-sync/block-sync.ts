@@ -74,12 +74,12 @@ export interface BlockSyncListener {
 }
 
 /**
- * The phases of a node after its start, in their order:
+ * The stages of a node after its start, in their order:
  * - `asking-peers`: too few peers have answered a status poll, and `START_WAIT_MS` has not run out;
  * - `fetching-missed`: the node fetches the blocks that these peers claim to have;
  * - `following`: only verified blocks can show that the node is behind.
  */
-type SyncPhase = 'asking-peers' | 'fetching-missed' | 'following'
+type SyncStage = 'asking-peers' | 'fetching-missed' | 'following'
 
 interface BlockSyncDependencies extends CommonDependencies {
   readonly blocks: StoredBlocks
@@ -95,8 +95,8 @@ export class BlockSync {
   #startedAt = 0
   /** If there are many peers, each poll asks different ones. */
   #pollCount = 0
-  #phase: SyncPhase = 'asking-peers'
-  /** The state that was last logged. `#updateCaughtUp` derives it from the phase and the fetcher. */
+  #stage: SyncStage = 'asking-peers'
+  /** The state that was last logged. `#updateCaughtUp` derives it from the stage and the fetcher. */
   #isCaughtUp = false
   /** The value that was last given to `onMayVote`. */
   #mayVote = false
@@ -247,11 +247,11 @@ export class BlockSync {
       this.#listener?.onPoll()
       await this.#pollPeers()
 
-      if (this.#phase === 'asking-peers' && this.#hasEnoughPeerStatuses()) this.#phase = 'fetching-missed'
+      if (this.#stage === 'asking-peers' && this.#hasEnoughPeerStatuses()) this.#stage = 'fetching-missed'
       this.#updateCaughtUp()
       if (this.#isAnyPeerAhead()) this.#wakeFetcher()
 
-      const waitMs = this.#phase === 'following' ? STATUS_INTERVAL_MS : START_STATUS_INTERVAL_MS
+      const waitMs = this.#stage === 'following' ? STATUS_INTERVAL_MS : START_STATUS_INTERVAL_MS
       await sleep(this.#dependencies.clock, waitMs, signal)
     }
   }
@@ -287,15 +287,15 @@ export class BlockSync {
 
   #updateCaughtUp(): void {
     if (this.#stopping.signal.aborted) return
-    if (this.#phase === 'fetching-missed') {
+    if (this.#stage === 'fetching-missed') {
       const mayMissBlocks = this.#fetcher.canTrustHeightClaims && this.#isAnyPeerAhead()
-      if (!mayMissBlocks) this.#phase = 'following'
+      if (!mayMissBlocks) this.#stage = 'following'
     }
 
     const isBehind = this.#fetcher.isBehindByCertificates || this.#dependencies.chain.isBelowCheckpoint()
-    const isCaughtUp = this.#phase === 'following' && !isBehind
+    const isCaughtUp = this.#stage === 'following' && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
-    const mayVote = isCaughtUp || (this.#phase === 'fetching-missed' && hasWaited && !isBehind)
+    const mayVote = isCaughtUp || (this.#stage === 'fetching-missed' && hasWaited && !isBehind)
 
     if (mayVote !== this.#mayVote) {
       this.#mayVote = mayVote
@@ -320,7 +320,7 @@ export class BlockSync {
     }
 
     const nodes =
-      this.#phase === 'following'
+      this.#stage === 'following'
         ? this.#peerHeights.selectPeersToPoll(pauseMs)
         : transport.peers().map(({ id }) => id)
 

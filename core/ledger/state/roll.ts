@@ -89,7 +89,10 @@ export function unpackRollEntries(bytes: Uint8Array): readonly RollEntry[] {
 
 export function unpackRollEntry(bytes: Uint8Array, indexInChunk: number): RollEntry {
   const at = indexInChunk * ENTRY_BYTES
-  return { credential: bytes.slice(at, at + CREDENTIAL_BYTES), weight: unpackVoterWeight(bytes, indexInChunk) }
+  return {
+    credential: bytes.slice(at, at + CREDENTIAL_BYTES),
+    weight: unpackVoterWeight(bytes, indexInChunk),
+  }
 }
 
 export function unpackVoterWeight(bytes: Uint8Array, indexInChunk: number): bigint {

@@ -12,10 +12,10 @@ import {
   ballotOffsetOf,
   computeReplacingTransactionId,
   decodeTransaction,
-  decodeTransactionAroundBallot,
   encodedBallot,
   encodeTransaction,
   isEncodedBallot,
+  toBallotTransaction,
   transactionId,
 } from './transaction-ssz.ts'
 
@@ -58,7 +58,7 @@ export function decodeLazily(
 ): Result<Transaction, CodedError<'malformed'>> {
   if (isEncodedBallot(bytes)) {
     const ballot = EncodedBallot.read(bytes, ballotOffsetOf(bytes), findElection)
-    if (ballot !== undefined) return ok(decodeTransactionAroundBallot(bytes, ballot))
+    if (ballot !== undefined) return ok(toBallotTransaction(bytes, ballot))
   }
   return decodeTransaction(bytes)
 }

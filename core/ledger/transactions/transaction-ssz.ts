@@ -368,7 +368,7 @@ export function encodedBallot(transaction: Uint8Array): Uint8Array {
 }
 
 /** Completes the decoding of a transaction whose ballot is decoded. */
-export function decodeTransactionAroundBallot(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
+export function toBallotTransaction(bytes: Uint8Array, ballot: AnyBallot): TransactionOf<'ballot'> {
   if (bytes[0] !== REPLACING) return { kind: 'ballot', ballot }
   const replaced = Uint8Array.from(bytes.subarray(1, 1 + ID_BYTES))
   const signature = Uint8Array.from(bytes.subarray(1 + ID_BYTES, ballotOffsetOf(bytes)))
@@ -400,9 +400,7 @@ function decodeBallotTransaction(bytes: Uint8Array): DecodeResult {
     return refuse('malformed', `a ballot of more than ${limits.MAX_BALLOT_BYTES} bytes`)
 
   const ballot = decodeAnyBallot(encodedBallot(bytes))
-  return ballot.ok
-    ? ok(decodeTransactionAroundBallot(bytes, ballot.value))
-    : refuse('malformed', ballot.error.detail)
+  return ballot.ok ? ok(toBallotTransaction(bytes, ballot.value)) : refuse('malformed', ballot.error.detail)
 }
 
 function decodeAuthoredTransaction(kind: AuthoredTransaction['kind'], bytes: Uint8Array): DecodeResult {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { countGossipFrameFields } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
-import { type FrameReading, readGossipFramesInFairTurns } from '../../../network/patches/gossip-frames.ts'
+import { type FrameReading, throttleInboundGossipFrames } from '../../../network/patches/gossip-frames.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
@@ -27,7 +27,7 @@ function aReader(isPersistent: boolean, msPerFrame = 0) {
       for await (const _frame of frames) seen.frames++
     },
   }
-  readGossipFramesInFairTurns(
+  throttleInboundGossipFrames(
     pubsub,
     createFairCpuScheduler(
       () => isPersistent,

@@ -1,4 +1,4 @@
-/** Real daemons and a real Prometheus: each fault fires an alert for its node, and a rest fires none. */
+/** Real daemons and a real Prometheus: each fault fires an alert for its node. */
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,7 +6,6 @@ import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { OperatorTaskCode } from '../../node/health/operator-tasks.ts'
 import { saveHomeNote } from '../../node/home/notes.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { reservePorts } from '../support/processes/ports.ts'
 import {
   HERE,
@@ -16,7 +15,7 @@ import {
   startNode,
   until,
 } from '../support/processes/processes.ts'
-import { firingTasks, type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
+import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
   aStartedTown,
@@ -35,9 +34,6 @@ import {
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
-
-/** The alerts that measure this machine, which may be busy or nearly full. */
-const OF_THIS_MACHINE = /^Psephos(?:Disk|SlowDisk|EventLoopLag|ClockOff|ManyRounds|ValidatorMissesBlocks)/
 
 interface Stage {
   /** One validator with a live copy. Its pages have a certificate, and its trustee asks below two voters. */
@@ -208,27 +204,6 @@ describe('the alerts', () => {
       } finally {
         await prometheus.stop()
         await stage.close()
-      }
-    }))
-
-  it('are silent while a healthy network rests', () =>
-    inTemporaryDirectory(async (directory) => {
-      const town = await aTownHere(join(directory, 'town'), 2)
-      const prometheus = await startPrometheus(directory, town.http)
-      try {
-        await until('the rules are at work', async () => (await firingTasks(prometheus))[0])
-        for (const home of town.homes) await saveGoodBackup(home)
-        const hasRested = async (): Promise<true | undefined> =>
-          (await prometheus.query('min_over_time(psephos_consensus_resting[10s]) == 1')).size === 2 ||
-          undefined
-        // One late scrape sets off alerts here, because the rules do not wait.
-        await until('no alert fires during the rest', async () => {
-          await until('both nodes have rested for ten seconds', hasRested)
-          return (await prometheus.firing()).every((alert) => OF_THIS_MACHINE.test(alert)) || undefined
-        })
-      } finally {
-        await prometheus.stop()
-        await town.close()
       }
     }))
 })

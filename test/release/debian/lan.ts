@@ -5,6 +5,7 @@ import { once } from 'node:events'
 import { chmodSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { promisify } from 'node:util'
+import { byDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import type { Computer } from '../../support/journeys/computer.ts'
 import { TerminalUser } from '../../support/journeys/person.ts'
@@ -15,10 +16,13 @@ import { ROOT } from '../../support/source/source-files.ts'
 const run = promisify(execFile)
 const SCRIPT = join(import.meta.dirname, 'lan.sh')
 const SHARED = [
+  'release/debian/cheap-scrypt.mjs',
   'support/basics/shifted-date.mjs',
   'fixtures/certificates/local.pem',
   'fixtures/certificates/local.key',
 ]
+/** The modules in /srv that each Node.js of the machines loads first. */
+const HOOKS = ['shifted-date.mjs?sleep=/srv/shift', ...byDepth(['cheap-scrypt.mjs'], [])]
 
 /** The name in the certificate /srv/local.pem. The first machine has it, and each has NAME.test. */
 export const DOMAIN = 'vote.town.example'
@@ -58,6 +62,7 @@ export function withMachines(
     const srv = join(work, 'srv')
     cpSync(packages, srv, { recursive: true })
     for (const file of SHARED) cpSync(join(ROOT, 'test', file), join(srv, basename(file)))
+    writeFileSync(join(srv, 'hooks.mjs'), HOOKS.map((hook) => `import './${hook}'\n`).join(''))
     const clock = clockIn(join(srv, 'shift'))
     await run('chmod', ['-R', 'a+rX', srv])
     const hosts = `127.0.0.1 localhost\n192.0.2.1 ${names[0]}.test ${DOMAIN}\n192.0.2.2 ${names[1]}.test\n`
@@ -70,7 +75,7 @@ export function withMachines(
       DEBIAN: debian,
       CGROUPS: groups.join(' '),
       NODE_LIBRARIES: join(process.execPath, '../../lib'),
-      HOOK: '--import=file:///srv/shifted-date.mjs?sleep=/srv/shift',
+      HOOK: '--import=file:///srv/hooks.mjs',
     }
     for (const group of groups) mkdirSync(group)
     const spaces = ['--net', '--pid', '--mount-proc', '--kill-child']

@@ -70,12 +70,20 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
   },
   '0.5-late': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
   '0.6': { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
-  // The whole build, from which the tests under systemd make a Debian package.
+  // The tests under systemd make a Debian package of it, which also needs the pages and the licences.
   '0.7': {
     commit: 'f9d461529251dc111bb4cb62b51bd866c60533cd',
-    parts: ['.', ':!test'],
-    install: [],
-    script: ['scripts/build.ts'],
+    ...WITH_LOCALES,
+    script: [
+      '--input-type=module',
+      '--eval',
+      `await (await import('./scripts/build/locales.ts')).buildLocales()
+       const files = await Promise.all([
+         (await import('./scripts/build/program.ts')).buildProgram(),
+         (await import('./scripts/build/pages.ts')).buildPages(),
+       ])
+       await (await import('./scripts/build/licences.ts')).writeLicences(files.flat())`,
+    ],
   },
 }
 

@@ -1,20 +1,16 @@
-/** The files of `npm run release`, with a few bytes in place of the downloaded Node.js. */
+/** The files of `npm run release`, as `this-release.ts` makes them. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Ajv } from 'ajv'
 import { BILL, type BomComponent, manifestIn } from '../../scripts/build/packages.ts'
 import { ROOT } from '../../scripts/build/settings.ts'
-import { canMakeDebianPackage } from '../../scripts/release/debian.ts'
-import { writeRelease } from '../../scripts/release/files.ts'
-import { requireBuild } from '../support/processes/processes.ts'
-import { skipWithout } from '../support/programs/needs.ts'
 import { NPM_FLAGS } from '../support/releases/package.ts'
+import { DEBIAN_PACKAGE, requireThisRelease, TARBALL } from './this-release.ts'
 
 const { version } = manifestIn('.')
-const DEBIAN = `psephos_${version}_amd64.deb`
 const WHOLE_BILL = `psephos-${version}.cdx.json`
 
 /** The official schemas. */
@@ -32,17 +28,15 @@ describe('a release', () => {
   const run = (program: string, ...words: readonly string[]): string =>
     execFileSync(program, words, { cwd: directory, encoding: 'utf8' })
 
-  before(function () {
-    skipWithout(this, { name: 'dpkg-deb on Linux for x64', isMet: canMakeDebianPackage() })
-    requireBuild()
+  before(async function () {
+    const release = await requireThisRelease(this)
     directory = mkdtempSync(join(tmpdir(), 'psephos-release-'))
-    const runtime = { node: Buffer.from('node'), licence: Buffer.from('the licence of Node.js') }
-    writeRelease(directory, new Map([['linux', runtime]]), () => undefined)
+    cpSync(release, directory, { recursive: true })
   })
   after(() => directory && rmSync(directory, { recursive: true, force: true }))
 
   it('has the checksum of each file', () => {
-    const files = [`psephos-${version}.tgz`, DEBIAN, `psephos-desk-${version}-linux.zip`, WHOLE_BILL]
+    const files = [TARBALL, DEBIAN_PACKAGE, `psephos-desk-${version}-linux.zip`, WHOLE_BILL]
     assert.deepEqual(readdirSync(directory).sort(), [...files, 'SHA256SUMS'].sort())
     assert.equal(run('sha256sum', '--check', 'SHA256SUMS'), files.map((file) => `${file}: OK\n`).join(''))
   })
@@ -70,7 +64,7 @@ describe('a release', () => {
   })
 
   it('has a tarball that installs globally, and brings the command with everything that it needs', () => {
-    run('npm', 'install', '--global', '--prefix', 'prefix', ...NPM_FLAGS, `./psephos-${version}.tgz`)
+    run('npm', 'install', '--global', '--prefix', 'prefix', ...NPM_FLAGS, `./${TARBALL}`)
     const psephos = (line: string): string => run(join(directory, 'prefix/bin/psephos'), ...line.split(' '))
     assert.equal(psephos('--version'), `${version}\n`)
     assert.match(psephos('--help'), /^Usage: psephos /)
@@ -81,7 +75,7 @@ describe('a release', () => {
   })
 
   it('has a Debian package with a unit and completions for its command, and a database that loads', () => {
-    run('dpkg-deb', '--extract', DEBIAN, 'root')
+    run('dpkg-deb', '--extract', DEBIAN_PACKAGE, 'root')
     const path = (name: string): string => join(directory, 'root/usr', name)
     assert.match(
       readFileSync(path('lib/systemd/system/psephos@.service'), 'utf8'),

@@ -20,8 +20,9 @@ import {
   skipToOpening,
   someOffices,
 } from '../support/processes/town.ts'
-import { compile, install, pack, run } from '../support/releases/package.ts'
+import { compile, install, run } from '../support/releases/package.ts'
 import { ROOT } from '../support/source/source-files.ts'
+import { requireThisRelease, TARBALL } from './this-release.ts'
 
 const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
 const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
@@ -97,21 +98,23 @@ await Voter.open({ genesisFile: text })
 
 /** Each returns the argument of `npm install`. From a git URL, npm installs all tools and builds psephos. */
 const SOURCES = {
-  'a tarball': pack,
+  'a tarball': async (context: Mocha.Context): Promise<string> =>
+    join(await requireThisRelease(context), TARBALL),
   'a git URL': async (): Promise<string> => `git+${pathToFileURL(ROOT)}`,
 }
 
 for (const name of byDepth<readonly (keyof typeof SOURCES)[]>(['a tarball'], ['a tarball', 'a git URL']))
   describe(`the package that npm installs from ${name}`, () => testInstallation(SOURCES[name]))
 
-function testInstallation(makeSource: (project: string) => Promise<string>): void {
+function testInstallation(makeSource: (context: Mocha.Context) => Promise<string>): void {
   let project = ''
   const children: ChildProcess[] = []
   const command = (): string => join(project, 'node_modules/.bin/psephos')
 
-  before('npm installs it', async () => {
+  before('npm installs it', async function () {
+    const source = await makeSource(this)
     project = await mkdtemp(join(tmpdir(), 'psephos-installed-'))
-    await install(project, await makeSource(project))
+    await install(project, source)
     await cp(join(project, 'node_modules/psephos/docs/examples'), project, { recursive: true })
     // Several restarts may not fit into the example's minutes. The test skips to both times.
     const example = join(project, 'members-election.mjs')
@@ -119,7 +122,7 @@ function testInstallation(makeSource: (project: string) => Promise<string>): voi
   })
   after(async () => {
     for (const child of children) child.kill('SIGKILL')
-    await rm(project, { recursive: true, force: true })
+    if (project !== '') await rm(project, { recursive: true, force: true })
   })
 
   function start(...args: readonly string[]) {

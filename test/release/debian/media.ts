@@ -1,16 +1,17 @@
 /** Makes what the machines are installed from. The packages get the Node.js that runs the test. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 import { makeOnce } from '../../support/releases/make-once.ts'
 import { NEWEST_RELEASE, releasedDirectory, requireReleased } from '../../support/releases/released.ts'
 import { ROOT } from '../../support/source/source-files.ts'
+import { DEBIAN_PACKAGE, requireThisRelease } from '../this-release.ts'
 import type { InstallMedia } from './lan.ts'
 
-/** Runs in a built checkout, so that each release is packed by its own scripts. */
+/** Runs in a built checkout, so that a release is packed by its own scripts. */
 const PACK = `
   import { readFileSync } from 'node:fs'
   import { writeDebianPackage } from './scripts/release/debian.ts'
@@ -26,14 +27,17 @@ const PACK = `
 export function mediaOfSuite(...releases: readonly ('old' | 'new')[]): () => InstallMedia {
   const debian = join(ROOT, '.cache', 'debian')
   let packages = ''
-  before(function () {
+  before(async function () {
     const programs = ['debootstrap', 'systemd-nspawn', 'ip', 'pgrep'].map(program)
     skipWithout(this, { name: 'the user root', isMet: process.getuid?.() === 0 }, ...programs)
-    if (releases.includes('old')) requireReleased(this, NEWEST_RELEASE)
     packages = mkdtempSync(join(tmpdir(), 'psephos-media-'))
-    for (const release of releases)
-      pack(release === 'old' ? releasedDirectory(NEWEST_RELEASE) : ROOT, join(packages, release))
+    // In this order, parallel workers each make another part.
+    if (releases.includes('old')) {
+      requireReleased(this, NEWEST_RELEASE)
+      pack(releasedDirectory(NEWEST_RELEASE), join(packages, 'old'))
+    }
     makeOnce(debian, bootstrap)
+    cpSync(join(await requireThisRelease(this), DEBIAN_PACKAGE), join(packages, 'new', DEBIAN_PACKAGE))
   })
   after(() => packages && rmSync(packages, { recursive: true }))
   return () => ({ debian, packages })

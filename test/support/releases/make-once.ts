@@ -3,16 +3,22 @@ import { execFileSync } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
 
+/** Waits until no other process makes `directory`, and returns a function that releases the lock. */
+export function lockDirectory(directory: string): () => void {
+  mkdirSync(dirname(directory), { recursive: true })
+  const lock = openSync(`${directory}.lock`, 'w')
+  // The lock belongs to the open file. So it outlasts `flock`, and ends if this process is killed.
+  execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock] })
+  return () => closeSync(lock)
+}
+
 /**
  * Makes `directory` unless it exists. `fill` gets an empty folder, which is renamed at the end, so that an
  * interrupted result is never used. If another process is making the same directory, waits for it.
  */
 export function makeOnce(directory: string, fill: (unfinished: string) => void): void {
-  mkdirSync(dirname(directory), { recursive: true })
-  const lock = openSync(`${directory}.lock`, 'w')
+  const unlock = lockDirectory(directory)
   try {
-    // The lock belongs to the open file. So it outlasts `flock`, and ends if this process is killed.
-    execFileSync('flock', ['3'], { stdio: ['ignore', 'ignore', 'inherit', lock] })
     if (existsSync(directory)) return
 
     const unfinished = `${directory}.unfinished`
@@ -21,6 +27,6 @@ export function makeOnce(directory: string, fill: (unfinished: string) => void):
     fill(unfinished)
     renameSync(unfinished, directory)
   } finally {
-    closeSync(lock)
+    unlock()
   }
 }

@@ -1,7 +1,7 @@
 /**
  * The fields that each command of release 0.4 printed with `--json` in every successful run of its own tests,
  * without those that may be missing. Every test that runs a command checks that they are still there.
- * The list ends with the commands of release 0.5-late that `test/release/town.test.ts` does not run.
+ * The list ends with the commands of release 0.5-late that `test/release/earlier-towns.test.ts` does not run.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'

@@ -18,6 +18,7 @@
  * bound to its purpose, so that it cannot be used in place of another key (`../keys/keystore.ts`).
  */
 
+import { statSync } from 'node:fs'
 import { mkdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
@@ -313,8 +314,16 @@ export async function isHomeWithoutGenesis(directory: string): Promise<boolean> 
   return (await pathExists(settingsPath(directory))) && !(await pathExists(genesisPath(directory)))
 }
 
+/**
+ * Whether this user can reach a path. The thread pool and its error for a missing file would cost far more than
+ * the look itself. `existsSync` would ask with root's rights while root works as a home's owner.
+ */
 export async function pathExists(path: string): Promise<boolean> {
-  return (await stat(path).catch(() => undefined)) !== undefined
+  try {
+    return statSync(path, { throwIfNoEntry: false }) !== undefined
+  } catch {
+    return false
+  }
 }
 
 async function readHomeFile(path: string): Promise<Uint8Array> {

@@ -33,7 +33,7 @@ export class Keyring {
 
   /** Returns the key of an office; undefined if it is locked. The keys of a practice are never locked. */
   async key(office: DeskOffice): Promise<SigningKey | undefined> {
-    const isPractice = (await this.#folder.trust())?.genesis.practice === true
+    const isPractice = (await this.#folder.readGenesis())?.practice === true
     const kept = this.until === undefined ? undefined : this.#open.get(office)?.privateKey
     const privateKey = isPractice ? await openKey(this.#folder, office, '') : kept
     return privateKey && { privateKey, publicKey: publicKeyOf(privateKey) }

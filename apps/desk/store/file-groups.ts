@@ -3,13 +3,14 @@
  * PLACES}. For each key, there is a translated text that explains to the clerk what deleting that data means.
  */
 import { existsSync } from 'node:fs'
-import { readdir, stat } from 'node:fs/promises'
+import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { findClaims } from '../../office/files/change-file.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendancePath, attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
+import { readDeskFolder } from './small-files.ts'
 
 /** Files that are destroyed together. */
 export interface FileGroup {
@@ -54,22 +55,23 @@ const LEFT_MS = 3_600_000
 function finder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'] {
   const findIn: FileGroup['find'] = async (folder) => [
     ...((await findMore?.(folder)) ?? []),
-    ...(await pathsIn(folder, (name) => groupOfFile(name) === id)),
+    ...pathsIn(folder, (name) => groupOfFile(name) === id),
   ]
   return async (folder) => {
-    const aside = await pathsIn(folder, (name) => groupOfFile(name) === 'aside')
+    const aside = pathsIn(folder, (name) => groupOfFile(name) === 'aside')
     return (await Promise.all([...aside, folder].map(findIn))).flat()
   }
 }
 
-async function pathsIn(folder: string, fits: (name: string) => boolean): Promise<readonly string[]> {
-  const names = await readdir(folder).catch(() => [])
-  return names.filter(fits).map((name) => join(folder, name))
+function pathsIn(folder: string, fits: (name: string) => boolean): readonly string[] {
+  return readDeskFolder(folder)
+    .filter(fits)
+    .map((name) => join(folder, name))
 }
 
 /** Finds the temporary files of a desk that was killed. They can contain names. */
 async function leftBehind(folder: string): Promise<readonly string[]> {
-  const drafts = await pathsIn(folder, (name) => /^\.[0-9a-f-]{36}$/.test(name))
+  const drafts = pathsIn(folder, (name) => /^\.[0-9a-f-]{36}$/.test(name))
   const ages = await Promise.all(drafts.map((path) => stat(path).catch(() => undefined)))
   return drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
 }

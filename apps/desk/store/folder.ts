@@ -15,12 +15,16 @@ import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
 import { encodeCheckpointFile, type TrustRoot } from '../../../client/index.ts'
-import { checkpointPath, pathExists } from '../../../node/home/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import type { Genesis } from '../../../core/ledger/index.ts'
+import { checkpointPath, parseGenesisOrThrow, pathExists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
+import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { readTrust } from '../../office/network/connection.ts'
 import { JsonFile } from './json-file.ts'
+import { readDeskFile } from './small-files.ts'
 
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
 const SETTINGS = z.looseObject({
@@ -46,6 +50,7 @@ export type DeskSettings = z.infer<typeof SETTINGS>
 export class DeskFolder {
   readonly path: string
   readonly settings: JsonFile<DeskSettings>
+  #parsed: { readonly bytes: Uint8Array; readonly genesis: Genesis } | undefined
 
   private constructor(path: string) {
     this.path = path
@@ -78,6 +83,15 @@ export class DeskFolder {
    */
   async trust(): Promise<TrustRoot | undefined> {
     return (await pathExists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
+  }
+
+  /** Reads only the genesis file. Each page needs it, so it is parsed again only if it has changed. */
+  async readGenesis(): Promise<Genesis | undefined> {
+    if (!(await pathExists(this.genesisPath))) return undefined
+    const bytes = await readDeskFile(this.genesisPath, GENESIS_BYTES_MAX)
+    if (this.#parsed === undefined || !equalBytes(this.#parsed.bytes, bytes))
+      this.#parsed = { bytes, genesis: parseGenesisOrThrow(bytes, this.genesisPath).genesis }
+    return this.#parsed.genesis
   }
 
   /**

@@ -45,7 +45,7 @@ export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
 
 /** Returns the offices whose keys are stored on this desk. */
 export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffice[]> {
-  const genesis = (await folder.trust())?.genesis
+  const genesis = await folder.readGenesis()
   // Practice keys have no card, and need no backup.
   if (genesis?.practice)
     return OFFICES.map((office) => ({ office, ...genesis[`${office}s`][0]!, isBackedUp: true }))

@@ -2,7 +2,7 @@
  * A page looks at dozens of small files. Each step of an asynchronous read passes through Node.js' thread pool,
  * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
  */
-import { readFileSync, statSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { plainBytes } from '../../office/files/encryption.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
@@ -11,6 +11,15 @@ import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 export async function readDeskFile(path: string, bytesMax: number): Promise<Uint8Array> {
   const bytes = readIfSmall(path, Math.min(bytesMax, SMALL_FILE_BYTES_MAX))
   return bytes === undefined ? readInput(path, bytesMax) : plainBytes(path, bytes)
+}
+
+/** Lists the names in a folder of the desk that has few files; none if it cannot be read. */
+export function readDeskFolder(path: string): readonly string[] {
+  try {
+    return readdirSync(path)
+  } catch {
+    return []
+  }
 }
 
 function readIfSmall(path: string, bytesMax: number): Uint8Array | undefined {

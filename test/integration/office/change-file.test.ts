@@ -4,17 +4,18 @@ import { once } from 'node:events'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
-import { fileURLToPath } from 'node:url'
 import { dataPaths, withKeyFilesLock } from '../../../node/home/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../support/office/changing-process.ts', import.meta.url))
+const BUNDLER = new URL('../../../scripts/import-bundled.js', import.meta.url)
+const PROGRAM = new URL('../../support/office/changing-process.ts', import.meta.url)
+/** One bundle starts much sooner than the hundreds of modules in it. */
+const START = `import(${JSON.stringify(BUNDLER)}).then((one) => one.importBundled(${JSON.stringify(PROGRAM)}))`
 
 /** Starts a process that adds its name to a list, and waits until it is ready. */
 async function aChanger(path: string, name: string, count: number) {
-  const child = spawn(process.execPath, [WITH_LOADER, PROGRAM, path, name, `${count}`], {
+  const child = spawn(process.execPath, ['-e', START, PROGRAM.href, path, name, `${count}`], {
     stdio: ['pipe', 'pipe', 'inherit'],
   })
   const ended = once(child, 'exit')

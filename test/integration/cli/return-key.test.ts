@@ -10,8 +10,10 @@ import { credentialSecret, publicCredential } from '../../../core/election/index
 import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { draftBody, memberUuid, provisionsOf } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import type { PeerLies } from '../../support/client/certified-peers.ts'
 import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
 import { withPage } from '../../support/client/page-server.ts'
+import { WRONG_TRUSTEE } from '../../support/client/web-peers.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
@@ -49,10 +51,10 @@ interface Scene extends ChainCommands {
   letters(id: string, directory: string, ...args: readonly string[]): Promise<string>
 }
 
-function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
+function withScene(use: (scene: Scene) => Promise<void>, lies: PeerLies = WRONG_TRUSTEE): Promise<void> {
   const chain = aChain(aGenesis({ trustees: TRUSTEES, registrars: 2 }))
   extend(chain, [], Date.now())
-  return withChainCommands(chain, async (commands) => {
+  const useCommands = async (commands: ChainCommands): Promise<void> => {
     const { run, write, path, key } = commands
     const keys = [await key('administrator 1'), await key('registrar 1'), await key('registrar 2')]
     const times = { opensAt: isoTime(Date.now() + 3_600_000), closesAt: isoTime(Date.now() + 7_200_000) }
@@ -114,8 +116,12 @@ function withScene(use: (scene: Scene) => Promise<void>): Promise<void> {
         return readFileSync(out, 'utf8')
       },
     })
-  })
+  }
+  return withChainCommands(chain, useCommands, undefined, lies)
 }
+
+/** The peer refuses to answer as a trustee. */
+const withSilentTrustees = (use: (scene: Scene) => Promise<void>): Promise<void> => withScene(use, {})
 
 function assertRefused({ exitCode, stdout, stderr }: CommandRun, reason: RegExp): void {
   assert.notEqual(exitCode, 0, stdout)
@@ -169,7 +175,7 @@ describe('return codes by commands', () => {
     }))
 
   it('need a roll whose secret the printer has, and keep that secret until its key is on the chain', () =>
-    withScene(async ({ chain, draft, generate, show, as, run, path, finishCeremony }) => {
+    withSilentTrustees(async ({ chain, draft, generate, show, as, run, path, finishCeremony }) => {
       const uuid = await draft()
       await generate(uuid, 'plain')
       assertRefused(

@@ -15,6 +15,7 @@ import {
 } from '../../../core/election/index.ts'
 import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
+import { WRONG_TRUSTEE } from '../../support/client/web-peers.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
@@ -331,7 +332,7 @@ describe('return codes at the desk', () => {
         assert.match(words(await setLetters(await restart(), copy)), /I have printed them/)
       },
       { returnCodes: true },
-      { trustees: 2 },
+      { trustees: 2, lies: WRONG_TRUSTEE },
     ))
 
   it('get their keys with the signature if these are due, and count calls for all ballot papers', () =>
@@ -359,6 +360,6 @@ describe('return codes at the desk', () => {
         assert.match(await offer(), /Something has changed/)
       },
       { returnCodes: true, votingOnPaper: true },
-      { trustees: 2, registrars: 1 },
+      { trustees: 2, registrars: 1, lies: WRONG_TRUSTEE },
     ))
 })

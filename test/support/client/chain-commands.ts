@@ -9,7 +9,7 @@ import type { SubmitOutcome } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { extend, privateKeyOf, type TestChain } from '../ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../processes/command-line.ts'
-import { viewOf } from './certified-peers.ts'
+import { type PeerLies, viewOf } from './certified-peers.ts'
 import { aWebPeer } from './web-peers.ts'
 
 export interface ChainCommands {
@@ -34,6 +34,7 @@ export function withChainCommands(
   chain: TestChain,
   use: (commands: ChainCommands) => Promise<void>,
   refuses: (transaction: Transaction) => boolean | 'accepted' = () => false,
+  lies: PeerLies = {},
 ): Promise<void> {
   const taken = new Set<string>()
   const take = (transaction: Transaction): SubmitOutcome => {
@@ -57,7 +58,7 @@ export function withChainCommands(
     write('genesis.json', genesisFile(chain.genesis))
     if (chain.blocks.length === 0) extend(chain, [])
     const submit = (batch: readonly Transaction[]): readonly SubmitOutcome[] => batch.map(take)
-    const peer = await aWebPeer(chain.networkId, () => viewOf(chain), { submit })
+    const peer = await aWebPeer(chain.networkId, () => viewOf(chain), { ...lies, submit })
     const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
     const key: ChainCommands['key'] = async (name) => {
       const office = name.startsWith('registrar') ? 'registrar' : 'administrator'

@@ -22,6 +22,9 @@ import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
 /** How often a peer looks for new blocks while it holds a `watch`. */
 const LOOK_MS = 50
 
+/** A peer that fails the test of the trustees at once. A peer that refuses is asked again for five seconds. */
+export const WRONG_TRUSTEE: PeerLies = { envelopes: () => Uint8Array.of(0) }
+
 type WebProtocol = (typeof WEB_PROTOCOLS)[number]
 
 /** A peer at a web address of this machine. */

@@ -2,12 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { GroupArithmetic } from '../../../core/crypto/index.ts'
 import { KERNEL_KINDS } from '../../../core/crypto/kernel/kinds.ts'
 import { createKernel } from '../../../core/crypto/kernel/select-build.ts'
 import { loadWideKernel, type WideKernel } from '../../../core/crypto/kernel/wide-kernel.ts'
 import { compileWideKernel, type WideBuild } from '../../../scripts/build/wide-kernel.ts'
 import { has, type MachineRequirement, reportSkipped } from '../programs/needs.ts'
+import { lockDirectory } from '../releases/make-once.ts'
+import { ROOT } from '../source/source-files.ts'
 
 export const WIDE_COMPILER: MachineRequirement = {
   name: 'Linux on x64 and GCC 12 or newer, to compile the wide kernel',
@@ -32,7 +35,10 @@ const STRICT = ['-Werror']
 const CHECKED = [...STRICT, '-fsanitize=undefined', '-fsanitize-undefined-trap-on-error']
 
 async function aWideKernel(build: WideBuild): Promise<WideKernel> {
-  const wide = loadWideKernel(await compileWideKernel(build, build === 'PORTABLE' ? CHECKED : STRICT))
+  // Several test files start at once, and a compilation takes seconds.
+  const unlock = lockDirectory(join(ROOT, '.cache', `wide-kernel-${build}`))
+  const file = await compileWideKernel(build, build === 'PORTABLE' ? CHECKED : STRICT).finally(unlock)
+  const wide = loadWideKernel(file)
   assert.ok(wide !== undefined, 'the wide kernel runs here')
   return wide
 }

@@ -1,10 +1,9 @@
 /**
  * Builds the Dockerfile with `buildah`. If that cannot run here, follows the steps in empty directories. This
  * is the suite's only new installation and build of the source, so it also shows that the pages are reproducible.
- * The build has a low priority, so that the tests that mostly wait can begin early.
  */
 import { strict as assert } from 'node:assert'
-import { execFileSync } from 'node:child_process'
+import { execFileSync, execSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join, relative } from 'node:path'
@@ -49,8 +48,7 @@ function foundInDirectories(directory: string): string {
   const env = { ...process.env, NPM_CONFIG_PREFER_OFFLINE: 'true' }
   for (const { name, text } of STEPS.slice(0, lastStage)) {
     if (name === 'COPY') copy(text.split(' '), context, build)
-    if (name === 'RUN')
-      execFileSync('nice', ['sh', '-c', text], { cwd: build, env, stdio: 'pipe', timeout: MAX_BUILD_MS })
+    if (name === 'RUN') execSync(text, { cwd: build, env, stdio: 'pipe', timeout: MAX_BUILD_MS })
   }
   for (const { text } of STEPS.slice(lastStage)) {
     const [option, source, target] = text.split(' ')

@@ -44,7 +44,7 @@ function addUsers(root: string): void {
  */
 export function aBuildah(directory: string, names: readonly string[]): Buildah | undefined {
   const store = ['--storage-driver=vfs', `--root=${directory}/images`, `--runroot=${directory}/running`]
-  const buildah: Buildah = (...words) => outputOf('nice', 'buildah', ...store, ...words)
+  const buildah: Buildah = (...words) => outputOf('buildah', ...store, ...words)
   const root = join(directory, 'base')
   copyPrograms(root)
   addUsers(root)

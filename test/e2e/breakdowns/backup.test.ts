@@ -1,13 +1,13 @@
 /** A validator that is backed up while ballots come in, lost for good, and restored in another home. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { byDepth } from '../support/basics/depth.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { HERE, psephosJson, requireBuild, startNode, until } from '../support/processes/processes.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
-import { judgeStatements } from '../tools/chaos/judges/statements.ts'
-import { Statements, startEavesdropper } from '../tools/chaos/statements.ts'
+import { byDepth } from '../../support/basics/depth.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { HERE, psephosJson, requireBuild, startNode, until } from '../../support/processes/processes.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from '../../support/processes/town.ts'
+import { judgeStatements } from '../../tools/chaos/judges/statements.ts'
+import { Statements, startEavesdropper } from '../../tools/chaos/statements.ts'
 
 const LOST = 3
 const SECONDS = 8

@@ -16,8 +16,8 @@ import {
   requireBuild,
   startNode,
   until,
-} from '../support/processes/processes.ts'
-import { aTownHere, type RunningTown, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
+} from '../../support/processes/processes.ts'
+import { aTownHere, type RunningTown, statusOf, untilBlocksOrRest } from '../../support/processes/town.ts'
 
 const VICTIM = 3
 const OTHER = 0

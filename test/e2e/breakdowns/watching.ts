@@ -2,11 +2,11 @@
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from 'playwright-core'
-import { readKeepers } from '../support/browser/keepers-page.ts'
-import { axeViolations } from '../support/browser/screen.ts'
-import { readSamples } from '../support/node/metrics.ts'
-import { until } from '../support/processes/processes.ts'
-import { type RunningTown, statusOf } from '../support/processes/town.ts'
+import { readKeepers } from '../../support/browser/keepers-page.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
+import { readSamples } from '../../support/node/metrics.ts'
+import { until } from '../../support/processes/processes.ts'
+import { type RunningTown, statusOf } from '../../support/processes/town.ts'
 
 /** Waits until the dashboard has this verdict and shows exactly these validators as down. Then runs axe. */
 export async function untilDashboardSays(

@@ -8,18 +8,18 @@ import { randomInt } from 'node:crypto'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
-import { asResult } from '../../client/index.ts'
-import { unwrap } from '../../core/base/index.ts'
-import { sha256 } from '../../core/crypto/index.ts'
-import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
-import type { Diagnostics } from '../../node/index.ts'
-import { byDepth } from '../support/basics/depth.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { requireChromium, startChromium } from '../support/browser/chromium.ts'
-import { aContext, skippingPages } from '../support/browser/clock.ts'
-import { type PagesTown, startWithPages } from '../support/browser/town.ts'
-import { officialRejections } from '../support/processes/official-tool.ts'
+import { asResult } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { auditArchive, readArchive, tracker } from '../../../core/election/index.ts'
+import type { Diagnostics } from '../../../node/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { aContext, skippingPages } from '../../support/browser/clock.ts'
+import { type PagesTown, startWithPages } from '../../support/browser/town.ts'
+import { officialRejections } from '../../support/processes/official-tool.ts'
 import {
   HERE,
   MAIN,
@@ -28,8 +28,8 @@ import {
   startNode,
   until,
   untilPrinted,
-} from '../support/processes/processes.ts'
-import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
+} from '../../support/processes/processes.ts'
+import { type Prometheus, startPrometheus } from '../../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
   type PreparedTownElection,
@@ -37,11 +37,11 @@ import {
   skipToClosing,
   someOffices,
   statusOf,
-} from '../support/processes/town.ts'
-import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
-import { has } from '../support/programs/needs.ts'
-import { PROMETHEUS } from '../support/programs/prometheus.ts'
-import { missingMetrics, RELEASED } from '../support/promises/released.ts'
+} from '../../support/processes/town.ts'
+import { BELENIOS_TOOL } from '../../support/programs/belenios-tool.ts'
+import { has } from '../../support/programs/needs.ts'
+import { PROMETHEUS } from '../../support/programs/prometheus.ts'
+import { missingMetrics, RELEASED } from '../../support/promises/released.ts'
 import {
   assertNamesStayText,
   untilDashboardIsAlone,

@@ -5,11 +5,11 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { DECRYPTED_PATH } from '../../node/home/trustee-decryptions.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { decide } from '../support/processes/decide.ts'
-import { reservePorts } from '../support/processes/ports.ts'
+import { DECRYPTED_PATH } from '../../../node/home/trustee-decryptions.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { decide } from '../../support/processes/decide.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
 import {
   HERE,
   type NodeProcess,
@@ -17,7 +17,7 @@ import {
   psephosJson,
   startProcess,
   until,
-} from '../support/processes/processes.ts'
+} from '../../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   aQuickTownHere,
@@ -26,9 +26,9 @@ import {
   type RunningTown,
   skipToResult,
   statusOf,
-} from '../support/processes/town.ts'
-import { commandsOf } from '../support/source/document-commands.ts'
-import { ROOT } from '../support/source/source-files.ts'
+} from '../../support/processes/town.ts'
+import { commandsOf } from '../../support/source/document-commands.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 interface Printed {
   readonly ok: boolean

@@ -1,6 +1,6 @@
 /**
- * Installs the packed program without a registry: unpacks the tarball of `npm pack`, and copies the packages
- * that it depends on from the checkout. `test/release/` tests the installation by npm.
+ * Installs psephos without npm: copies the files that package.json lists, and the packages that it depends on,
+ * from the checkout. `test/release/` tests the tarball and its installation by npm.
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
@@ -12,11 +12,6 @@ import { promisify } from 'node:util'
 import { ROOT } from '../source/source-files.ts'
 
 const run = promisify(execFile)
-const CACHE = join(ROOT, '.cache/journeys')
-
-/** Packs once for each build. It runs no scripts, because `prepack` would build again. */
-const PACK = `[ "$1/packed.tgz" -nt dist/program/main.js ] && [ "$1/packed.tgz" -nt package.json ] ||
-  { npm pack --ignore-scripts --offline --loglevel=error --pack-destination "$1" && mv "$1"/psephos-*.tgz "$1/packed.tgz"; }`
 
 export interface Installation {
   /** The folder for the executable `psephos`. */
@@ -29,7 +24,7 @@ let installation: Promise<Installation> | undefined
 
 /** Installs psephos once for all tests of this process, which must not change its files. */
 export function install(): Promise<Installation> {
-  installation ??= layOut(unpack)
+  installation ??= layOut(copyPackage)
   return installation
 }
 
@@ -40,11 +35,10 @@ export function copyBuild(): Promise<Installation> {
   })
 }
 
-async function unpack({ bin, folder }: Installation): Promise<void> {
-  await mkdir(CACHE, { recursive: true })
-  await run('flock', [CACHE, 'bash', '-c', PACK, 'pack', CACHE], { cwd: ROOT })
-  await run('tar', ['-xzf', join(CACHE, 'packed.tgz'), '--strip-components=1'], { cwd: folder })
-  const main = join(folder, JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).bin.psephos)
+async function copyPackage({ bin, folder }: Installation): Promise<void> {
+  const manifest = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
+  await run('cp', ['-R', '--parents', 'package.json', ...manifest.files, folder], { cwd: ROOT })
+  const main = join(folder, manifest.bin.psephos)
   await chmod(main, 0o755)
   await symlink(main, join(bin, 'psephos'))
 }

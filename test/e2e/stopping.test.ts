@@ -21,7 +21,7 @@ import { requireBuild } from '../support/processes/processes.ts'
 import { anElectionOpenAtOnce, aStartedTown, DRAFT, someOffices } from '../support/processes/town.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 
-const STOPS = byDepth(3, 50)
+const STOPS = byDepth(2, 50)
 const VOTERS_PER_STOP = 3
 const VISITORS = 20
 const ignore = (): void => undefined

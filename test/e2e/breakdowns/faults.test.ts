@@ -52,7 +52,7 @@ import {
 
 const VALIDATORS = 4
 /** The voters who vote all at once while the first daemon dies. The first eight have their own steps. */
-const CROWD = Array.from({ length: 24 }, (_, i) => 8 + i)
+const CROWD = Array.from({ length: byDepth(12, 24) }, (_, i) => 8 + i)
 /** The places of the daemons that get SIGKILL. Each quorum has one of them. The others stop in order. */
 const PROCESSES = byDepth([2, 3], [0, 1, 2, 3])
 /** Longer than a height takes with every round's timer running out once. */

@@ -19,6 +19,7 @@ import { MAIN, psephosJson, requireBuild, until } from '../support/processes/pro
 import { aTownHere, type RunningTown, skipToOpening, skipToResult } from '../support/processes/town.ts'
 
 const WINDOWS = ['--import', new URL('../support/desk/windows-process.mjs', import.meta.url).href]
+const CHEAP_SCRYPT = ['--import', new URL('../support/processes/cheap-scrypt.mjs', import.meta.url).href]
 const LIST = Buffer.from('Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\nCy;\n')
 const CODE = /\w{5}-\w{6}-\w{5}-\w{6}/g
 
@@ -78,7 +79,7 @@ describe('psephos on Windows', () => {
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownHere(join(directory, 'town'), 1, ['--registrars', '1'])
       const folder = join(directory, 'desk')
-      const { url, desk } = await openDesk(folder, WINDOWS)
+      const { url, desk } = await openDesk(folder, [...WINDOWS, ...CHEAP_SCRYPT])
       try {
         const browser = await aBrowser(url)
         const election = await prepare(browser, town)

@@ -86,7 +86,7 @@ async function found(founder: TerminalUser, colleague: Colleague, port: number):
   computer.write('election.yaml', stringify(DRAFT))
 }
 
-/** Runs the manual's commands with the city's node for all four, and with minutes for seconds. */
+/** Runs the manual's commands with the city's node for all four, the unencrypted key, and minutes for seconds. */
 async function holdTestElection(clerk: TerminalUser, colleague: Colleague): Promise<void> {
   const town = new JourneyTown(clerk, 'city')
   clerk.uses({ UUID: 'TheBridgeVote27', '+30s': '+30m', '+90s': '+90m' })
@@ -100,9 +100,9 @@ async function holdTestElection(clerk: TerminalUser, colleague: Colleague): Prom
       await town.closes()
       await town.reaches('tallied')
     }
-    const answers = command.startsWith('psephos election draft') ? [PASSPHRASE] : []
     const runner = command.includes('psephos ') ? colleague : clerk
-    shown += `${await runner.runs(command.replace(/--home \w+/, '--home city'), ...answers)}\n`
+    const line = command.replace(/--home \w+/, '--home city').replace('clerk.key', 'spare.key')
+    shown += `${await runner.runs(line)}\n`
   }
   assert.match(shown, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2 .*\n +No +1 /)
   assert.match(shown, /^All checks passed: 3 ballots, 3 counted;/m)

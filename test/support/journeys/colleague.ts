@@ -47,6 +47,7 @@ export class Colleague {
   /**
    * Runs one command of psephos that must succeed, and returns its output. Gives the replies in their order,
    * and then says yes. The command must not change a home, because root would do that as the home's owner.
+   * It cannot open a key that the person has encrypted (`cheap-scrypt.mjs`).
    */
   async runs(command: string, ...replies: readonly PromptReply[]): Promise<string> {
     assert.equal((await this.#run(command, replies)).exitCode, 0, `${command}\n${this.#output}`)

@@ -38,18 +38,18 @@ export function withComputer(
   use: (computer: Computer) => Promise<void>,
   provide: () => Promise<Installation> = install,
 ): Promise<void> {
-  skipWithout(test, LINUX, ...['bash', 'script', 'flock', 'tar', 'npm'].map(program))
+  skipWithout(test, LINUX, ...['bash', 'script', 'npm'].map(program))
   return inTemporaryDirectory(async (root) => {
     const home = join(root, 'home')
     const shiftFile = join(root, 'shift')
     const hook = join(root, 'shifted-date.mjs')
-    const [scryptHook, scryptResults] = [join(root, 'remembered-scrypt.mjs'), join(root, 'scrypt')]
+    const scryptHook = join(root, 'cheap-scrypt.mjs')
     writeFileSync(shiftFile, Float64Array.of(0))
-    copyFileSync(new URL('./remembered-scrypt.mjs', import.meta.url), scryptHook)
+    copyFileSync(new URL('../processes/cheap-scrypt.mjs', import.meta.url), scryptHook)
     copyFileSync(new URL('../basics/shifted-date.mjs', import.meta.url), hook)
     const { bin, folder: installation } = await provide()
     for (const path of [root, shiftFile, hook, scryptHook]) chmodSync(path, 0o755)
-    for (const folder of [home, join(root, 'tmp'), scryptResults]) {
+    for (const folder of [home, join(root, 'tmp')]) {
       mkdirSync(folder)
       if (USER !== undefined) chownSync(folder, USER.uid, USER.gid)
     }
@@ -62,7 +62,7 @@ export function withComputer(
       PATH: [bin, folderOfNode(bin), process.env.PATH].join(delimiter),
       NODE_OPTIONS: [
         `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
-        `--import=${pathToFileURL(scryptHook)}?folder=${encodeURIComponent(scryptResults)}`,
+        `--import=${pathToFileURL(scryptHook)}`,
       ].join(' '),
     }
     const makeFolder = (path: string) => execFileSync('mkdir', ['-p', path], { ...USER, env, cwd: home })

@@ -4,6 +4,7 @@
  */
 import { hash, randomUUID } from 'node:crypto'
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { basename, dirname, join } from 'node:path'
 
 const CACHE = join(import.meta.dirname, '../.cache/modules')
@@ -11,25 +12,25 @@ const ESBUILD = join(import.meta.dirname, '../node_modules/esbuild/package.json'
 const SETTINGS = hash('sha256', `${readFileSync(import.meta.filename)}${readFileSync(ESBUILD)}`)
 
 /** Finds a TypeScript file by its relative path. Node.js would first search for links and packages. */
-export async function resolve(specifier, context, next) {
+export function resolve(specifier, context, next) {
   const isNear = /^\.\.?\/.*\.ts$/.test(specifier) && context.parentURL?.endsWith('.ts')
   if (!isNear) return next(specifier, context)
   return { url: new URL(specifier, context.parentURL).href, shortCircuit: true }
 }
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
   const file = new URL(url)
   if (file.protocol !== 'file:' || !file.pathname.endsWith('.ts')) return next(url, context)
   const name = basename(file.pathname)
   const source = readFileSync(file, 'utf8')
   const cached = join(CACHE, hash('sha256', `${SETTINGS}${name}\n${source}`))
-  if (!existsSync(cached)) save(cached, await withoutTypes(name, source))
+  if (!existsSync(cached)) save(cached, withoutTypes(name, source))
   return { format: 'module', source: readFileSync(cached, 'utf8'), shortCircuit: true }
 }
 
-async function withoutTypes(sourcefile, source) {
-  const { transform } = await import('esbuild')
-  const { code } = await transform(source, {
+function withoutTypes(sourcefile, source) {
+  const { transformSync } = createRequire(import.meta.url)('esbuild')
+  const { code } = transformSync(source, {
     loader: 'ts',
     target: 'node20.19',
     sourcefile,

@@ -3,11 +3,11 @@
  * `TesterJob`.
  */
 import { on } from 'node:events'
-import { register } from 'node:module'
 import { performance } from 'node:perf_hooks'
 import { pathToFileURL } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import Mocha from 'mocha'
+import { replaceModules } from './hooks.ts'
 import type { SourceTexts } from './mutants.ts'
 import type { TesterCost, TesterJob, TesterReport } from './tester.ts'
 
@@ -101,7 +101,7 @@ const messages = on(process, 'message')
 process.send!('ready')
 const [modules]: [SourceTexts] = (await messages.next()).value
 const data = new Map(Object.entries(modules).map(([file, code]) => [pathToFileURL(file).href, code]))
-register('./hooks.ts', import.meta.url, { data })
+replaceModules(data)
 for await (const [job] of messages as AsyncIterable<[TesterJob]>) {
   deadline[0] = processorMs() + job.limitMs
   // A mutant may also wait forever. Idle time leaves out the time in which work waits for a processor.

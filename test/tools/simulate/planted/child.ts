@@ -1,13 +1,13 @@
 /** The process behind `BugTrials`. Its first message has the changed modules, and each other one is a `Trial`. */
 import { on } from 'node:events'
-import { register } from 'node:module'
+import { replaceModules } from '../../mutate/hooks.ts'
 import { type Modules, swapIn } from './modules.ts'
 import type { Trial, TrialOutcome } from './types.ts'
 
 process.on('disconnect', () => process.exit())
 const messages = on(process, 'message')
 const [modules]: [Modules] = (await messages.next()).value
-register('../../mutate/hooks.ts', import.meta.url, { data: modules })
+replaceModules(modules)
 const { SIMULATIONS } = await import('../simulations.ts')
 const { tryEnableNativeHasher } = await import('../../../../node/system/process/native-hasher.ts')
 await tryEnableNativeHasher()

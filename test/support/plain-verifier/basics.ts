@@ -25,8 +25,15 @@ export function demandSame(one: unknown, other: unknown, otherwise: string): voi
 export const hash = (data: Uint8Array | string): Hex =>
   bytesToHex(sha256(typeof data === 'string' ? utf8ToBytes(data) : data))
 
+/** Results are cached, because tests verify many copies of one election that differ in one value. */
+const hashes = new Map<Hex, Hex>()
+
 /** Returns the SHA-256 of the bytes that the digits stand for. */
-export const hashHex = (digits: Hex): Hex => hash(hexToBytes(digits))
+export function hashHex(digits: Hex): Hex {
+  const digest = hashes.get(digits) ?? hash(hexToBytes(digits))
+  hashes.set(digits, digest)
+  return digest
+}
 
 /** Returns the bytes of a text as digits. */
 export const hexOf = (text: string): Hex => bytesToHex(utf8ToBytes(text))

@@ -44,8 +44,19 @@ const ELECTION_PROOF = container({
   absence: list(byteList(2 ** 16), 1),
 })
 
-/** Valid signatures are cached, because tests verify many copies of one election that differ in one value. */
+/** Valid values are cached, because tests verify many copies of one election that differ in one value. */
 const validSignatures = new Set<string>()
+const validPoints = new Set<Hex>()
+
+/** Tells whether the digits encode a point of order q. */
+function hasPrimeOrder(digits: Hex): boolean {
+  if (validPoints.has(digits)) return true
+
+  const point = onCurve(reversed(digits))
+  const isValid = point?.isTorsionFree() === true && !point.is0()
+  if (isValid) validPoints.add(digits)
+  return isValid
+}
 
 /**
  * Verifies an Ed25519 signature. With the key and R in the subgroup, noble's equation with the cofactor is
@@ -55,9 +66,8 @@ export function isSigned(signature: Hex, message: Hex, key: Hex): boolean {
   const claim = `${signature} ${message} ${key}`
   if (validSignatures.has(claim)) return true
 
-  const points = [key, signature.slice(0, 64)].map((digits) => onCurve(reversed(digits)))
   const isValid =
-    points.every((each) => each?.isTorsionFree() && !each.is0()) &&
+    [key, signature.slice(0, 64)].every(hasPrimeOrder) &&
     ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false })
   if (isValid) validSignatures.add(claim)
   return isValid

@@ -9,6 +9,7 @@ import { readList } from '../../../../apps/office/reading/tables/read.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
+import { byDepth } from '../../../support/basics/depth.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import {
   outcomeOf,
@@ -45,9 +46,17 @@ function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.deepEqual(changed, [])
 }
 
+/** Release 0.7 has the oversized workbooks of release 0.6 again, with other dates. Each takes a second. */
+function withoutOversized(readings: readonly RecordedReading[]): readonly RecordedReading[] {
+  return readings.filter(({ outcome }) => !isDeepStrictEqual(outcome, { refused: 'file-too-large' }))
+}
+
 for (const release of ['0.6', '0.7'])
   describe(`the lists and sheets in the tests of release ${release}`, () => {
-    it('are read or refused as in that release', () => assertUnchanged(loadReadings(release)))
+    it('are read or refused as in that release', () => {
+      const readings = loadReadings(release)
+      assertUnchanged(release === '0.6' ? byDepth(withoutOversized(readings), readings) : readings)
+    })
   })
 
 describe('the lists and sheets in the tests of release 0.5-late', () => {

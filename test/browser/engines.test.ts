@@ -75,7 +75,7 @@ describe('the web pages over HTTP/2', () => {
       }))
 })
 
-// `whole-election.test.ts` has this story in Chromium.
+// `election.test.ts` has this story in Chromium.
 for (const [name, engine] of byDepth([], ENGINES))
   describe(`the web pages of four nodes in ${name}`, () => {
     const stage = inTown(aTownWithLiar)

@@ -200,6 +200,9 @@ const HEADERS = {
   'x-content-type-options': 'nosniff',
 }
 
+/** Browsers may keep the assets, because these hold no secret and get a new address at each start of the desk. */
+const ASSET_HEADERS = { 'cache-control': 'private, max-age=86400' }
+
 /**
  * Swaps the secret in the URL for a session cookie. Responds with a self-refreshing page instead of an HTTP
  * redirect. After a redirect, browsers would not send the `SameSite=Strict` cookie, because the navigation
@@ -304,7 +307,7 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const base = isPractice ? `/${session.place}/${PRACTICE}/` : `/${session.place}/`
     const path = parts.slice(isPractice ? 1 : 0).join('/')
     const asset = isAsset(path) ? await readAsset(path) : undefined
-    if (asset !== undefined) return void reply.type(asset.type).send(asset.content)
+    if (asset !== undefined) return void reply.headers(ASSET_HEADERS).type(asset.type).send(asset.content)
     if (http.method === 'POST') await connection.saveLearnt()
     const isReal = !isPractice || SHARED_PAGES.includes(path)
     const desk = isReal

@@ -28,6 +28,13 @@ describe('a draft as voters will see it', () => {
     assert.equal(election.opensAt, Date.parse('2027-05-03T08:00+03:00'))
   })
 
+  it('lets the browser keep its script, but no page', () =>
+    atADesk(async ({ browser }) => {
+      assert.match(String((await browser.open('voters.js')).headers['cache-control']), /^private, max-age=/)
+      for (const path of ['vote/', 'elections'])
+        assert.equal((await browser.open(path)).headers['cache-control'], 'no-store', path)
+    }))
+
   it('is served at the desk, in frames of the desk alone', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)

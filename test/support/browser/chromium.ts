@@ -17,8 +17,15 @@ const COSTLY_FEATURES = [
   'ProactivelySwapBrowsingInstance',
 ]
 
-/** Drawing and networking in the main process saves about a tenth of a visit's processor time. */
-const FEWER_PROCESSES = ['--in-process-gpu', '--enable-features=NetworkServiceInProcess2']
+/**
+ * Drawing and networking in the main process saves about a tenth of a visit's processor time. The limit makes
+ * the pages of a context share one renderer. Otherwise our pages' opener policy starts a new one for each visit.
+ */
+const FEWER_PROCESSES = [
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
+  '--renderer-process-limit=1',
+]
 
 /** Playwright relies on these being off in the headless shell, and our list replaces its own. */
 const DISTURBING_FEATURES = [

@@ -17,7 +17,7 @@ import { aTownWithPages, freePorts, type PagesTown } from '../support/browser/to
 import { anEnrolmentServer } from '../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
-import { psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
+import { HERE, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { aRoll, type PreparedTownElection } from '../support/processes/town.ts'
 import { APACHE, type Apache, startApache } from '../support/programs/apache.ts'
 import { skipWithout } from '../support/programs/needs.ts'
@@ -60,7 +60,7 @@ describe('voters behind Apache with ModSecurity', () => {
         desk: `http://127.0.0.1:${ports[4]}/`,
       }
       deskPort = ports[5]!
-      town = await aTownWithPages(join(directory, 'town'), 2, (_, index) => url(index))
+      town = await aTownWithPages(join(directory, 'town'), 2, (_, index) => url(index), undefined, [], HERE)
       try {
         apache = await startApache(join(directory, 'apache'), [
           { address: at.first, upstream: town.pages[0]! },

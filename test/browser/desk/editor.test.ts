@@ -1,8 +1,9 @@
-/** A clerk writes an election with 30 candidates, their statements and pictures, and the town's logo. */
+/** A clerk writes an election with many candidates, their statements and pictures, and the town's logo. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { profileOf } from '../../../apps/desk/store/draft.ts'
 import { utf8 } from '../../../core/base/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { openTab } from '../../support/browser/clerk.ts'
 import { newViolationsOf } from '../../support/browser/kinds.ts'
@@ -10,7 +11,7 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
 
-const NAMES = Array.from({ length: 30 }, (_, i) => `Candidate ${i + 1}`)
+const NAMES = Array.from({ length: byDepth(12, 30) }, (_, i) => `Candidate ${i + 1}`)
 
 const aFile = (name: string, bytes: Uint8Array): { name: string; mimeType: string; buffer: Buffer } => ({
   name,
@@ -44,7 +45,7 @@ describe("the desk's editor", () => {
     requireChromium(this)
   })
 
-  it('takes 30 candidates and their pictures at once, and moves one by keyboard', () =>
+  it('takes many candidates and their pictures at once, and moves one by keyboard', () =>
     atADesk(async (scene) => {
       const chromium = await startChromium()
       try {
@@ -78,13 +79,17 @@ describe("the desk's editor", () => {
           await leave(page, () => page.keyboard.press('Enter'))
         }
         assert.deepEqual(stored().questions[0]!.answers[0], third)
-        await page.frameLocator('iframe').locator('main canvas').nth(29).waitFor()
+        await page
+          .frameLocator('iframe')
+          .locator('main canvas')
+          .nth(NAMES.length - 1)
+          .waitFor()
         await leave(page, () => page.getByRole('link', { name: 'Review' }).click())
         await sees(page, 'Notice (PDF)')
         const drawn = await page.evaluate(
           () => [...document.images].filter((one) => one.naturalWidth > 0).length,
         )
-        assert.equal(drawn, 31)
+        assert.equal(drawn, NAMES.length + 1)
       } finally {
         await chromium.close()
       }

@@ -88,8 +88,6 @@ export interface ChainReader {
   readonly onBusy?: (() => void) | undefined
   /** How long a voter's read is repeated while peers are busy. Default: `READ_IN_LINE_MS`. */
   readonly inLineMs?: number | undefined
-  /** Maximum length of an election list that is read in full. Default: `WHOLE_LIST_MAX`. */
-  readonly wholeListMax?: number | undefined
   /** A height that reads must reach, such as that of a receipt. Set it only in a copy for one call. */
   readonly minHeight?: number | undefined
   /** The time of the block at `minHeight`. A read that is not older need not reach that height. */

@@ -69,15 +69,14 @@ const longLists = new WeakMap<PeerSet, LongList>()
  */
 export async function fetchList(reader: ChainReader, from: number): Promise<ProvedValue<ElectionListPage>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
-  const max = reader.wholeListMax ?? WHOLE_LIST_MAX
-  if (long.length - from <= max) {
-    const whole = await readToEnd(reader, from, max)
+  if (long.length - from <= WHOLE_LIST_MAX) {
+    const whole = await readToEnd(reader, from)
     if (isAtEnd(whole.value)) return whole
     long.length = whole.value.length
     longLists.set(reader.peers, long)
   }
   const live = (await fetchLive(reader, long)) ?? (await scanForLive(reader, long))
-  const newest = await readToEnd(reader, long.length - ELECTIONS_PAGE_MIN, max)
+  const newest = await readToEnd(reader, long.length - ELECTIONS_PAGE_MIN)
   const { entries, length } = newest.value
   const older = live.filter(({ place }) => place >= from && place < entries[0]!.place)
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
@@ -172,7 +171,7 @@ export function fetchWholeList(reader: ChainReader): Promise<ProvedValue<Electio
 async function readToEnd(
   reader: ChainReader,
   from: number,
-  max: number,
+  max = WHOLE_LIST_MAX,
 ): Promise<ProvedValue<ElectionListPage>> {
   const entries: ProvenElection[] = []
   for (;;) {

@@ -1,11 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
-import { createReader } from '../../../client/connection/connect.ts'
-import { type Client, wrapReader } from '../../../client/index.ts'
-import { ELECTIONS_PAGE_MIN, WHOLE_LIST_MAX } from '../../../client/limits.ts'
+import type { Client } from '../../../client/index.ts'
+import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
 import { NetworkError } from '../../../network/index.ts'
-import { byDepth } from '../../support/basics/depth.ts'
 import { type PeerLies, startPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
 import {
   aChain,
   aGenesis,
@@ -21,13 +20,7 @@ import { createMemoryHub } from '../../support/network/memory-hub.ts'
 
 /** A place from here on asks for the live elections. */
 const LIVE = 2 ** 32
-/** The usual run lowers the clients' limit and shortens the pages, so that the list still fills several. */
-const { wholeListMax, pageLength } = byDepth(
-  { wholeListMax: 4 * ELECTIONS_PAGE_MIN, pageLength: 2 * ELECTIONS_PAGE_MIN },
-  { wholeListMax: undefined, pageLength: Number.POSITIVE_INFINITY },
-)
-const DRAFTS_PER_BLOCK = 775
-const ENDED = DRAFTS_PER_BLOCK * Math.ceil((wholeListMax ?? WHOLE_LIST_MAX) / DRAFTS_PER_BLOCK)
+const ENDED = 12_400
 
 /** A peer of an earlier release. */
 const EARLIER: PeerLies = {
@@ -51,7 +44,7 @@ async function aClient(
     const elections: PeerLies['elections'] = (answer, from) => {
       if (i === 0) asked.push(from)
       // The first page only tells most readers that the list is long, so it is as short as it may be.
-      const page = { ...answer, proofs: answer.proofs.slice(0, from === 0 ? ELECTIONS_PAGE_MIN : pageLength) }
+      const page = from === 0 ? { ...answer, proofs: answer.proofs.slice(0, ELECTIONS_PAGE_MIN) } : answer
       return lie.elections?.(page, from) ?? page
     }
     peers.push((await startPeer(hub.transport(`peer ${i}`), () => view, { elections })).address)
@@ -59,11 +52,11 @@ async function aClient(
   const transport = hub.transport('client')
   await transport.start()
   const clock = { now: () => chain.state.head.time, sleep: async () => {} }
-  const reader = createReader(
+  const client = createClient(
     { trust: chain, peers },
     { transport, random: seededRandom('client'), ...clock },
   )
-  return { client: wrapReader({ ...reader, wholeListMax }), asked }
+  return { client, asked }
 }
 
 function aBoard(chain: TestChain, client: Client): ReturnType<typeof createClientBoard> {
@@ -82,9 +75,9 @@ describe('a list with more ended elections than a client reads', () => {
   before(() => {
     chain = aChain(aGenesis({ protocolVersion: 3 }))
     uuid = anOpenElection(chain, { draft: { closesAt: GENESIS_TIME + 100_000 } })
-    for (let first = 0; first < ENDED; first += DRAFTS_PER_BLOCK) {
+    for (let first = 0; first < ENDED; first += 775) {
       const { time } = chain.state.head
-      fill(chain, numberedDrafts(first, DRAFTS_PER_BLOCK, { opensAt: time + 101, closesAt: time + 102 }))
+      fill(chain, numberedDrafts(first, 775, { opensAt: time + 101, closesAt: time + 102 }))
     }
     closeElection(chain, uuid)
   })

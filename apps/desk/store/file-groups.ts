@@ -10,7 +10,7 @@ import { codeDirectories, codesIn, registerFilesIn } from '../../office/register
 import { attendancePath, attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
-import { readDeskFolder } from './small-files.ts'
+import { listDeskFolder } from './small-files.ts'
 
 /** Files that are destroyed together. */
 export interface FileGroup {
@@ -64,7 +64,7 @@ function finder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'
 }
 
 function pathsIn(folder: string, fits: (name: string) => boolean): readonly string[] {
-  return readDeskFolder(folder)
+  return listDeskFolder(folder)
     .filter(fits)
     .map((name) => join(folder, name))
 }

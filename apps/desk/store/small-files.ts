@@ -14,7 +14,7 @@ export async function readDeskFile(path: string, bytesMax: number): Promise<Uint
 }
 
 /** Lists the names in a folder of the desk that has few files; none if it cannot be read. */
-export function readDeskFolder(path: string): readonly string[] {
+export function listDeskFolder(path: string): readonly string[] {
   try {
     return readdirSync(path)
   } catch {

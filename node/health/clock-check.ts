@@ -140,7 +140,7 @@ export class ClockCheck {
       const ntp = await machineTime.fetchNtpState()
       // One failed query must not end the wait for NTP.
       if (ntp !== 'unknown') this.#ntp = ntp
-      if (this.#ntp === 'synchronised') this.#believeClock('NTP')
+      if (this.#ntp === 'synchronised' && this.#isBelieved) this.#believeClock('NTP')
     }
 
     this.#queriedAt = clock.monotonic()

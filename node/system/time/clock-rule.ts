@@ -3,8 +3,8 @@
  * with a time in the future closes elections for good. A block with a time in the past takes ballots after
  * their closing. A clock is least reliable after a power cut, so it is checked before the first signature.
  *
- * 1. The clock is right at the moment when the operator confirms it, or when the system first says that NTP
- *    has synchronised it. Nothing below can then make the node wait.
+ * 1. The clock is right at the moment when the operator confirms it. Nothing below can then make the node
+ *    wait. The system's word that NTP has synchronised it proves less: chrony says so while it slews by hours.
  * 2. Otherwise a starting node signs nothing while there is a *doubt*:
  *    a. The clock is before the last block. Other clocks cannot excuse that, because they may be wrong alike.
  *    b. At most half of the known clocks agree with it. These are its own and those of its *witnesses*: the
@@ -14,15 +14,16 @@
  *    The length of an outage is no doubt, nor is a machine without NTP, nor a witness that has never
  *    answered. A witness's last answer stays in force.
  * 3. Until the node believes the clock, it follows each step at once, and applies rule 2 to the new time.
- * 4. Afterwards it holds a jump forward (`guarded-clock.ts`), until rule 1 applies, a final block has the new
- *    time, or the jump has lasted for `CLOCK_HOLD_MS`. Witnesses end no hold: they may share the wrong step.
+ * 4. Afterwards it holds a jump forward (`guarded-clock.ts`), until rule 1 applies, NTP sets the clock for the
+ *    first time, a final block has the new time, or the jump has lasted for `CLOCK_HOLD_MS`. Witnesses end no
+ *    hold: they may share the wrong step.
  *
  * Consensus has its own rules for the times of other validators' blocks (consensus/README.md, [T1] to [T4]).
  *
  * Assumptions, and so the remaining risks (docs/security/risks.md):
  * - The operator and the first synchronisation are right.
- * - Without them, a clock that is wrong but not before the last block passes if most witnesses are wrong
- *   alike, or if none has answered. So a network's only validator needs NTP or a live copy.
+ * - A clock that is wrong but not before the last block passes if most witnesses are wrong
+ *   alike, or if none has answered. So a network's only validator needs a live copy.
  * - A wrong jump forward is corrected within `CLOCK_HOLD_MS`.
  * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
  *   blocks in the past during the hold, and takes ballots although the closing may have passed.

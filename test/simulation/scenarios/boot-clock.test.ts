@@ -146,6 +146,22 @@ describe('the only validator', () => {
   )
 
   it(
+    'doubts a wrong clock although the system calls it synchronised',
+    withMachines(1, async (_, validator, copy) => {
+      await copy.boot()
+      Object.assign(validator, { peers: [addressOf(1)], ntp: 'synchronised' })
+      for (const [wrongMs, why] of [
+        [2 * HOUR_MS, 'is 2 h ahead of the clock of another node'],
+        [-2 * HOUR_MS, 'is 2 h behind the last block'],
+      ] as const) {
+        await validator.boot(wrongMs)
+        assert.equal(await validator.makesBlocks(), false)
+        assert.deepEqual(validator.said, waits(why))
+      }
+    }),
+  )
+
+  it(
     'goes on at once after a long outage, whatever time a stranger tells',
     withMachines(1, async (network, validator, stranger) => {
       await network.stop(0)
@@ -159,7 +175,6 @@ describe('the only validator', () => {
 
   for (const [how, mend] of Object.entries<(validator: Machine, copy: Machine) => unknown>({
     'the clock of the copy is corrected': (_, copy) => Object.assign(copy, { wrongMs: 0 }),
-    'NTP has set its own': (validator) => Object.assign(validator, { ntp: 'synchronised' }),
     'the operator confirms its own': (validator) => validator.confirm(),
   }))
     it(

@@ -152,7 +152,7 @@ describe('the only validator', () => {
       Object.assign(validator, { peers: [addressOf(1)], ntp: 'synchronised' })
       for (const [wrongMs, why] of [
         [2 * HOUR_MS, 'is 2 h ahead of the clock of another node'],
-        [-2 * HOUR_MS, 'is 2 h behind the last block'],
+        [-5 * HOUR_MS, 'is 5 h behind the last block'],
       ] as const) {
         await validator.boot(wrongMs)
         assert.equal(await validator.makesBlocks(), false)

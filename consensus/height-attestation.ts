@@ -1,7 +1,7 @@
 /**
  * Defines the signed report in which a validator states the height that it has reached. If a validator has
  * lost the record of its own votes, it asks the other validators for these reports. From them it learns the
- * highest height at which it might already have voted (`node/repair/signing-recovery.ts`).
+ * highest height at which it might already have voted (`node/safety/signing-recovery.ts`).
  *
  * The signature covers a nonce that the asking validator chose, so an old report cannot be replayed. Reports
  * have their own domain tag, so they can never be mistaken for a consensus statement.

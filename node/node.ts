@@ -9,6 +9,7 @@
  * 3. `ClockCheck`, if the node has one: the clock is plausible (`onMayAct`).
  * The last of them calls `setMayAct` on consensus and on the other parts that sign.
  */
+
 import { reasonOf, toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
@@ -32,41 +33,46 @@ import { downgradeStoredTurnouts, openAndMigrateChainStore } from './chain/migra
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
+import { ValidatorSets } from './chain/validators/validator-sets.ts'
+import { MAX_VERIFIER_JOBS } from './chain/verifier/limits.ts'
+import type { BallotVerifier, Mixer } from './chain/verifier/verifier.ts'
+import { RestScheduler } from './consensus/idle/rest-scheduler.ts'
 import { ConsensusReactor } from './consensus/reactor.ts'
-import { ValidatorSets } from './consensus/validator-sets.ts'
-import { NodeError } from './error.ts'
 import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
-import { startLoggingReadiness } from './health/checks.ts'
-import { ClockCheck } from './health/clock-check.ts'
-import { buildDiagnostics, type Diagnostics } from './health/diagnostics.ts'
-import { createHeightTimingTracker } from './health/heights.ts'
-import type { MachineMonitor } from './health/machine.ts'
-import type { PeerReleases } from './health/peer-releases.ts'
-import { measureVitals, type Vitals } from './health/vitals.ts'
-import { createMemoryDecryptionRecords, type DecryptionRecords } from './home/trustee-decryptions.ts'
-import { RestScheduler } from './idle/rest-scheduler.ts'
-import type { HomeKeys } from './keys/keys.ts'
+import type { HomeKeys } from './home/keys/keys.ts'
 import { Mempool } from './mempool/mempool.ts'
-import { type Meter, NO_METER, type QueueFill } from './metrics/meter.ts'
-import { DoubleSignGate } from './repair/double-sign-gate.ts'
-import { LiveCopies } from './repair/live-copies.ts'
-import type { HomeGuards } from './repair/restored-home.ts'
+import { startLoggingReadiness } from './monitoring/health/checks.ts'
+import {
+  buildDiagnostics,
+  type Diagnostics,
+  stripDiskSpaceForPeers,
+} from './monitoring/health/diagnostics.ts'
+import { createHeightTimingTracker } from './monitoring/health/heights.ts'
+import type { MachineMonitor } from './monitoring/health/machine.ts'
+import type { PeerReleases } from './monitoring/health/peer-releases.ts'
+import { measureVitals, type Vitals } from './monitoring/health/vitals.ts'
+import type { MonitoredNode } from './monitoring/metrics/monitored-node.ts'
 import { registerRpcHandlers } from './rpc/handlers.ts'
 import { loadLightBlock } from './rpc/light-blocks.ts'
+import { ClockCheck } from './safety/clock-check.ts'
+import { DoubleSignGate } from './safety/double-sign-gate.ts'
+import { createJumpGuardedClock } from './safety/guarded-clock.ts'
+import { LiveCopies } from './safety/live-copies.ts'
+import type { HomeGuards } from './safety/restored-home.ts'
+import { createMemoryDecryptionRecords, type DecryptionRecords } from './safety/trustee-decryptions.ts'
+import { NodeError } from './system/error.ts'
 import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
+import { type Meter, NO_METER, type QueueFill } from './system/meter.ts'
 import type { Clock } from './system/time/clock.ts'
-import { createJumpGuardedClock } from './system/time/guarded-clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
-import { type Mixer, runMixJobOnThread } from './trustee/mixer.ts'
+import { runMixJobOnThread } from './trustee/mixer.ts'
 import { type Sealer, ThreadSealer } from './trustee/sealer.ts'
 import { Trustee } from './trustee/trustee.ts'
-import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
-import type { BallotVerifier } from './verifier/verifier.ts'
 
 export interface NodeOptions {
   readonly name: string
@@ -91,14 +97,14 @@ export interface NodeOptions {
  */
 export interface NodePorts {
   readonly clock: Clock
-  /** With it, the node checks the wall clock (`system/time/clock-rule.ts`). Without it, any time is believed. */
+  /** With it, the node checks the wall clock (`safety/clock-rule.ts`). Without it, any time is believed. */
   readonly machineTime?: MachineTime | undefined
   readonly transport: Transport
   readonly database: Database
   readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
-   * The owner of `wal` and `lastSigned`, with which a validator recovers (`repair/double-sign-gate.ts`).
+   * The owner of `wal` and `lastSigned`, with which a validator recovers (`safety/double-sign-gate.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
   readonly guards?: HomeGuards
@@ -132,19 +138,13 @@ export interface NodePorts {
   readonly damagedBlocks?: readonly number[]
 }
 
-export interface RunningNode {
-  diagnostics(): Diagnostics
-  /** Returns the current values for the health checks. It is cheap to call. */
-  vitals(): Vitals
+export interface RunningNode extends MonitoredNode {
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
   /** Whether verified blocks show that the node is behind. */
   readonly isProvenBehind: () => boolean
-  readonly chain: Chain
-  readonly mempool: Mempool
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
-  queues(): readonly QueueFill[]
   /** Stops the node's parts in the reverse order of starting, and closes the ports. Idempotent. */
   stop(): Promise<void>
 }
@@ -199,7 +199,7 @@ async function assembleAndStartNode(
   const diagnostics = (): Diagnostics =>
     buildDiagnostics({ ...parts, ...getAmendedGenesisAndOwnIndex(parts), isTrustee })
 
-  registerRpcHandlers({ ...parts, diagnostics })
+  registerRpcHandlers({ ...parts, diagnostics: () => stripDiskSpaceForPeers(diagnostics()) })
   await startNodeComponents(parts)
   const stopWatching = startLoggingReadiness({ clock, logger }, vitals)
 

@@ -8,7 +8,7 @@
  * missing file only means that the first start has not completed.
  *
  * A home that has lost all its files looks exactly like a new one, so this module cannot detect that case. To
- * catch it, `node/consensus/twin-detection.ts` asks the peers whether they have seen this validator's key in
+ * catch it, `node/safety/twin-detection.ts` asks the peers whether they have seen this validator's key in
  * use.
  */
 import { StorageError } from './errors.ts'

@@ -1,4 +1,4 @@
-/** Encodes the pulse, which a validator gossips during a rest and to end one (`node/idle/pulses.ts`). */
+/** Encodes the pulse, which a validator gossips during a rest and to end one (`node/consensus/idle/pulses.ts`). */
 import * as ssz from '../../core/base/ssz/index.ts'
 import { defineMessageCodec, type MessageCodec } from './codec.ts'
 

@@ -28,6 +28,7 @@ import {
   verifyCertifiedBlock,
 } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
+import { SYNC_PROGRESS_MS } from '../chain/limits.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
 import { sleep, type Timer } from '../system/time/clock.ts'
 import { type FetchRange, planBlockRequests } from './fetch-plan.ts'
@@ -39,7 +40,6 @@ import {
   SYNC_GRACE_MS,
   SYNC_HEDGE_MS,
   SYNC_PATIENCE_MS,
-  SYNC_PROGRESS_MS,
   SYNC_RANGE_BYTES,
 } from './limits.ts'
 import type { PeerHeights } from './peer-heights.ts'

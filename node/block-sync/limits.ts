@@ -1,7 +1,6 @@
 /** Limits and delays for catching up with the chain. */
 import { assert } from '../../core/base/index.ts'
-import { MIB } from '../limits.ts'
-import { MAX_BLOCKS_RESPONSE_BYTES } from '../rpc/limits.ts'
+import { MIB } from '../system/limits.ts'
 
 /**
  * How often peers are asked for their height. If the node misses a gossiped block, it notices within this
@@ -80,8 +79,6 @@ export const OVERDUE_STATUS_INTERVAL_MS = 500
  * `OVERDUE_STATUS_INTERVAL_MS`. The same limit applies separately to all other peers.
  */
 export const OVERDUE_STATUS_PEERS = 4
-/** How often a node that is catching up logs its progress. */
-export const SYNC_PROGRESS_MS = 5000
 /**
  * How long the node stops asking a peer for blocks after the peer has sent a wrong block. It also applies to
  * a peer that was so slow that another peer delivered the requested blocks first.
@@ -101,6 +98,9 @@ export const MAX_KNOWN_PEERS = 1024
  * forwards a block, so one offence disconnects the peer.
  */
 export const PENALTY_BAD_BLOCK = 100
+
+/** Maximum bytes of blocks in one response. A peer that needs more blocks sends another request. */
+export const MAX_BLOCKS_RESPONSE_BYTES: number = 16 * MIB
 
 assert(START_STATUS_INTERVAL_MS < START_WAIT_MS, 'a starting validator asks before it gives up')
 assert(SYNC_BUFFER_BYTES >= SYNC_RANGE_BYTES, 'a range fits the buffer')

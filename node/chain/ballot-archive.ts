@@ -12,7 +12,7 @@ import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/ind
 import type { Block, Transaction } from '../../core/ledger/index.ts'
 import { decodeBlock, decodeTransaction, encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
 
 export interface BallotArchive {

@@ -18,14 +18,13 @@ import {
   type FindBelenios,
 } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
-import { NodeError } from '../error.ts'
-import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
+import { NodeError } from '../system/error.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock } from './damaged-block.ts'
 import { createInvalidFinalBallotError } from './divergence.ts'
-import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
+import { RECHECK_BALLOTS, RECHECK_BLOCKS, SYNC_PROGRESS_MS } from './limits.ts'
 import type { StoredBlocks } from './stored-blocks.ts'
+import { type BallotJob, type BallotVerifier, createBallotVerifyJob } from './verifier/verifier.ts'
 
 export interface BallotRecheckDependencies extends Omit<CommonDependencies, 'transport'> {
   readonly store: Pick<ChainStore, 'height' | 'proofsVerifiedTo' | 'markProofsVerified'>

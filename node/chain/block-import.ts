@@ -21,7 +21,6 @@ import {
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
-import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import {
   type Chain,
@@ -32,6 +31,7 @@ import {
 } from './chain.ts'
 import { createCheckpointConflictError, createDivergenceError, createForkError } from './divergence.ts'
 import { supportsNextBlockProtocol } from './protocol-upgrade.ts'
+import type { ValidatorSets } from './validators/validator-sets.ts'
 
 /**
  * Why a block's certificate could not be verified. `unknown-set` means that this node does not know the

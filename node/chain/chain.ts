@@ -48,10 +48,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { type BallotVerifier, createBallotVerifyJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { createCheckpointConflictError, createForkError } from './divergence.ts'
@@ -59,6 +58,7 @@ import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
 import { requireSupportedProtocol } from './protocol-upgrade.ts'
 import type { StartCacheFile } from './start-cache-file.ts'
+import { type BallotVerifier, createBallotVerifyJob } from './verifier/verifier.ts'
 
 /** A block and the result of executing it on top of its parent. */
 export interface ExecutedBlock extends WholeBlock {

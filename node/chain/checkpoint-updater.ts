@@ -3,6 +3,7 @@
  * the file says which chain the node must follow. Once the chain has passed it, the node writes its own
  * changes of validators there, for commands and pages. So the node only ever extends the file.
  */
+
 import {
   CHECKPOINT_CHANGES_MAX,
   type Checkpoint,
@@ -17,11 +18,11 @@ import {
 } from '../../client/index.ts'
 import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
 import { genesisAt, type State, setEnds } from '../../core/ledger/index.ts'
+import type { SentLightBlock } from '../../network/index.ts'
 import { loadCheckpointIntoTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
-import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
-import type { CheckpointPin } from './chain.ts'
+import type { Chain, CheckpointPin } from './chain.ts'
 import { catchDamagedBlock } from './damaged-block.ts'
 import { createCheckpointConflictError } from './divergence.ts'
 
@@ -81,7 +82,10 @@ export class CheckpointUpdater {
    * Adds the chain's further changes, and the validators' present addresses. Rejects with
    * `checkpoint-conflict` if the chain contradicts the file.
    */
-  appendValidatorChanges(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
+  appendValidatorChanges(node: {
+    readonly chain: Chain
+    lightBlock(height: number): Promise<SentLightBlock>
+  }): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (this.#isStopped) return
 

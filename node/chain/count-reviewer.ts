@@ -33,18 +33,17 @@ import {
   statusOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
-import { NodeError } from '../error.ts'
-import type { Mempool } from '../mempool/mempool.ts'
+import { NodeError } from '../system/error.ts'
 import type { ScratchSpace } from '../system/files/scratch.ts'
 import type { Timer } from '../system/time/clock.ts'
-import type { Mixer } from '../trustee/mixer.ts'
 import type { BoardArchive } from './ballot-archive.ts'
 import type { CommonDependencies } from './chain.ts'
 import { createWrongCountError } from './divergence.ts'
 import { PIECES_AT_ONCE, REVIEW_RETRY_MS } from './limits.ts'
+import type { Mixer } from './verifier/verifier.ts'
 
 interface Dependencies extends Omit<CommonDependencies, 'transport'> {
-  readonly mempool: { add(...offer: Parameters<Mempool['add']>): Promise<unknown> }
+  readonly mempool: { add(bytes: Uint8Array, from: undefined, isOurs: boolean): Promise<unknown> }
   readonly ballots: Pick<BoardArchive, 'loadPiece'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace

@@ -3,7 +3,7 @@
  * checks. Such an error means that more than a third of the validators are faulty, or that this release has a
  * bug.
  */
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 
 export function createForkError(height: number): NodeError {
   return new NodeError(

@@ -1,6 +1,6 @@
 /** Limits of importing, executing and rechecking blocks. */
 import { assert } from '../../core/base/index.ts'
-import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
+import { MAX_VERIFIER_JOBS } from './verifier/limits.ts'
 
 /** How often a long-running task logs its progress. */
 export const PROGRESS_INTERVAL_MS = 5000
@@ -43,6 +43,14 @@ export const MEND_WAIT_MS = 25_000
  * estimated. The network needs at least a minute to produce this many blocks.
  */
 export const PACE_BLOCKS = 64
+
+/** How often a node that is catching up logs its progress. */
+export const SYNC_PROGRESS_MS = 5000
+
+/**
+ * Penalty points for a peer that reports a vote of ours with an invalid signature. No honest node does that.
+ */
+export const PENALTY_BAD_STATEMENT = 100
 
 assert(RECHECK_BALLOTS <= MAX_VERIFIER_JOBS, 'the background is never refused for its size')
 /** How long a node waits before it repeats a failed job of a count, or submits its finding again. */

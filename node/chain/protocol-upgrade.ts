@@ -8,7 +8,7 @@
  */
 import type { Release, State } from '../../core/ledger/index.ts'
 import { governance, newestOf, protocolVersionAt, rulesOf } from '../../core/ledger/index.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { PACE_BLOCKS } from './limits.ts'
 

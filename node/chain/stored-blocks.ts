@@ -13,12 +13,12 @@ import { type CodedError, LruMap, ok, type Result, refuse, toHex, unwrap } from 
 import { decodeHeaderOf } from '../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
-import { ValidatorSets } from '../consensus/validator-sets.ts'
 import { sleep } from '../system/time/clock.ts'
 import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
 import { catchDamagedBlock, DamagedBlockError } from './damaged-block.ts'
 import { MAX_CHECKED_BLOCKS, MAX_DAMAGED_BLOCKS, MAX_FRESH_BLOCKS, MEND_WAIT_MS } from './limits.ts'
+import { ValidatorSets } from './validators/validator-sets.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
   readonly store: Pick<ChainStore, 'loadBlock' | 'replaceBlock'>

@@ -6,7 +6,7 @@
 import type { Message } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { blockId, decodeBlock, decodeHeaderOf, type ReferringBlock } from '../../core/ledger/index.ts'
-import { attachedBlockId } from './consensus-message.ts'
+import { attachedBlockId } from '../chain/validators/consensus-message.ts'
 
 const ID_BYTES = 32
 

@@ -23,10 +23,10 @@ import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../co
 import { decodeLazilyWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import { keepAcceleratorIfFitsBallot } from '../mempool/entry.ts'
-import type { QueueFill } from '../metrics/meter.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import { createLinkedAbortController } from '../system/linked-abort.ts'
+import type { QueueFill } from '../system/meter.ts'
 import { sleep } from '../system/time/clock.ts'
 import {
   ASSEMBLY_HEDGE_MS,

@@ -1,7 +1,7 @@
 /**
  * Decides when a height begins. A height begins when a block can take a waiting transaction, or when an
  * election is due to open, close or be counted. Otherwise it begins after a heartbeat, so that the chain's
- * time keeps advancing, or when a rest ends (`../idle/rest-scheduler.ts`). At most one height begins in each
+ * time keeps advancing, or when a rest ends (`./idle/rest-scheduler.ts`). At most one height begins in each
  * block interval.
  *
  * The interval grows with the size of the last blocks. Every height costs each validator tens of messages,

@@ -16,8 +16,8 @@ import {
   STATEMENT_CONTENT_BYTES,
 } from '../../core/ledger/index.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { ConsensusOptions } from './validator-sets.ts'
 
 export interface EvidenceSubmitterDependencies extends Omit<CommonDependencies, 'clock' | 'transport'> {
   readonly mempool: Mempool

@@ -4,7 +4,7 @@
  */
 import type { AuthenticMessage } from '../../consensus/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
-import { signedStatementKey } from './consensus-message.ts'
+import { signedStatementKey } from '../chain/validators/consensus-message.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 
 interface FutureMessage {

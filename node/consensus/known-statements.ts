@@ -7,7 +7,7 @@
  */
 import { type AuthenticMessage, isSameStatement, type Signed, signaturesOf } from '../../consensus/index.ts'
 import { equalBytes, LruMap } from '../../core/base/index.ts'
-import { signerAndSlotKey } from './consensus-message.ts'
+import { signerAndSlotKey } from '../chain/validators/consensus-message.ts'
 import { MAX_KNOWN_STATEMENTS } from './limits.ts'
 
 export class KnownStatements {

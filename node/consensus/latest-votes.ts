@@ -3,7 +3,7 @@
  * round and kind), and the last message received from it.
  *
  * When a validator starts, it asks its peers for the highest statement signed with its own key
- * (`twin-detection.ts`). The answer shows whether another process has used that key.
+ * (`safety/twin-detection.ts`). The answer shows whether another process has used that key.
  *
  * The statements come from consensus messages, including nested ones, and from certificates. The statements
  * are kept only in memory. After a restart, the node reloads them from the WAL and from the certificates
@@ -14,11 +14,11 @@ import type { AuthenticMessage, Signed, StatementKind } from '../../consensus/in
 import { decodeCertificate, signaturesOf } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
+import { signingSlotOf } from '../chain/validators/consensus-message.ts'
+import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
+import { decodeWalRecord } from '../chain/validators/wal-record.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { signingSlotOf } from './consensus-message.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
-import type { ValidatorSets } from './validator-sets.ts'
-import { decodeWalRecord } from './wal-record.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {

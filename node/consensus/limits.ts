@@ -1,6 +1,6 @@
 /** Defines the limits and delays that apply while validators agree on a block. */
 import { assert } from '../../core/base/index.ts'
-import { MIB } from '../limits.ts'
+import { MIB } from '../system/limits.ts'
 
 /** How far a block's time may be ahead of this validator's clock (design, section 4). */
 export const MAX_CLOCK_LEAD_MS = 2000
@@ -183,11 +183,6 @@ export const OLDER_PEER_MS = 60_000
 export const SHORT_FORM_VALIDATORS = 7
 /** How long a short form waits for the answer to another one's request: a round trip between continents. */
 export const PREPARED_HEDGE_MS = 400
-
-/**
- * Penalty points for a peer that reports a vote of ours with an invalid signature. No honest node does that.
- */
-export const PENALTY_BAD_STATEMENT = 100
 
 assert(MAX_ASSEMBLIES_PER_PEER < MAX_ASSEMBLIES, 'one peer cannot take all places')
 assert(ASSEMBLY_HEDGE_MS < ASSEMBLY_TIMEOUT_MS, 'others are asked before the time is over')

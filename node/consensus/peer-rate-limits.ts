@@ -6,11 +6,11 @@
 import { decodeMessage } from '../../consensus/index.ts'
 import { RateLimiter, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
-import { isPeerOfValidator } from '../gossip/validator-peers.ts'
-import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
+import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
-import type { ValidatorSets } from './validator-sets.ts'
 
 const LIMITS = {
   perSecond: PEER_MESSAGES_PER_SECOND,

@@ -8,14 +8,13 @@
 import { timeoutMs } from '../../consensus/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../core/ledger/index.ts'
 import type { CommittedBlock, CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
-import type { OwnTransactions } from '../gossip/own-transactions.ts'
 import { nextBlockTime } from '../mempool/admission.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { BUILD_ROUND_FRACTION, CONSENSUS_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
 export interface ProposerDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly mempool: Mempool
-  readonly ownTransactions: Pick<OwnTransactions, 'gossipPendingBatch'>
+  readonly ownTransactions: { gossipPendingBatch(): void }
 }
 
 type RoundTimes = Pick<Parameters, 'roundTimeoutMs' | 'roundTimeoutStepMs' | 'roundTimeoutCapMs'>

@@ -24,12 +24,13 @@ import { decodeEnvelope, type PeerName, type Transport, type ValidationResult } 
 import type { ChainStore } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import type { OwnTransactions } from '../gossip/own-transactions.ts'
+import { encodeMessageWithBlock } from '../chain/validators/consensus-message.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { QueueFill } from '../metrics/meter.ts'
+import { TwinDetector, type TwinDetectorDependencies } from '../safety/twin-detection.ts'
+import type { QueueFill } from '../system/meter.ts'
 import { hasDuplicateTransaction, hasOnlyTransactionIds, isNamedBlockAttached } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
-import { encodeMessageWithBlock } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
@@ -41,15 +42,13 @@ import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
 import { SeatAcceptance } from './seat-acceptance.ts'
 import { isShortRoundChange, usesShortRoundChanges } from './short-round-change.ts'
 import { SignerRateLimits } from './signer-rate-limits.ts'
-import { TwinDetector, type TwinDetectorDependencies } from './twin-detection.ts'
-import type { ConsensusOptions } from './validator-sets.ts'
 
 export interface ConsensusReactorDependencies
   extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence'> {
   readonly mempool: Mempool
   readonly sync: BlockSync
   readonly transport: Transport
-  readonly ownTransactions: OwnTransactions
+  readonly ownTransactions: { gossipPendingBatch(): void }
   readonly tryRecoverFrom: TwinDetectorDependencies['tryRecoverFrom']
 }
 

@@ -8,8 +8,8 @@
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
 import { LruMap, RateLimiter } from '../../core/base/index.ts'
+import { signedStatementKey, signerAndSlotKey } from '../chain/validators/consensus-message.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { signedStatementKey, signerAndSlotKey } from './consensus-message.ts'
 import {
   FAR_ROUND_INTERVAL_MS,
   FAR_ROUNDS_BURST,

@@ -16,12 +16,16 @@ import { authenticate, statementBytes } from '../../consensus/index.ts'
 import { assert } from '../../core/base/index.ts'
 import type { WholeBlock } from '../../core/ledger/index.ts'
 import type { LastSigned } from '../../storage/index.ts'
-import type { Publish } from '../gossip/publish.ts'
+import type { Publish } from '../chain/validators/consensus-message.ts'
+import {
+  attachedBlockId,
+  encodeMessageWithBlock,
+  signingSlotOf,
+} from '../chain/validators/consensus-message.ts'
+import type { OwnSeat } from '../chain/validators/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
-import { attachedBlockId, encodeMessageWithBlock, signingSlotOf } from './consensus-message.ts'
 import { isShortRoundChange, stripRoundChangePrepares } from './short-round-change.ts'
-import type { OwnSeat } from './validator-sets.ts'
 
 export interface VoteSignerOptions {
   readonly height: number

@@ -12,14 +12,14 @@ import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } fr
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import { importAnnouncedBlock } from '../chain/block-import.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { Publish } from '../chain/validators/consensus-message.ts'
+import { isPeerOfValidator } from '../chain/validators/validator-peers.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+import type { RestScheduler } from '../consensus/idle/rest-scheduler.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
-import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import { isAlwaysInvalidCode } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import { MAX_ACCELERATOR_RATIO } from '../rpc/limits.ts'
-import type { Publish } from './publish.ts'
-import { isPeerOfValidator } from './validator-peers.ts'
+import { MAX_ACCELERATOR_RATIO } from './limits.ts'
 
 export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
   readonly mempool: Mempool

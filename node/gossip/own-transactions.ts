@@ -4,9 +4,11 @@
  */
 import { assert } from '../../core/base/index.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
+import type { Publish } from '../chain/validators/consensus-message.ts'
 import type { MempoolEntry } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { QueueFill } from '../metrics/meter.ts'
+import type { QueueFill } from '../system/meter.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,
@@ -17,9 +19,7 @@ import {
   REPUBLISH_AFTER_MS,
   REPUBLISH_PAUSE_MAX_MS,
   SETTLED_PER_REPUBLISHED,
-} from '../rpc/limits.ts'
-import type { Clock, Timer } from '../system/time/clock.ts'
-import type { Publish } from './publish.ts'
+} from './limits.ts'
 
 export interface OwnTransactionsDependencies {
   readonly clock: Clock

@@ -1,12 +1,8 @@
 /** Sends gossip messages. */
-import type { Topic, Transport } from '../../network/index.ts'
-import type { Logger } from '../system/log/logger.ts'
 
-/**
- * Sends a message to all nodes. A failure is only logged, because gossip may lose messages in any case, and
- * senders repeat them.
- */
-export type Publish = (topic: Topic, payload: Uint8Array) => void
+import type { Transport } from '../../network/index.ts'
+import type { Publish } from '../chain/validators/consensus-message.ts'
+import type { Logger } from '../system/log/logger.ts'
 
 export function createGossipPublisher(transport: Transport, logger: Logger): Publish {
   return (topic, payload) => {

@@ -36,10 +36,10 @@ import {
   verifySignature,
 } from '../../core/crypto/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import { NodeError } from '../error.ts'
-import { hexSchema } from '../keys/keystore.ts'
-import { requireNonPracticeKey } from '../keys/practice.ts'
-import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
+import { NodeError } from '../system/error.ts'
+import { hexSchema } from './keys/keystore.ts'
+import { requireNonPracticeKey } from './keys/practice.ts'
+import { deriveTrusteePublicKey } from './keys/trustee-secrets.ts'
 import { MAX_ADDRESS_LENGTH, MAX_CARD_BYTES, MAX_LISTEN_ADDRESSES, MAX_NAME_LENGTH } from './limits.ts'
 
 /**

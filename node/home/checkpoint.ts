@@ -9,7 +9,7 @@ import {
   type TrustRoot,
 } from '../../client/index.ts'
 import { CHECKPOINT_FILE } from '../../client/site.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import { pathExists } from './home.ts'
 

@@ -15,7 +15,7 @@
  *                           locked by the process that uses the home
  *
  * The three keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is
- * bound to its purpose, so that it cannot be used in place of another key (`../keys/keystore.ts`).
+ * bound to its purpose, so that it cannot be used in place of another key (`./keys/keystore.ts`).
  */
 
 import { statSync } from 'node:fs'
@@ -27,12 +27,12 @@ import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { derivePeerName } from '../../network/index.ts'
 import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
-import { NodeError } from '../error.ts'
-import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from '../keys/keys.ts'
-import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
-import { decodeSeedAndMonthKey, encodeSeedAndMonthKey } from '../keys/trustee-months.ts'
+import { NodeError } from '../system/error.ts'
 import { createDirectoryAtomically, createFileAtomically } from '../system/files/durable-writes.ts'
 import { createUnsignedTrusteeCard, encodeCard } from './card.ts'
+import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from './keys/keys.ts'
+import type { KeyProtection, KeyPurpose } from './keys/keystore.ts'
+import { decodeSeedAndMonthKey, encodeSeedAndMonthKey } from './keys/trustee-months.ts'
 import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
@@ -78,7 +78,7 @@ export const BACKUP_MANIFEST = 'backup.json'
 
 /**
  * Paths of a node's stored data. `restored`, `goesFirst` and `keyInUse` mark a home that must recover
- * (`repair/restored-home.ts`). `copyWait` and `consent` exist only during a start (`repair/consent.ts`), and
+ * (`safety/restored-home.ts`). `copyWait` and `consent` exist only during a start (`safety/consent.ts`), and
  * `scratch` only for a moment (`system/files/scratch.ts`). `keyLock` holds no data (`key-lock.ts`).
  */
 export type DataPaths = Readonly<

@@ -1,36 +1,6 @@
 /** Exports an institution's directory: its settings, card, keys and records, its owner and its service. */
 
 export {
-  decodeOrDecryptKeyFile,
-  encodeKeyFile,
-  generateNodeKeys,
-  loadKey,
-  type PassphraseProvider,
-  readHttpToken,
-  readKeyFile,
-  saveKey,
-} from '../keys/keys.ts'
-export {
-  decodeKeystore,
-  findPassphraseError,
-  isKeystore,
-  type KeyProtection,
-  normalisePassphrase,
-} from '../keys/keystore.ts'
-export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
-export { createPracticeKey, requireNonPracticeKey } from '../keys/practice.ts'
-export {
-  decodeSeedAndMonthKey,
-  deriveMonthKey,
-  encodeSeedAndMonthKey,
-  formatMonth,
-  type MonthKey,
-  parseMonth,
-  type TrusteeKeys,
-  timeToMonthNumber,
-} from '../keys/trustee-months.ts'
-export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
-export {
   type Card,
   createUnsignedTrusteeCard,
   decodeCard,
@@ -78,6 +48,36 @@ export {
 } from './home.ts'
 export { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
 export {
+  decodeOrDecryptKeyFile,
+  encodeKeyFile,
+  generateNodeKeys,
+  loadKey,
+  type PassphraseProvider,
+  readHttpToken,
+  readKeyFile,
+  saveKey,
+} from './keys/keys.ts'
+export {
+  decodeKeystore,
+  findPassphraseError,
+  isKeystore,
+  type KeyProtection,
+  normalisePassphrase,
+} from './keys/keystore.ts'
+export { MAX_KEY_FILE_BYTES } from './keys/limits.ts'
+export { createPracticeKey, requireNonPracticeKey } from './keys/practice.ts'
+export {
+  decodeSeedAndMonthKey,
+  deriveMonthKey,
+  encodeSeedAndMonthKey,
+  formatMonth,
+  type MonthKey,
+  parseMonth,
+  type TrusteeKeys,
+  timeToMonthNumber,
+} from './keys/trustee-months.ts'
+export { deriveTrusteePublicKey, deriveTrusteeSigningKey } from './keys/trustee-secrets.ts'
+export {
   CARD_LIFETIME_MS,
   MAX_ADDRESS_LENGTH,
   MAX_CARD_BYTES,
@@ -118,14 +118,12 @@ export {
   SETTING_NAMES,
   type SettingError,
 } from './settings.ts'
-export { describeRestoreMarkCause, SECOND_COUNT_WARNING } from './trustee-advice.ts'
 export {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
   encryptTrusteeBackup,
   type TrusteeBackup,
 } from './trustee-backup.ts'
-export { openDecryptionRecords, type WaitingDecryption } from './trustee-decryptions.ts'
 export {
   type ForgettingRecord,
   keyForgettingRecordPath,

@@ -2,7 +2,7 @@
 import { mkdir, readdir, realpath, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { dataPaths } from './home.ts'
 

@@ -1,5 +1,5 @@
 /** Limits of the files in a home. */
-import { KIB } from '../limits.ts'
+import { KIB, MIB } from '../system/limits.ts'
 
 /**
  * Maximum length of a node's or party's name, so that it fits on a line of `psephos status`. The genesis file
@@ -31,3 +31,29 @@ export const MAX_CARD_BYTES: number = 8 * KIB
  * abandoned attempt, and the card's private keys may be lost.
  */
 export const CARD_LIFETIME_MS: number = 90 * 24 * 3_600_000
+
+/** How long the list of tasks waits for the disk of the last backup. */
+export const PRESENCE_TIMEOUT_MS = 1000
+
+/** Maximum value of the setting `trusteeMinVoters`. It equals the maximum number of voters on a roll. */
+export const MAX_TRUSTEE_MIN_VOTERS: number = 2 ** 20
+/**
+ * Maximum bytes of `decrypted.json`, which about 160 elections share. It is small, because each decryption
+ * reads and rewrites the whole file.
+ */
+export const MAX_SHARED_RECORD_BYTES: number = 64 * KIB
+/**
+ * Maximum size of each of a trustee's record files, in bytes. The limit exceeds `MAX_SHARED_RECORD_BYTES`,
+ * because older releases let `decrypted.json` grow just past 32 MiB.
+ */
+export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
+
+/** Maximum number of threads that verify ballots. No validator's machine has more cores to spare. */
+export const MAX_VERIFIER_THREADS = 64
+
+/** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
+export const MAX_HOSTS = 32
+/** Maximum number of enrolment servers in the settings: enough for the registrars of several elections. */
+export const MAX_ENROLMENT_SERVERS = 32
+/** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
+export const MAX_TEXT_LENGTH = 256

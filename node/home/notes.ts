@@ -1,6 +1,6 @@
 /**
  * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
- * They tell the operator what to do (`../health/operator-tasks.ts`). A further note carries the operator's
+ * They tell the operator what to do (`../monitoring/health/operator-tasks.ts`). A further note carries the operator's
  * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
  * They hold no secret.
  */
@@ -9,8 +9,8 @@ import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
 import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
-import { KIB } from '../limits.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { KIB } from '../system/limits.ts'
 import { setupChoicesPath } from './service.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of indexes or heights. */
@@ -21,12 +21,12 @@ export interface NotedBackup {
   readonly at: number
   readonly height: number
   readonly place: string
-  /** By these the backup is known to be gone (`../backup/presence.ts`). Older releases note none. */
+  /** By these the backup is known to be gone (`./backup-presence.ts`). Older releases note none. */
   readonly directoryIds?: readonly string[] | undefined
 }
 
 /**
- * The part of a chain that a backup has verified and that never changes (`../repair/verified-history.ts`).
+ * The part of a chain that a backup has verified and that never changes (`../offline/verified-history.ts`).
  */
 export interface VerifiedHistory {
   /** It has the blocks up to this height. */
@@ -56,7 +56,7 @@ export interface HomeNotes {
     /** The heights of the damaged blocks that no peer has sent yet. */
     readonly blocks?: readonly number[] | undefined
   }
-  /** What the clock showed when the operator confirmed it (`../health/clock-check.ts`). */
+  /** What the clock showed when the operator confirmed it (`../safety/clock-check.ts`). */
   readonly clock: { readonly at: number }
   readonly certificate: {
     /** The certificate that the pages show. Absent if they have none. */

@@ -4,8 +4,6 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { decodeOrDecryptKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from '../keys/keys.ts'
-import { isKeystore, type KeyProtection, type KeyPurpose } from '../keys/keystore.ts'
 import { replaceFileAtomically } from '../system/files/durable-writes.ts'
 import {
   homeKeyFiles,
@@ -16,6 +14,8 @@ import {
   savePeerId,
 } from './home.ts'
 import { deleteTemporaryKeyFiles, withKeyFilesLock } from './key-lock.ts'
+import { decodeOrDecryptKeyFile, encodeKeyFile, type PassphraseProvider, readKeyFile } from './keys/keys.ts'
+import { isKeystore, type KeyProtection, type KeyPurpose } from './keys/keystore.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]

@@ -12,23 +12,23 @@ import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
 import { parseListenMultiaddr, requirePeerIdInAddress, type SocketAddress } from '../../network/multiaddrs.ts'
-import { NodeError } from '../error.ts'
+import { NodeError } from '../system/error.ts'
+import { expandListenAddress, parseListenAddress } from '../system/listen-address.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
-import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
-import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import { expandListenAddress, parseListenAddress } from '../web/listen-address.ts'
-import {
-  acmeListenAddressOf,
-  findPagesSettingErrors,
-  PAGES_SETTINGS,
-  type PagesSettings,
-} from '../web/settings.ts'
 import {
   MAX_LISTEN_ADDRESSES,
   MAX_NAME_LENGTH,
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
+  MAX_TRUSTEE_MIN_VOTERS,
+  MAX_VERIFIER_THREADS,
 } from './limits.ts'
+import {
+  acmeListenAddressOf,
+  findPagesSettingErrors,
+  PAGES_SETTINGS,
+  type PagesSettings,
+} from './pages-settings.ts'
 import { parseYaml, type YamlError } from './yaml-file.ts'
 
 /** A node's settings. The schema `NODE_SETTINGS` describes each setting and its default. */

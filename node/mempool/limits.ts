@@ -1,5 +1,5 @@
 /** Limits and delays of the mempool. */
-import { MIB } from '../limits.ts'
+import { MIB } from '../system/limits.ts'
 
 /**
  * Maximum number of transactions in the mempool: one minute of ballots at the target rate of 500 a second.

@@ -15,8 +15,8 @@ import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/l
 import { attachId, beleniosElection, decodeLazily } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
-import type { Meter, QueueFill } from '../metrics/meter.ts'
-import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
+import type { Meter, QueueFill } from '../system/meter.ts'
 import { EARLY } from './admission.ts'
 import { selectBlockTransactions } from './block-candidates.ts'
 import {

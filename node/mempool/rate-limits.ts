@@ -4,7 +4,7 @@
  * prevent that, a peer also has a small extra rate limit for each party.
  */
 import { RateLimiter } from '../../core/base/index.ts'
-import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../system/limits.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
 import type { TransactionSender } from './unverified-quota.ts'

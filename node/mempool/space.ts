@@ -16,7 +16,7 @@
  */
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
-import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
+import { MAX_VERIFIER_JOBS } from '../chain/verifier/limits.ts'
 import { isGovernanceOrEvidence, type MempoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'
 import type { LinkedListNode } from './linked-list.ts'

@@ -17,8 +17,8 @@
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
 import type { Chain } from '../chain/chain.ts'
+import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
-import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import type { MempoolOutcome, QuotaClaim } from './entry.ts'
 import {
   MIN_WAITING_TRANSACTIONS,

@@ -8,7 +8,7 @@
  * so each sending peer has a guaranteed minimum too. The total of these per-peer minimums is capped, because
  * anyone can create new peer ids.
  */
-import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
+import { MAX_SUBMITTED_JOBS } from '../chain/verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
 import { fitsQuota } from './shares.ts'
 import { isBelowSpaceLimit, MempoolUsage, type SpaceUsed } from './usage.ts'

@@ -25,24 +25,23 @@ import {
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
+import { MAX_BLOCKS_RESPONSE_BYTES } from '../block-sync/limits.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
+import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
-import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { type Diagnostics, stripDiskSpaceForPeers } from '../health/diagnostics.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
-import type { LiveCopies } from '../repair/live-copies.ts'
-import { mayReportHeight } from '../repair/signing-recovery.ts'
+import type { LiveCopies } from '../safety/live-copies.ts'
+import { mayReportHeight } from '../safety/signing-recovery.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
 import { buildVoterProofChunks, requireWellFormed, serveElectionQueries } from './election-queries.ts'
 import { streamLeftOutBallots } from './left-out.ts'
 import { streamLightBlocks } from './light-blocks.ts'
-import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
 import { streamTransactionBatches } from './offered.ts'
 import { createEnvelopeRelayHandler, createHeightQueryRelayHandler, type RelayDependencies } from './relay.ts'
 import { createElectionWatchHandler, type WatchDependencies } from './watch.ts'
@@ -59,7 +58,8 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly copies: Pick<LiveCopies, 'recordMissingBlock'>
   readonly doubleSignGate: { readonly mayAct: boolean }
   readonly envelopes: EnvelopeHandler
-  readonly diagnostics: () => Diagnostics
+  /** Returns the report that peers may see. */
+  readonly diagnostics: () => object
 }
 
 /** Registers the handlers of all protocols. */
@@ -210,7 +210,7 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
     if (roundChange !== undefined) yield roundChange
   })
 
-  // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only
+  // A restored validator sends this request to learn our height (`safety/signing-recovery.ts`). Answer only
   // if this node is a validator, has caught up with its peers, and has signed nothing above the height of its
   // next block.
   transport.handle('reached', async function* (_from, request) {
@@ -230,6 +230,6 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
 
   transport.handle('around', createHeightQueryRelayHandler(dependencies))
   transport.handle('diagnostics', async function* () {
-    yield new TextEncoder().encode(JSON.stringify(stripDiskSpaceForPeers(diagnostics())))
+    yield new TextEncoder().encode(JSON.stringify(diagnostics()))
   })
 }

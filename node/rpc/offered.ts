@@ -3,7 +3,7 @@
  * with their accelerators (extra data that speeds up verification).
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
-import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
+import { MAX_GOSSIP_BATCH_BYTES } from '../gossip/limits.ts'
 
 /** Yields batches of the requested transactions. Skips each id for which `find` returns undefined. */
 export async function* streamTransactionBatches(

@@ -1,6 +1,6 @@
 /** Exports what all programs need of the machine: clock, randomness, durable files, log, threads, errors. */
 
-export { NodeError } from '../error.ts'
+export { NodeError } from './error.ts'
 export {
   createDirectoryAtomically,
   createFileAtomically,

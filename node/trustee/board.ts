@@ -3,7 +3,7 @@
  * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
-import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../client/index.ts'
+import type { ElectionWithCeremony } from '../../client/index.ts'
 import { ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
@@ -20,7 +20,6 @@ import {
   liveElections,
   rowsToShuffle,
   statusOf,
-  type TicketBatch,
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
@@ -29,28 +28,9 @@ import type { Chain } from '../chain/chain.ts'
 import type { CountReviewer } from '../chain/count-reviewer.ts'
 import { catchDamagedBlock } from '../chain/damaged-block.ts'
 import type { Mempool } from '../mempool/mempool.ts'
+import type { GateBoard, OpenBatch } from '../safety/gate-board.ts'
 
-/**
- * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with
- * the certified records of the batch's election and exchange.
- */
-export interface OpenBatch {
-  readonly election: ElectionRecord
-  readonly batch: TicketBatch
-  readonly exchange: ElectionWithCeremony
-  /**
-   * Whether the election accepts credentials from the batch's exchange (docs/guides/exchange.md). This can be
-   * false because, before protocol version 4, the ledger also allows batches of tickets from other exchanges.
-   */
-  readonly isCounting: boolean
-}
-
-/** Whether the live copies have the blocks that a decryption rests on, or how long they have lacked them. */
-export type CopyStatus = 'yes' | 'soon' | 'overdue'
-
-export interface TrusteeBoard {
-  /** Tells whether the data with this name would outlive this machine's disk. Default: `yes`. */
-  copied?(name: string): CopyStatus
+export interface TrusteeBoard extends GateBoard {
   /** Returns the finalised elections in which this trustee may have a duty. */
   elections(): Promise<readonly ElectionWithCeremony[]>
   /**
@@ -58,26 +38,14 @@ export interface TrusteeBoard {
    * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
    */
   resting?(): readonly ElectionRecord[]
-  /** Returns the trustee's unfinished elections, and possibly others. */
-  live?(): readonly ElectionRecord[]
   /**
    * Returns all elections that are being decrypted. This method is needed only if `elections` sometimes omits
    * such elections. The trustee continues its background work for all of them, but sends transactions only
    * for those that `elections` returns.
    */
   decrypting?(): readonly ElectionWithCeremony[]
-  /**
-   * Whether this machine has executed the chain's blocks itself. If so, a faulty quorum cannot forge the
-   * state.
-   */
-  readonly isExecuted?: boolean
   /** Returns the batches of tickets in which this trustee may have a duty. */
   batches(): Promise<readonly OpenBatch[]>
-  /**
-   * Checks on this machine that the certified tally of a closed election matches the election's valid
-   * ballots, and that each shuffle is a valid shuffle of the previous one's output.
-   */
-  checkTally(election: ElectionWithCeremony, options: TallyCheckOptions): Promise<TallyCheck>
   /** Returns a finalised transaction, checked against its id, or undefined if it is not available now. */
   transaction(id: Uint8Array): Promise<Transaction | undefined>
   submit(bytes: Uint8Array): Promise<SubmitOutcome>

@@ -13,7 +13,12 @@ import {
   coefficientPoints,
 } from '../../core/election/index.ts'
 import { commitmentTo } from '../../core/ledger/index.ts'
-import { deriveMonthKey, formatMonth, type TrusteeKeys, timeToMonthNumber } from '../keys/trustee-months.ts'
+import {
+  deriveMonthKey,
+  formatMonth,
+  type TrusteeKeys,
+  timeToMonthNumber,
+} from '../home/keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
   type DealingKeyContext,
@@ -21,8 +26,8 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
-} from '../keys/trustee-secrets.ts'
-import { hashDraft } from './view-hashes.ts'
+} from '../home/keys/trustee-secrets.ts'
+import { hashDraft } from '../safety/view-hashes.ts'
 
 export interface AttemptSecrets {
   /** The key from which both `keys` and `secret` follow. */

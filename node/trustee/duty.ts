@@ -2,6 +2,7 @@
  * Determines what a trustee must do next for an election. The answer depends on the election's record, the
  * state of its key ceremony, and the trustee's public key.
  */
+
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert } from '../../core/base/index.ts'
 import {
@@ -12,21 +13,10 @@ import {
   memberNumber,
   neededOwners,
   ownerOf,
-  type Publication,
   statusOf,
   trusteePlace,
 } from '../../core/ledger/index.ts'
-
-export interface TrusteeDuty {
-  readonly kind: 'key' | 'certificate' | 'commitment' | 'dealing' | 'share' | 'shuffle' | 'decryption'
-  /** The trustee's index among the trustees of the election's draft. */
-  readonly index: number
-  /**
-   * Present if the election's ballots are shuffled before decryption. `shuffles` is the number of shuffles so
-   * far. `before` describes the parts of this trustee's shuffle or decryption that are already final.
-   */
-  readonly mixing?: { readonly shuffles: number; readonly before: Publication | undefined }
-}
+import type { TrusteeDuty } from '../safety/view-hashes.ts'
 
 const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind']>> = {
   certificates: 'certificate',

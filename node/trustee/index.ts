@@ -1,6 +1,8 @@
 /** Exports the trustee, which also runs without a validator. */
 
-export type { OpenBatch, TrusteeBoard } from './board.ts'
+export type { OpenBatch } from '../safety/gate-board.ts'
+export { MAX_TRUSTEE_LANES } from '../safety/limits.ts'
+export type { TrusteeBoard } from './board.ts'
 export { deriveCeremonySecrets, hasTrusteePublishedInCeremony, type SecretHolder } from './dkg-secrets.ts'
 export {
   LIGHT_SYNC_MS,
@@ -9,7 +11,6 @@ export {
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_REQUESTS,
-  MAX_TRUSTEE_LANES,
   TRUSTEE_READ_WAIT_MS,
   WHOLE_LIST_PASSES,
 } from './limits.ts'

@@ -1,18 +1,8 @@
-/** Limits and delays for a trustee, whether it runs inside a validator or standalone. */
-import { KIB, MIB } from '../limits.ts'
-
-/** How long the trustee waits for its transaction to become final before it submits the transaction again. */
-export const TRUSTEE_RETRY_MS = 5000
 /**
  * Maximum number of transactions that a trustee submits for one administrator's elections before it rereads
  * its duties.
  */
 export const MAX_ACTS_PER_ADMINISTRATOR = 32
-/**
- * Maximum number of jobs of one kind (such as recounts or shuffles) that a trustee runs in parallel, each for
- * a different administrator. The number is small because each recount or shuffle needs threads.
- */
-export const MAX_TRUSTEE_LANES = 4
 /**
  * How long a standalone trustee (one without a validator) waits for its peers to answer one kind of request.
  * After that time it continues with the data that it already has.
@@ -50,20 +40,6 @@ export const MAX_KNOWN_EXCHANGES = 64
 export const MAX_SETTLED_ELECTIONS = 65_536
 /** How often a standalone trustee stores the newest block header. */
 export const LIGHT_SYNC_MS = 60_000
-/** Maximum value of the setting `trusteeMinVoters`. It equals the maximum number of voters on a roll. */
-export const MAX_TRUSTEE_MIN_VOTERS: number = 2 ** 20
-/**
- * Maximum bytes of `decrypted.json`, which about 160 elections share. It is small, because each decryption
- * reads and rewrites the whole file.
- */
-export const MAX_SHARED_RECORD_BYTES: number = 64 * KIB
-/**
- * Maximum size of each of a trustee's record files, in bytes. The limit exceeds `MAX_SHARED_RECORD_BYTES`,
- * because older releases let `decrypted.json` grow just past 32 MiB.
- */
-export const MAX_DECRYPTIONS_BYTES: number = 64 * MIB
-/** How often a recount logs its progress. */
-export const RECOUNT_PROGRESS_MS = 30_000
 /** Maximum size of the young generation in a mixer's thread. With V8's default, a job takes 20 MB more. */
 export const MIXER_YOUNG_MIB = 12
 

@@ -3,9 +3,9 @@ import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
+import { WORKER_NICENESS } from '../chain/verifier/limits.ts'
 import { reviveScratchBytesInWorker } from '../system/files/scratch.ts'
 import { systemRandom } from '../system/random.ts'
-import { WORKER_NICENESS } from '../verifier/limits.ts'
 
 export interface MixerInput {
   readonly job: MixJob

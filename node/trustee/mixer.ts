@@ -3,17 +3,16 @@
  * ends after one job, which frees the memory that held the job's secrets: the order of the ballots, all
  * randomness and the key.
  */
+
 import { once } from 'node:events'
 import type { Worker } from 'node:worker_threads'
 import type { ShuffleVerifier } from '../../client/index.ts'
-import { CIPHERTEXT_BYTES, flatRows, type MixJob } from '../../core/ledger/index.ts'
+import { CIPHERTEXT_BYTES, flatRows } from '../../core/ledger/index.ts'
+import type { Mixer } from '../chain/verifier/verifier.ts'
 import { collectGarbageIfMemoryTight } from '../system/process/garbage-collection.ts'
 import { startThread } from '../system/threads/start-thread.ts'
 import { MIXER_YOUNG_MIB } from './limits.ts'
 import type { MixerInput, MixerOutput } from './mixer-worker.ts'
-
-/** Runs a job defined in `core/ledger/mixing/mix.ts`. Rejects if the job fails or is aborted. */
-export type Mixer = (job: MixJob, signal: AbortSignal) => Promise<Uint8Array>
 
 /**
  * The generators of the longest shuffle so far: 32 bytes for each ballot. Deriving them again would add a

@@ -34,12 +34,12 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
+import type { Mixer } from '../chain/verifier/verifier.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
+import type { TrusteeDuty } from '../safety/view-hashes.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import type { TrusteeDuty } from './duty.ts'
-import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from './limits.ts'
-import type { Mixer } from './mixer.ts'
 import { type DutyRejection, deriveDecryptionKey, type TrusteeIdentity } from './transactions.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>

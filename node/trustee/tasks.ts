@@ -3,10 +3,17 @@
 import type { ElectionWithCeremony } from '../../client/index.ts'
 import { assert, ok, toHex } from '../../core/base/index.ts'
 import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
-import { deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import type { DecryptionGate } from '../safety/decryption-gate.ts'
+import type { OpenBatch } from '../safety/gate-board.ts'
+import {
+  hashDutyInputs,
+  hashValuesToHex,
+  memoizeByElection,
+  type TrusteeDuty,
+} from '../safety/view-hashes.ts'
 import type { Logger } from '../system/log/logger.ts'
-import type { OpenBatch, TrusteeBoard } from './board.ts'
-import type { DecryptionGate } from './decryption-gate.ts'
+import type { TrusteeBoard } from './board.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import {
   findDueOrUpcomingDuty,
@@ -14,12 +21,10 @@ import {
   isAwaitingValidatorReview,
   isDecryptionWithoutShuffles,
   isStandbyDecryption,
-  type TrusteeDuty,
 } from './duty.ts'
 import { createShuffleOrDecryptionJob, type MixnetPublications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { createDutyTransaction, type DutyResult, type TrusteeIdentity } from './transactions.ts'
-import { hashDutyInputs, hashValuesToHex, memoizeByElection } from './view-hashes.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface TrusteeTask {

@@ -43,20 +43,20 @@ import {
   ticketRow,
   trusteePlace,
 } from '../../core/ledger/index.ts'
-import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
-import { deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
+import type { Mixer } from '../chain/verifier/verifier.ts'
+import { deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import { type DecryptionGate, listRegistrarSuccessions } from '../safety/decryption-gate.ts'
+import type { OpenBatch } from '../safety/gate-board.ts'
+import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
+import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from '../safety/view-hashes.ts'
 import type { Clock } from '../system/time/clock.ts'
-import type { OpenBatch } from './board.ts'
-import { type DecryptionGate, listRegistrarSuccessions } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
-import type { Mixer } from './mixer.ts'
 import {
   type DutyRejection,
   type DutyResult,
   deriveDecryptionKey,
   type TrusteeIdentity,
 } from './transactions.ts'
-import { hashCeremonyStepInputs, hashDraft, hashValuesToHex } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>

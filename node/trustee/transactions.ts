@@ -2,7 +2,7 @@
  * Creates the transactions with which a trustee fulfils its duties. They are built from the trustee's keys
  * and the finalised state. If a transaction is created again after a restart, it has the same keys,
  * coefficients and shares (T23). Only the randomness in its proofs is new. `dkg-guard.ts` and
- * `decryption-gate.ts` decide whether a transaction may be sent.
+ * `safety/decryption-gate.ts` decide whether a transaction may be sent.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
@@ -46,7 +46,8 @@ import {
   type Unsigned,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
-import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../keys/trustee-secrets.ts'
+import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../home/keys/trustee-secrets.ts'
+import type { TrusteeDuty } from '../safety/view-hashes.ts'
 import {
   type AttemptSecrets,
   computeTrusteeKeyCommitment,
@@ -54,7 +55,6 @@ import {
   type NoSecrets,
   type SecretHolder,
 } from './dkg-secrets.ts'
-import type { TrusteeDuty } from './duty.ts'
 
 export interface TrusteeIdentity extends SecretHolder {
   readonly random: Random

@@ -3,7 +3,7 @@
  *
  * For each election whose draft names the trustee's key, the trustee takes part in the key ceremony, as
  * certified by a quorum (T24). After the election closes, the trustee shuffles ranked and graded ballots when
- * its turn comes, and publishes its partial decryption if `decryption-gate.ts` allows that (T22). It also
+ * its turn comes, and publishes its partial decryption if `safety/decryption-gate.ts` allows that (T22). It also
  * decrypts the tickets of voters who voted on paper (`tickets.ts`).
  *
  * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
@@ -17,18 +17,20 @@
 import { AssertionFailure, assert, Mutex, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
-import type { TrusteeKeys } from '../keys/trustee-months.ts'
-import { deriveTrusteePublicKey } from '../keys/trustee-secrets.ts'
+import type { Mixer } from '../chain/verifier/verifier.ts'
+import type { TrusteeKeys } from '../home/keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
+import { DecryptionGate } from '../safety/decryption-gate.ts'
+import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
+import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
-import { DecryptionGate } from './decryption-gate.ts'
 import { DkgGuard } from './dkg-guard.ts'
 import { DownloadCache } from './download-cache.ts'
-import { MAX_ACTS_PER_ADMINISTRATOR, MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from './limits.ts'
-import { type Mixer, runMixJobOnThread } from './mixer.ts'
+import { MAX_ACTS_PER_ADMINISTRATOR } from './limits.ts'
+import { runMixJobOnThread } from './mixer.ts'
 import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'

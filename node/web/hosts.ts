@@ -2,8 +2,8 @@
 import { listValidatorPageUrls } from '../../client/index.ts'
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { normaliseWebAddress } from '../../network/index.ts'
-import { MAX_HOSTS } from './limits.ts'
-import type { PagesSettings } from './settings.ts'
+import { MAX_HOSTS } from '../home/limits.ts'
+import type { PagesSettings } from '../home/pages-settings.ts'
 
 /** Returns the setting `hosts`, or by default the web addresses on the other validators' cards. */
 export function chooseOtherNodeWebAddresses(

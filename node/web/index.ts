@@ -2,18 +2,7 @@
 
 export { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 export { hostOfIp, limitHttpSocketsAndRequests } from '../../network/index.ts'
-export { AcmeStore } from './acme/store.ts'
-export { buildBlockJson } from './api/chain.ts'
-export type { BlockDetails } from './api/chain-types.ts'
-export { type WatchedCertificate, watchTlsCertificateFiles } from './certificate-watch.ts'
-export { type ClosedPort, describeClosedPort } from './closed-port.ts'
-export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './files.ts'
-export { chooseOtherNodeWebAddresses } from './hosts.ts'
-export { MAX_HOSTS } from './limits.ts'
-export { type HttpAddress, parseListenAddress } from './listen-address.ts'
-export { MemoryQuota, RequestQueue } from './request-queue.ts'
-export { type RunningWeb, startWebServer, type WebOptions } from './server.ts'
-export { ServerCloser } from './server-closer.ts'
+export { MAX_HOSTS } from '../home/limits.ts'
 export {
   type AcmeSettings,
   acmeListenAddressOf,
@@ -22,6 +11,17 @@ export {
   LETS_ENCRYPT,
   PAGES_SETTINGS,
   type PagesSettings,
-} from './settings.ts'
+} from '../home/pages-settings.ts'
+export { type HttpAddress, parseListenAddress } from '../system/listen-address.ts'
+export { MemoryQuota, RequestQueue } from '../system/request-queue.ts'
+export { AcmeStore } from './acme/store.ts'
+export { buildBlockJson } from './api/chain.ts'
+export type { BlockDetails } from './api/chain-types.ts'
+export { type WatchedCertificate, watchTlsCertificateFiles } from './certificate-watch.ts'
+export { type ClosedPort, describeClosedPort } from './closed-port.ts'
+export { GENESIS_FILE, loadSiteFiles, type SiteFile, type SiteOptions } from './files.ts'
+export { chooseOtherNodeWebAddresses } from './hosts.ts'
+export { type RunningWeb, startWebServer, type WebOptions } from './server.ts'
+export { ServerCloser } from './server-closer.ts'
 export { loadAcmeRootCertificates, readAndCheckTlsCertificate } from './tls-certificate.ts'
 export { createTlsServer } from './tls-server.ts'

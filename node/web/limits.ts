@@ -2,17 +2,11 @@
 import { assert } from '../../core/base/index.ts'
 
 // ---- settings -------------------------------------------------------------------------------------------------------
-/** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
-export const MAX_HOSTS = 32
-/** Maximum number of enrolment servers in the settings: enough for the registrars of several elections. */
-export const MAX_ENROLMENT_SERVERS = 32
-/** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
-export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
 /**
  * Maximum number of connections. A low limit of open files lowers it
- * (`../system/process/open-file-limit.ts`).
+ * (`./open-file-limit.ts`).
  */
 export const MAX_CONNECTIONS = 8192
 /** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
@@ -138,7 +132,7 @@ export const MIN_HELD_PART_BYTES = 256
 export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
 /**
  * The limits of the queues in which queries wait for the node. They are chosen so that a query gets its turn
- * within `PATIENCE_MS`.
+ * within `QUEUE_PATIENCE_MS`.
  *
  * - `short` is for queries that the node answers from memory. One client IP address gets at most half of the
  *   slots.
@@ -168,8 +162,6 @@ export const RPC_QUEUES = {
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },
   long: { atOnce: 64, atOncePerHost: 8, waiting: 256, waitingPerHost: 64 },
 } as const
-/** How long a query waits in its queue. After that, the browser should ask another node. */
-export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
 /** How long a response that is the same for all clients is reused, unless a further block is final sooner. */

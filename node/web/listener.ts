@@ -7,6 +7,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import { assert } from '../../core/base/index.ts'
 import { limitHttpPipeliningAndChunks } from '../../network/index.ts'
+import { parseListenAddressOrThrow } from '../system/listen-address.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -19,7 +20,6 @@ import {
   PLAIN_CHUNK_BYTES,
   TLS_CHUNK_BYTES,
 } from './limits.ts'
-import { parseListenAddressOrThrow } from './listen-address.ts'
 import { sendBusyResponse } from './rpc.ts'
 import { acceptedSocketOf, ServerCloser } from './server-closer.ts'
 import type { TlsCertificate } from './tls-certificate.ts'

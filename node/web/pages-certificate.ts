@@ -4,11 +4,11 @@
  */
 import { assert, Mutex, reasonOf } from '../../core/base/index.ts'
 import { saveHomeNote } from '../home/notes.ts'
+import type { PagesSettings } from '../home/pages-settings.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { CertificateRenewal } from './acme/renewal.ts'
 import { type CertificateLog, watchTlsCertificateFiles } from './certificate-watch.ts'
 import { CERTIFICATE_CHECK_MS } from './limits.ts'
-import type { PagesSettings } from './settings.ts'
 import type { ThreadLog, WebThreadOptions } from './thread-messages.ts'
 import type {
   CertificateError,

@@ -1,9 +1,9 @@
 /** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
 import { reasonOf } from '../../core/base/index.ts'
+import { parseListenAddressOrThrow } from '../system/listen-address.ts'
 import { type Clock, sleep } from '../system/time/clock.ts'
 import { type ClosedPort, describeClosedPort } from './closed-port.ts'
 import { PORT_RETRY_MS } from './limits.ts'
-import { parseListenAddressOrThrow } from './listen-address.ts'
 import type { ThreadLog } from './thread-messages.ts'
 
 type Setting = ClosedPort['setting']

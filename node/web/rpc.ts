@@ -17,6 +17,7 @@ import {
   RESPONSE_TYPE,
   type WholeResponse,
 } from '../../network/index.ts'
+import { MemoryQuota, type ReleaseSlot, RequestQueue } from '../system/request-queue.ts'
 import type { HttpCall } from './connections/call.ts'
 import { DATA_HEADERS } from './headers.ts'
 import {
@@ -29,7 +30,6 @@ import {
   SHARED_MS,
 } from './limits.ts'
 import { readAndDecodeRpcBody } from './request-body.ts'
-import { MemoryQuota, type ReleaseSlot, RequestQueue } from './request-queue.ts'
 import { ResponseCache } from './response-cache.ts'
 import type { BridgeClient } from './thread-bridge.ts'
 import { UnreadResponses } from './unread-responses.ts'

@@ -8,6 +8,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
 import type { HttpResponder } from '../../network/index.ts'
+import { parseListenAddressOrThrow } from '../system/listen-address.ts'
 import type { startThread } from '../system/threads/start-thread.ts'
 import type { ClosedPort } from './closed-port.ts'
 import {
@@ -18,7 +19,6 @@ import {
   THREAD_OLD_MIB,
   THREAD_YOUNG_MIB,
 } from './limits.ts'
-import { parseListenAddressOrThrow } from './listen-address.ts'
 import { createBridgeServer } from './thread-bridge.ts'
 import type {
   SiteValidators,

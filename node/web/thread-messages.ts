@@ -2,8 +2,8 @@
  * Defines the messages between the node and the web server's thread, other than queries and their responses.
  */
 
+import type { PagesSettings } from '../home/pages-settings.ts'
 import type { ClosedPort } from './closed-port.ts'
-import type { PagesSettings } from './settings.ts'
 import type { BridgeRequest, BridgeResponse } from './thread-bridge.ts'
 
 /** The options with which the web server's thread is started. */

@@ -6,8 +6,8 @@ import { resolve } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { HomeNotes } from '../home/notes.ts'
+import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from '../home/pages-settings.ts'
 import type { ClosedPort } from './closed-port.ts'
-import { type AcmeSettings, hostnameOfUrl, type PagesSettings } from './settings.ts'
 
 export type CertificateSettings = Pick<PagesSettings, 'certificate' | 'key' | 'address'>
 

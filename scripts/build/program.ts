@@ -24,7 +24,7 @@ const PROGRAMS = [
   'apps/cli/load/ballot-worker.ts',
   'node/trustee/mixer-worker.ts',
   'node/trustee/sealer-worker.ts',
-  'node/verifier/verifier-worker.ts',
+  'node/chain/verifier/verifier-worker.ts',
   'node/web/web-worker.ts',
 ]
 

@@ -151,7 +151,7 @@ function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly Route
 }
 
 function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
-  const answers = schemas.propertiesOf(typeOf('node/operator-api/types.ts', 'OperatorResponses'))
+  const answers = schemas.propertiesOf(typeOf('node/monitoring/api/types.ts', 'OperatorResponses'))
   const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
   const after = query('after', 'optional', 'Leaves out the samples up to this `uptimeMs`.')

@@ -9,7 +9,7 @@ import {
   copyAndVerifyBackup,
   inspectHomeFiles,
   loadBackupManifest,
-} from '../../../node/repair/index.ts'
+} from '../../../node/offline/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { AcmeStore, hostnameOfUrl } from '../../../node/web/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'

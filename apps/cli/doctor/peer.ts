@@ -7,8 +7,8 @@ import {
   requirePeerIdInAddress,
   selectDialableAddressesOfOnePeer,
 } from '../../../network/multiaddrs.ts'
-import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/health/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
+import { formatShortDuration, HIGH_CLOCK_OFFSET_MS } from '../../../node/monitoring/index.ts'
 import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
 import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'

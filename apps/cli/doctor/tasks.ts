@@ -1,5 +1,5 @@
 /** Shows the operator's tasks as results. */
-import type { OperatorTask, OperatorTaskCode } from '../../../node/health/index.ts'
+import type { OperatorTask, OperatorTaskCode } from '../../../node/monitoring/index.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 

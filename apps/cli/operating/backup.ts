@@ -13,7 +13,7 @@ import {
   listFilesInSettings,
   restoreHome,
   STOP_THE_OLD,
-} from '../../../node/repair/index.ts'
+} from '../../../node/offline/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { usageError } from '../../office/error.ts'

@@ -10,7 +10,7 @@ import {
   inferFinalHeightFromGuards,
   isNewHome,
   loadDatabaseStats,
-} from '../../../node/repair/index.ts'
+} from '../../../node/offline/index.ts'
 import { rethrowAsNodeError } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'

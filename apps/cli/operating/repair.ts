@@ -8,13 +8,11 @@ import { selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts
 import { MAX_PEER_ADDRESSES, memoizePassphraseProvider } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
-  type ConsentWait,
   type DataConditions,
   describeDataConditions,
   describeRepairSteps,
   formatConsentWarning,
   loadPendingConsentRequest,
-  OperatorConsent,
   prepareRepair,
   type Repair,
   type RepairAdvice,
@@ -22,7 +20,8 @@ import {
   type RepairOptions,
   requireOperatorNamedLastBlock,
   restoreBlocksFromBackup,
-} from '../../../node/repair/index.ts'
+} from '../../../node/offline/index.ts'
+import { type ConsentWait, OperatorConsent } from '../../../node/safety/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { count, indent } from '../../office/format/text.ts'

@@ -5,7 +5,7 @@
 
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, isoTime, listText } from '../../../core/base/index.ts'
-import { type OperatorTask, type PeerRelease, URGENCIES } from '../../../node/health/index.ts'
+import { type OperatorTask, type PeerRelease, URGENCIES } from '../../../node/monitoring/index.ts'
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { count, oneLine, pairs, table } from '../../office/format/text.ts'
 import type { MarkedText } from '../layout/layout.ts'

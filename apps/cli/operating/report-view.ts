@@ -1,6 +1,6 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 
-import type { OperatorTask } from '../../../node/health/index.ts'
+import type { OperatorTask } from '../../../node/monitoring/index.ts'
 import { pairs } from '../../office/format/text.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'

@@ -6,7 +6,7 @@ import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
 import type { Transport } from '../../../network/index.ts'
-import type { Diagnostics } from '../../../node/health/index.ts'
+import type { Diagnostics } from '../../../node/monitoring/index.ts'
 import { listOf, recordOf } from '../../office/files/list-schemas.ts'
 import { readAtMost } from '../../office/files/read-write.ts'
 

@@ -1,6 +1,6 @@
 /** Formats one update of `psephos top`, for a terminal or for a pipe. */
 import widthOf from 'fast-string-width'
-import type { OperatorTask } from '../../../node/health/index.ts'
+import type { OperatorTask } from '../../../node/monitoring/index.ts'
 import { count, printable, table } from '../../office/format/text.ts'
 import { type DisplayOptions, layOut, type OutputPassage } from '../layout/layout.ts'
 import { TOP_COLUMNS } from '../limits.ts'

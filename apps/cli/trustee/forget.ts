@@ -13,10 +13,10 @@ import {
   loadHomeWithKeys,
   loadKeyForgettingRecord,
   type MonthKey,
-  openDecryptionRecords,
   parseMonth,
   pathExists,
 } from '../../../node/home/index.ts'
+import { openDecryptionRecords } from '../../../node/safety/index.ts'
 import { systemClock, toNodeErrorWithAdvice } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'

@@ -4,14 +4,13 @@
  */
 
 import { shell, toHex } from '../../../core/base/index.ts'
+import { createSettingsReloader, readHomeWithOptionalGenesis } from '../../../node/home/index.ts'
 import {
-  createSettingsReloader,
   describeRestoreMarkCause,
   openDecryptionRecords,
-  readHomeWithOptionalGenesis,
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
-} from '../../../node/home/index.ts'
+} from '../../../node/safety/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { knownPeers, trustOf } from '../../office/network/connection.ts'

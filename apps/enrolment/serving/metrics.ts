@@ -4,7 +4,7 @@
  * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
-import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/health/index.ts'
+import { type HttpServer, Instruments, startOperatorHttpServer } from '../../../node/monitoring/index.ts'
 import { parseListenAddress } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'

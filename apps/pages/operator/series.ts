@@ -1,5 +1,5 @@
 /** Defines the dashboard's graphs, and computes their lines and totals from the samples of a node's history. */
-import type { HistorySample } from '../../../node/operator-api/types.ts'
+import type { HistorySample } from '../../../node/monitoring/api/types.ts'
 
 type Samples = readonly HistorySample[]
 type Metric = Exclude<keyof HistorySample, 'isCatchingUp'>

@@ -1,5 +1,5 @@
 /** Fetches a node's status and the new samples of its history. */
-import type { HistorySample, MetricsHistory, OperatorResponses } from '../../../node/operator-api/types.ts'
+import type { HistorySample, MetricsHistory, OperatorResponses } from '../../../node/monitoring/api/types.ts'
 
 export type NodeStatus = OperatorResponses['/status']
 

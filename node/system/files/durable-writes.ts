@@ -25,7 +25,7 @@ import {
 import { dirname, join, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createDirectoryDurably, writeAllBytes } from '../../../storage/writes.ts'
-import { NodeError } from '../../error.ts'
+import { NodeError } from '../error.ts'
 
 /** The operating system's file functions. Tests replace them to simulate the errors of other platforms. */
 export interface FileSystem {

@@ -6,7 +6,7 @@
  * A write to a regular file still blocks if its disk hangs, and so does a terminal outside Linux.
  */
 import { constants, fstatSync, openSync, writeSync } from 'node:fs'
-import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../../limits.ts'
+import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../limits.ts'
 import { type Clock, systemClock, type Timer } from '../time/clock.ts'
 
 /** Writes some of the bytes and returns their number, or throws like `writeSync`. */

@@ -8,7 +8,6 @@
  * that stays unused.
  */
 import { setFlagsFromString } from 'node:v8'
-import type { Daemon } from '../../daemon.ts'
 
 /** How many bytes of its bytecode a function runs before V8 considers it again. */
 const BUDGET_BYTES = { default: 67_584, daemon: 400_000, audit: 1_000_000 } as const
@@ -37,7 +36,9 @@ export function delayJit(task: 'daemon' | 'audit'): void {
 }
 
 /** Ends the delay after the first transactions, because it would also postpone the daemon's highest rate. */
-export function endJitDelayAfterTransactions(daemon: Pick<Daemon, 'onBlock'>): void {
+export function endJitDelayAfterTransactions(daemon: {
+  onBlock(listener: (block: { readonly transactions: number }) => void): void
+}): void {
   let left = FIRST_TRANSACTIONS
   daemon.onBlock(({ transactions }) => {
     if (left <= 0) return

@@ -3,7 +3,7 @@
 import { shell } from '../../../core/base/index.ts'
 import { NetworkError, type NetworkErrorCode } from '../../../network/index.ts'
 import { StorageError, type StorageErrorCode } from '../../../storage/index.ts'
-import { NodeError, type NodeErrorCode } from '../../error.ts'
+import { NodeError, type NodeErrorCode } from '../error.ts'
 import type { Logger } from '../log/logger.ts'
 
 export interface ServiceLifetime {

@@ -14,7 +14,7 @@ export interface Clock {
    * messages, never to measure a duration.
    */
   now(): number
-  /** The machine's own wall clock, if `now` can hold back its jumps (`guarded-clock.ts`). */
+  /** The machine's own wall clock, if `now` can hold back its jumps (`safety/guarded-clock.ts`). */
   wall?(): number
   /**
    * Milliseconds since some moment in the past. Never goes back, even if the wall clock is changed. Use it

@@ -1,7 +1,7 @@
 /** Defines `MachineTime`, the port through which a node learns about its machine's clock, and asks systemd. */
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { NTP_QUERY_TIMEOUT_MS } from '../../limits.ts'
+import { NTP_QUERY_TIMEOUT_MS } from '../limits.ts'
 
 /** `pending`: an NTP service runs, but has not set the clock. `unknown`: none runs, or the system is mute. */
 export type NtpState = 'synchronised' | 'pending' | 'unknown'

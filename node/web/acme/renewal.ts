@@ -3,11 +3,16 @@
  * counted, and never thrown: the node goes on, with the old certificate if it has one.
  */
 import { assert, reasonOf } from '../../../core/base/index.ts'
+import {
+  type AcmeSettings,
+  acmeListenAddressOf,
+  hostnameOfUrl,
+  type PagesSettings,
+} from '../../home/pages-settings.ts'
 import { type Clock, sleep } from '../../system/time/clock.ts'
 import { CERTIFICATE_CHECK_MS, MAX_CHALLENGE_CONNECTIONS, PORT_RETRY_MS } from '../limits.ts'
 import { startHttpListener, type WebListener } from '../listener.ts'
 import { PortOpener } from '../port-opener.ts'
-import { type AcmeSettings, acmeListenAddressOf, hostnameOfUrl, type PagesSettings } from '../settings.ts'
 import type { ThreadLog, WebThreadOptions } from '../thread-messages.ts'
 import { type CertificateState, loadAcmeRootCertificates } from '../tls-certificate.ts'
 import { computeNextAttemptTime } from './backoff.ts'

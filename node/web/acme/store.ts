@@ -9,8 +9,8 @@ import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
+import type { AcmeSettings } from '../../home/pages-settings.ts'
 import { replaceFileAtomically } from '../../system/files/durable-writes.ts'
-import type { AcmeSettings } from '../settings.ts'
 import type { DatedCertificate } from '../tls-certificate.ts'
 import {
   MAX_DEMANDED_MS,

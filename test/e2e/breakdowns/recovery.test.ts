@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { DECRYPTED_PATH } from '../../../node/home/trustee-decryptions.ts'
+import { DECRYPTED_PATH } from '../../../node/safety/trustee-decryptions.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { decide } from '../../support/processes/decide.ts'

@@ -7,7 +7,7 @@ import { readPaperRankings } from '../../../apps/office/reading/ballots/paper-fi
 import { revealsVotes, statedTotals } from '../../../apps/office/reading/chain/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { saveKey } from '../../../node/keys/keys.ts'
+import { saveKey } from '../../../node/home/keys/keys.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { HomeGuards, isHomeMarkedRestored, markHomeRestored } from '../../../node/repair/restored-home.ts'
+import { HomeGuards, isHomeMarkedRestored, markHomeRestored } from '../../../node/safety/restored-home.ts'
 import { openDoubleSignGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'

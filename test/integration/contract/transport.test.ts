@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Transport } from '../../../network/index.ts'
-import { instrumentTransport } from '../../../node/metrics/events.ts'
-import { Instruments } from '../../../node/metrics/instruments.ts'
+import { instrumentTransport } from '../../../node/monitoring/metrics/events.ts'
+import { Instruments } from '../../../node/monitoring/metrics/instruments.ts'
 import { libp2p } from '../../support/contract/transport-libp2p.ts'
 import {
   describeTransport,

@@ -11,7 +11,8 @@ import {
   type Protocol,
 } from '../../../network/index.ts'
 import { SUBMISSION_PATIENCE_MS } from '../../../node/mempool/limits.ts'
-import { PATIENCE_MS, RPC_QUEUES } from '../../../node/web/limits.ts'
+import { QUEUE_PATIENCE_MS } from '../../../node/system/limits.ts'
+import { RPC_QUEUES } from '../../../node/web/limits.ts'
 import { startHttpListener } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
@@ -113,14 +114,14 @@ describe("the queries of the pages' visitors", () => {
     // A slow machine must not use up the patience of the queues.
     const real = setTimeout
     const patient = (then: () => void, ms: number, ...more: []): NodeJS.Timeout =>
-      real(then, ms === PATIENCE_MS || ms === MAX_HOLD_MS ? MAX_WAIT_MS : ms, ...more)
+      real(then, ms === QUEUE_PATIENCE_MS || ms === MAX_HOLD_MS ? MAX_WAIT_MS : ms, ...more)
     const timer = mock.method(globalThis, 'setTimeout', patient)
     const hall = Array.from({ length: telephones }, () => [ask('watch'), vote()])
     await Promise.all(hall.flat()).finally(() => timer.mock.restore())
   })
 
   it('are refused as busy before a proxy gives up, and the node stops working on them', async () => {
-    assert.ok(PATIENCE_MS + Math.max(MAX_CAST_WAIT_MS, SUBMISSION_PATIENCE_MS) < MAX_HOLD_MS)
+    assert.ok(QUEUE_PATIENCE_MS + Math.max(MAX_CAST_WAIT_MS, SUBMISSION_PATIENCE_MS) < MAX_HOLD_MS)
     const [asked, ended] = [aGathering(2), aGathering(2)]
     await serve(async function* (_protocol, _host, _body, signal) {
       asked.arrive()

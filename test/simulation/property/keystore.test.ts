@@ -2,15 +2,15 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { unwrap } from '../../../core/base/index.ts'
-import { systemRandom } from '../../../node/index.ts'
 import {
   decodeKeystore,
   decryptKey,
   encryptKey,
   type KeyPurpose,
   normalisePassphrase,
-} from '../../../node/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+} from '../../../node/home/keys/keystore.ts'
+import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
+import { systemRandom } from '../../../node/index.ts'
 
 const key = fc.uint8Array({ minLength: 32, maxLength: 32 })
 const passphrase = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).map(normalisePassphrase)

@@ -1,11 +1,11 @@
-/** Machines that boot with a wrong clock, or whose clock is set later (`node/system/time/clock-rule.ts`). */
+/** Machines that boot with a wrong clock, or whose clock is set later (`node/safety/clock-rule.ts`). */
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
-import { listOperatorTasks } from '../../../node/health/index.ts'
-import { NTP_WAIT_MS, RECENT_BOOT_MS } from '../../../node/health/limits.ts'
 import { type Diagnostics, SILENT } from '../../../node/index.ts'
+import { listOperatorTasks } from '../../../node/monitoring/index.ts'
+import { NTP_WAIT_MS, RECENT_BOOT_MS } from '../../../node/safety/limits.ts'
 import type { NtpState } from '../../../node/system/index.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {

@@ -26,8 +26,8 @@ import {
   electionOf,
   resultOf,
 } from '../../../core/ledger/index.ts'
+import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
 import { SILENT } from '../../../node/index.ts'
-import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { type ExchangingVoter, exchangingVoters } from '../../support/ledger/exchanges.ts'
 import { aPreparation, aRoll, cast, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { type MortalNodes, mortalNodes } from '../../support/node/mortal-nodes.ts'

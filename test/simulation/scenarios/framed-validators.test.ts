@@ -13,8 +13,8 @@ import { accelerateBallot, type SentBallot, verifySentBallots } from '../../../c
 import { awaitedSeat, encodeTransaction, governance, type State } from '../../../core/ledger/index.ts'
 import { encodeWithId } from '../../../core/ledger/transactions/decoded.ts'
 import { encodeEnvelope } from '../../../network/index.ts'
+import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aBallot, cast, keyOf, signAs } from '../../support/ledger/ledger-builders.ts'
 import {

@@ -13,7 +13,7 @@ import {
   statusOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aDraft, aPreparation, aRoll, keyOf } from '../../support/ledger/ledger-builders.ts'

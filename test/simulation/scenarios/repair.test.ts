@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { decodeMessage } from '../../../consensus/index.ts'
 import { decodeEnvelope } from '../../../network/index.ts'
-import { SILENCE } from '../../../node/consensus/wal-record.ts'
-import { createSigningBarrier } from '../../../node/repair/signed-slots.ts'
+import { SILENCE } from '../../../node/chain/validators/wal-record.ts'
+import { createSigningBarrier } from '../../../node/safety/signed-slots.ts'
 import { createMemoryLastSigned, createMemoryWal } from '../../../storage/index.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {

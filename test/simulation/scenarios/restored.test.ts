@@ -6,7 +6,7 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
 import { NodeError } from '../../../node/index.ts'
-import { HomeGuards, markHomeRestored } from '../../../node/repair/restored-home.ts'
+import { HomeGuards, markHomeRestored } from '../../../node/safety/restored-home.ts'
 import {
   type BatchOperation,
   createMemoryFiles,

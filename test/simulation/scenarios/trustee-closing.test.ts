@@ -3,11 +3,11 @@
 import { strict as assert } from 'node:assert'
 import { waitingText } from '../../../client/index.ts'
 import { choiceElectionOf, electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
+import { SILENT } from '../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,
   type WaitingDecryption,
-} from '../../../node/home/trustee-decryptions.ts'
-import { SILENT } from '../../../node/index.ts'
+} from '../../../node/safety/trustee-decryptions.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'

@@ -1,7 +1,7 @@
 /** The validator sets of a network whose validators never change, for tests without a chain. */
 import { createSigner } from '../../../core/crypto/index.ts'
 import { type Genesis, genesisState } from '../../../core/ledger/index.ts'
-import { ValidatorSets } from '../../../node/consensus/validator-sets.ts'
+import { ValidatorSets } from '../../../node/chain/validators/validator-sets.ts'
 
 /**
  * Returns the validator sets as seen by the node with the private key `key`, or by an observer without a key.

@@ -1,7 +1,8 @@
 /** What every verifier of ballots promises. */
 import { strict as assert } from 'node:assert'
 import { signReplacement } from '../../../core/election/index.ts'
-import type { BallotVerifier, VerificationPriority } from '../../../node/verifier/verifier.ts'
+import type { BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
+import type { VerificationPriority } from '../../../node/system/meter.ts'
 import { secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { accelerated, anElectionNamed, ballotsOf, jobsOf, spoiled } from '../node/ballot-jobs.ts'
 

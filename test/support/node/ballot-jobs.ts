@@ -10,7 +10,7 @@ import {
   type Election,
   encodeBallot,
 } from '../../../core/election/index.ts'
-import type { BallotJob } from '../../../node/verifier/verifier.ts'
+import type { BallotJob } from '../../../node/chain/verifier/verifier.ts'
 import { aBallot, QUESTIONS, seededRandom } from '../ledger/ledger-builders.ts'
 
 export function anElectionNamed(name: string): Election {

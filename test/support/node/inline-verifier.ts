@@ -6,9 +6,10 @@ import {
   verifyAnyBallots,
   verifyReplacement,
 } from '../../../core/election/index.ts'
+import { MAX_VERIFIER_JOBS } from '../../../node/chain/verifier/limits.ts'
+import type { BallotJob, BallotVerifier } from '../../../node/chain/verifier/verifier.ts'
+import type { VerificationPriority } from '../../../node/system/meter.ts'
 import type { Clock } from '../../../node/system/time/clock.ts'
-import { MAX_VERIFIER_JOBS } from '../../../node/verifier/limits.ts'
-import type { BallotJob, BallotVerifier, VerificationPriority } from '../../../node/verifier/verifier.ts'
 
 interface Waiting {
   readonly job: BallotJob

@@ -1,7 +1,7 @@
 /** Reads the output of `/metrics` in tests, and starts test nodes that have metrics. */
 import { strict as assert } from 'node:assert'
 import { createLibp2pTransport } from '../../../network/index.ts'
-import { createMetrics, type Metrics } from '../../../node/metrics/metrics.ts'
+import { createMetrics, type Metrics } from '../../../node/monitoring/metrics/metrics.ts'
 import { createWebMetrics } from '../../../node/web/metrics.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from './node-network.ts'
 

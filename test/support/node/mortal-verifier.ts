@@ -1,12 +1,12 @@
 /**
- * A thread that verifies ballots like `node/verifier/verifier-worker.ts`, but crashes if the election's name
+ * A thread that verifies ballots like `node/chain/verifier/verifier-worker.ts`, but crashes if the election's name
  * says so: on more than one ballot at a time (`company`), on a ballot whose signature has a certain challenge
  * (`poison`), or always.
  */
 import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/index.ts'
-import type { BatchResults, VerifierBatch } from '../../../node/verifier/verifier-worker.ts'
+import type { BatchResults, VerifierBatch } from '../../../node/chain/verifier/verifier-worker.ts'
 
 /** The election names that make the thread crash. */
 export const DEATHS = { company: 'dies of company', poison: 'dies of poison', always: 'dies' } as const

@@ -1,7 +1,7 @@
 /** Builds the vital signs of a healthy node, which a test can then change. */
 import { quorum } from '../../../consensus/index.ts'
-import { LOW_DISK_BYTES } from '../../../node/health/limits.ts'
-import type { ValidatorPresence, Vitals } from '../../../node/health/vitals.ts'
+import { LOW_DISK_BYTES } from '../../../node/monitoring/health/limits.ts'
+import type { ValidatorPresence, Vitals } from '../../../node/monitoring/health/vitals.ts'
 
 /** A test's changes to the vital signs. `undefined` removes a measurement. */
 export type VitalsOverrides = { readonly [K in keyof Vitals]?: Vitals[K] | undefined } & {

@@ -1,7 +1,7 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { type ProcessEnvironment, runCommandLine } from '../../../apps/cli/run.ts'
-import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { assertFields } from '../promises/json-fields.ts'
 

@@ -56,7 +56,7 @@ const POLL_ID = 'core/ledger/record/poll-id.ts'
 const ELECTORATE = 'core/ledger/record/electorate.ts'
 
 /** The dashboard may import the types of the responses that it draws. This file has no code. */
-const OPERATOR_TYPES = 'node/operator-api/types.ts'
+const OPERATOR_TYPES = 'node/monitoring/api/types.ts'
 
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
@@ -118,9 +118,10 @@ export const FURTHER_ENTRIES: readonly string[] = [
   STATUS,
   'network/multiaddrs.ts',
   'network/http-requests.ts',
-  'node/health/index.ts',
+  'node/monitoring/index.ts',
   'node/home/index.ts',
-  'node/repair/index.ts',
+  'node/offline/index.ts',
+  'node/safety/index.ts',
   'node/system/index.ts',
   'node/trustee/index.ts',
   'node/web/index.ts',
@@ -211,6 +212,43 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
       .filter(({ specifier }) => layerOf(resolveImport(file.path, specifier) ?? '') > layerOf(file.path))
       .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher layer`)
   })
+}
+
+/**
+ * Returns the floors of a top folder from the lowest up, as the table under "Floors" in its README has them.
+ * Each is a folder's name.
+ */
+export function parseFloors(readme: string): readonly string[] {
+  const section = /^## Floors\n.*?(?=^## |$(?!\n))/ms.exec(readme)?.[0] ?? ''
+  return [...section.matchAll(/^\| `([\w-]+)\/` \|/gm)].map(([, name]) => name!).reverse()
+}
+
+/**
+ * Finds folders in `top` that have no floor, and imports from a higher floor, even of types. The files directly
+ * in `top` stand above all floors, except those in `ground`, which stand below them.
+ */
+export function checkFloors(
+  files: readonly SourceFile[],
+  top: SourceFolder,
+  floors: readonly string[],
+  ground: readonly string[] = [],
+): readonly string[] {
+  const floorOf = (path: string): number | undefined => {
+    if (!path.startsWith(`${top}/`)) return -1
+    const [name = '', ...rest] = path.slice(top.length + 1).split('/')
+    if (rest.length === 0) return ground.includes(name) ? -1 : floors.length
+    return floors.includes(name) ? floors.indexOf(name) : undefined
+  }
+
+  return files
+    .filter(({ path }) => path.startsWith(`${top}/`))
+    .flatMap((file) => {
+      const own = floorOf(file.path)
+      if (own === undefined) return [`${file.path}: its folder has no floor`]
+      return importsOf(file)
+        .filter(({ specifier }) => (floorOf(resolveImport(file.path, specifier) ?? '') ?? -1) > own)
+        .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher floor`)
+    })
 }
 
 /** The folders of the office, from the lowest up. */

@@ -6,10 +6,10 @@ import { genesisFile } from '../../../core/ledger/index.ts'
 import { derivePeerName } from '../../../network/index.ts'
 import { encodeCard, signCard } from '../../../node/home/card.ts'
 import { cardPath, dataPaths, homeKeyFiles } from '../../../node/home/home.ts'
-import { openDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
+import { saveKey } from '../../../node/home/keys/keys.ts'
+import { deriveTrusteeSigningKey } from '../../../node/home/keys/trustee-secrets.ts'
 import { createHome, type NodeSettings } from '../../../node/index.ts'
-import { saveKey } from '../../../node/keys/keys.ts'
-import { deriveTrusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import {
   openChainStore,
   openDoubleSignGuards,

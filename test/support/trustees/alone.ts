@@ -22,14 +22,14 @@ import {
   decodeTransactionBatch,
   encodeOutcomes,
 } from '../../../network/index.ts'
-import {
-  createMemoryDecryptionRecords,
-  type DecryptionRecords,
-} from '../../../node/home/trustee-decryptions.ts'
 import { deriveTrusteePublicKey, type Logger, sleep } from '../../../node/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
 import { requireWellFormed, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
 import { streamLightBlocks } from '../../../node/rpc/light-blocks.ts'
+import {
+  createMemoryDecryptionRecords,
+  type DecryptionRecords,
+} from '../../../node/safety/trustee-decryptions.ts'
 import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'

@@ -1,6 +1,6 @@
 /** A trustee's shuffles and decryptions without threads, with randomness from a seed. */
 import { mix } from '../../../core/ledger/index.ts'
-import type { Mixer } from '../../../node/trustee/mixer.ts'
+import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
 import { seededRandom } from '../ledger/ledger-builders.ts'
 
 export function createInlineMixer(seed: string): Mixer {

@@ -18,8 +18,8 @@ import {
   deriveMandatoryTrusteeKey,
   derivePolynomial,
   deriveTrusteePublicKey,
-} from '../../../node/keys/trustee-secrets.ts'
-import { hashDraft } from '../../../node/trustee/view-hashes.ts'
+} from '../../../node/home/keys/trustee-secrets.ts'
+import { hashDraft } from '../../../node/safety/view-hashes.ts'
 import { keyOf } from '../basics/parties.ts'
 
 /** Returns the seed of a trustee. The trustee in a validator's daemon has the validator's name. */

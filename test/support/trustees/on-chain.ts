@@ -19,14 +19,14 @@ import {
   type Transaction,
   trusteePlace,
 } from '../../../core/ledger/index.ts'
+import type { Mixer } from '../../../node/chain/verifier/verifier.ts'
+import type { TrusteeKeys } from '../../../node/home/keys/trustee-months.ts'
+import { type Logger, SILENT } from '../../../node/index.ts'
 import {
   createMemoryDecryptionRecords,
   type DecryptionRecords,
-} from '../../../node/home/trustee-decryptions.ts'
-import { type Logger, SILENT } from '../../../node/index.ts'
-import type { TrusteeKeys } from '../../../node/keys/trustee-months.ts'
+} from '../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
-import type { Mixer } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../ledger/ledger-builders.ts'
 import type { NodeChain } from '../node/node-chain.ts'

@@ -12,8 +12,8 @@ import {
   type Phase,
 } from '../../../core/ledger/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
-import { createMemoryDecryptionRecords } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
+import { createMemoryDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard } from '../../../node/trustee/board.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { openChainStore } from '../../../storage/index.ts'

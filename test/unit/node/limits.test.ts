@@ -7,23 +7,23 @@ import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
 import * as sync from '../../../node/block-sync/limits.ts'
 import * as chain from '../../../node/chain/limits.ts'
 import * as consensus from '../../../node/consensus/limits.ts'
+import * as gossip from '../../../node/gossip/limits.ts'
 import * as mempool from '../../../node/mempool/limits.ts'
-import * as peers from '../../../node/rpc/limits.ts'
 import * as storage from '../../../storage/index.ts'
 
 describe("a node's limits", () => {
   it('fit those of the network', () => {
-    assert.ok(peers.MAX_GOSSIP_BATCH_BYTES <= network.MAX_BATCH_BYTES)
-    assert.ok(peers.MAX_GOSSIP_BATCH_TRANSACTIONS <= network.MAX_BATCH_TRANSACTIONS)
+    assert.ok(gossip.MAX_GOSSIP_BATCH_BYTES <= network.MAX_BATCH_BYTES)
+    assert.ok(gossip.MAX_GOSSIP_BATCH_TRANSACTIONS <= network.MAX_BATCH_TRANSACTIONS)
     assert.ok(sync.SYNC_BATCH_BLOCKS <= network.MAX_BLOCKS_PER_REQUEST)
     assert.ok(sync.PENALTY_BAD_BLOCK >= network.SCORE_THRESHOLD, 'one false certificate is enough to part')
   })
 
   it('let everything that the ledger makes travel and be stored', () => {
-    assert.ok(ledger.MAX_TRANSACTION_BYTES <= peers.MAX_GOSSIP_BATCH_BYTES)
+    assert.ok(ledger.MAX_TRANSACTION_BYTES <= gossip.MAX_GOSSIP_BATCH_BYTES)
     assert.ok(ledger.MAX_BLOCK_BYTES <= network.MAX_BLOCK_BYTES)
     assert.ok(MAX_ACCELERATOR_BYTES <= network.MAX_ACCELERATOR_BYTES)
-    assert.ok(ledger.MAX_BLOCK_BYTES <= peers.MAX_BLOCKS_RESPONSE_BYTES)
+    assert.ok(ledger.MAX_BLOCK_BYTES <= sync.MAX_BLOCKS_RESPONSE_BYTES)
     assert.ok(ledger.MAX_BLOCK_BYTES <= consensus.MAX_INBOX_BYTES_PER_VALIDATOR)
     const record = ledger.MAX_BLOCK_BYTES + network.MAX_CONSENSUS_MESSAGE_BYTES
     assert.ok(record < storage.MAX_WAL_RECORD_BYTES, 'a proposal fits a journal record')

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../apps/office/diagnostics/message.ts'
 import { trusteesError } from '../../../apps/office/reading/drafts/return-codes.ts'
-import { MAX_HOSTS } from '../../../node/web/limits.ts'
+import { MAX_HOSTS } from '../../../node/home/limits.ts'
 
 function faultWith(count: number): string | undefined {
   const trustees = Array.from({ length: count }, (_, i) => ({

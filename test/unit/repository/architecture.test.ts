@@ -9,6 +9,7 @@ import { EXTERNAL } from '../../../scripts/build/settings.ts'
 import {
   checkCircles,
   checkDeskLayers,
+  checkFloors,
   checkFolders,
   checkIndexes,
   checkLedgerLayers,
@@ -18,6 +19,7 @@ import {
   checkPurity,
   checkUnused,
   importsOf,
+  parseFloors,
 } from '../../support/source/architecture-rules.ts'
 import {
   aSourceFile,
@@ -114,6 +116,22 @@ describe('the architecture', () => {
       frontEndsWith(/\bapplies\(/).filter((path) => !ofNetworks.test(path)),
       [],
     )
+  })
+
+  for (const [top, ground] of [['node', []]] as const) {
+    it(`keeps the folders of ${top}/ on the floors that its README shows`, () => {
+      const floors = parseFloors(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
+      assert.deepEqual(checkFloors(PRODUCT, top, floors, ground), [])
+    })
+  }
+
+  it('keeps the offline tools out of a running node', () => {
+    const importing = PRODUCT.filter(
+      (file) =>
+        /^node\/(?!offline\/)/.test(file.path) &&
+        importsOf(file).some(({ specifier }) => specifier.includes('/offline/')),
+    )
+    assert.deepEqual(importing, [])
   })
 
   it('keeps the folders of the ledger in layers', () => {
@@ -307,6 +325,23 @@ describe('the check of imports', () => {
       'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
       'apps/cli/a.ts:2: imports node/daemon.ts past node/index.ts',
       'client/b.ts:1: imports network/browser.ts past network/index.ts',
+    ])
+  })
+
+  it('rejects imports from a higher floor or from the top, and folders without a floor', () => {
+    const floors = parseFloors('## Floors\n\n| `high/` | b |\n| `low/` | a |\n\n## More\n\n| `new/` | c |\n')
+    const files = [
+      aSourceFile('node/low/a.ts', "import type { B } from '../high/deep/b.ts'"),
+      aSourceFile('node/high/a.ts', "import '../low/a.ts'\nimport '../limits.ts'\nimport '../node.ts'"),
+      aSourceFile('node/limits.ts', "import './low/a.ts'"),
+      aSourceFile('node/node.ts', "import './high/a.ts'"),
+      aSourceFile('node/new/a.ts', ''),
+    ]
+    assert.deepEqual(checkFloors(files, 'node', floors, ['limits.ts']), [
+      'node/low/a.ts:1: imports ../high/deep/b.ts from a higher floor',
+      'node/high/a.ts:3: imports ../node.ts from a higher floor',
+      'node/limits.ts:1: imports ./low/a.ts from a higher floor',
+      'node/new/a.ts: its folder has no floor',
     ])
   })
 

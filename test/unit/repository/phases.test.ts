@@ -12,9 +12,9 @@ const EXCEPTIONS: readonly string[] = [
   // It may not import the ledger, and compares phases only on networks that know no hold.
   'core/election/exchange/exchange.ts',
   // The metric of elections has the phase as its label.
-  'node/health/diagnostics.ts',
+  'node/monitoring/health/diagnostics.ts',
   // This phase is a step of the agreement.
-  'node/health/conditions.ts',
+  'node/monitoring/health/conditions.ts',
 ]
 
 const PHASE = String.raw`(?:[\w!?.]+\.)?\bphase\b`

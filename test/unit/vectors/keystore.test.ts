@@ -11,12 +11,7 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import {
-  decodeTrusteeBackup,
-  decryptTrusteeBackup,
-  encryptTrusteeBackup,
-} from '../../../node/home/trustee-backup.ts'
-import { decodeOrDecryptKeyFile, encodeKeyFile } from '../../../node/keys/keys.ts'
+import { decodeOrDecryptKeyFile, encodeKeyFile } from '../../../node/home/keys/keys.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -24,9 +19,14 @@ import {
   type KeyPurpose,
   normalisePassphrase,
   type SealedSecret,
-} from '../../../node/keys/keystore.ts'
-import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/keys/limits.ts'
-import { deriveMonthKey, encodeSeedAndMonthKey } from '../../../node/keys/trustee-months.ts'
+} from '../../../node/home/keys/keystore.ts'
+import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/home/keys/limits.ts'
+import { deriveMonthKey, encodeSeedAndMonthKey } from '../../../node/home/keys/trustee-months.ts'
+import {
+  decodeTrusteeBackup,
+  decryptTrusteeBackup,
+  encryptTrusteeBackup,
+} from '../../../node/home/trustee-backup.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('../../vectors/node/keystore.json', import.meta.url)

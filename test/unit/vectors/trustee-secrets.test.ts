@@ -14,8 +14,8 @@ import {
   derivePolynomial,
   deriveTrusteePublicKey,
   deriveTrusteeSigningKey,
-} from '../../../node/keys/trustee-secrets.ts'
-import { hashDraft } from '../../../node/trustee/view-hashes.ts'
+} from '../../../node/home/keys/trustee-secrets.ts'
+import { hashDraft } from '../../../node/safety/view-hashes.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { aDraft } from '../../support/ledger/ledger-builders.ts'
 

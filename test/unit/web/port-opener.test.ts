@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
+import { parseListenAddress } from '../../../node/system/listen-address.ts'
 import { PORT_RETRY_MS } from '../../../node/web/limits.ts'
-import { parseListenAddress } from '../../../node/web/listen-address.ts'
 import { PortOpener } from '../../../node/web/port-opener.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 

@@ -1,7 +1,7 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
 import type { Client, ElectionWithCeremony, TrustRoot } from '../../../../client/index.ts'
 import { electionCeremony, elections, protocolVersionAt } from '../../../../core/ledger/index.ts'
-import { loadCheckedState, openAndMigrateChainStore } from '../../../../node/repair/index.ts'
+import { loadCheckedState, openAndMigrateChainStore } from '../../../../node/offline/index.ts'
 import type { Database } from '../../../../storage/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 

@@ -32,9 +32,9 @@ import {
   type Home,
   homeKeyFiles,
   loadCheckpointIntoTrustRoot,
-  openDecryptionRecords,
 } from '../../../../node/home/index.ts'
 import { createVerifierPool } from '../../../../node/index.ts'
+import { openDecryptionRecords } from '../../../../node/safety/index.ts'
 import {
   createServiceStopHandle,
   type Logger,

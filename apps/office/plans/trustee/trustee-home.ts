@@ -23,7 +23,6 @@ import {
   isKeystore,
   type KeyProtection,
   loadKey,
-  openDecryptionRecords,
   type PublicHome,
   parseGenesisOrThrow,
   pathExists,
@@ -35,6 +34,7 @@ import {
   type TrusteeCard,
   type TrusteeKeys,
 } from '../../../../node/home/index.ts'
+import { openDecryptionRecords } from '../../../../node/safety/index.ts'
 import { NodeError, replaceFileAtomically, systemClock, systemRandom } from '../../../../node/system/index.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed is created. */

@@ -1,5 +1,5 @@
 /** Makes shuffles with a false proof, and behaves honestly otherwise. */
-import type { Mixer } from '../../../../node/trustee/mixer.ts'
+import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
 import { createInlineMixer } from '../inline-mixer.ts'
 
 export function falseShuffler(name: string): Mixer {

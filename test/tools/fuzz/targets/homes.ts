@@ -5,16 +5,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { NodeError } from '../../../../node/error.ts'
 import { createHome, readHome } from '../../../../node/home/home.ts'
+import { decodeOrDecryptKeyFile, generateNodeKeys } from '../../../../node/home/keys/keys.ts'
+import { decodeKeystore, encryptKey } from '../../../../node/home/keys/keystore.ts'
+import { MIN_SCRYPT_N } from '../../../../node/home/keys/limits.ts'
 import {
   decodeTrusteeBackup,
   decryptTrusteeBackup,
   encryptTrusteeBackup,
 } from '../../../../node/home/trustee-backup.ts'
-import { decodeOrDecryptKeyFile, generateNodeKeys } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, encryptKey } from '../../../../node/keys/keystore.ts'
-import { MIN_SCRYPT_N } from '../../../../node/keys/limits.ts'
+import { NodeError } from '../../../../node/system/error.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { declaredLater } from '../target.ts'
 import type { DecodeOutcome, FuzzTarget } from '../types.ts'
@@ -38,7 +38,7 @@ export async function openedHomes(): Promise<readonly FuzzTarget[]> {
   return [
     {
       name: 'keystore under its passphrase',
-      covers: ['node/keys/keys.ts decodeOrDecryptKeyFile', 'node/keys/keystore.ts decryptKey'],
+      covers: ['node/home/keys/keys.ts decodeOrDecryptKeyFile', 'node/home/keys/keystore.ts decryptKey'],
       form: 'json',
       samples: [keystore],
       take: async (input) => {

@@ -32,23 +32,23 @@ import { encodeTransaction, genesisFile } from '../../../../core/ledger/index.ts
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../network/index.ts'
 import { parseListenMultiaddr } from '../../../../network/peers/addresses.ts'
 import {
-  type BackupManifest,
-  decodeBackupManifest,
-  encodeBackupManifest,
-} from '../../../../node/backup/manifest.ts'
-import { NodeError } from '../../../../node/error.ts'
-import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
-import {
   createUnsignedTrusteeCard,
   decodeCard,
   decodeTrusteeCard,
   encodeCard,
 } from '../../../../node/home/card.ts'
+import { decodeOrDecryptKeyFile } from '../../../../node/home/keys/keys.ts'
+import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/home/keys/keystore.ts'
+import { parseMonth } from '../../../../node/home/keys/trustee-months.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
 import { decodeTrusteeBackup } from '../../../../node/home/trustee-backup.ts'
-import { decodeOrDecryptKeyFile } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, encodeCanonicalJsonFile } from '../../../../node/keys/keystore.ts'
-import { parseMonth } from '../../../../node/keys/trustee-months.ts'
+import { listOperatorTasks } from '../../../../node/monitoring/health/operator-tasks.ts'
+import {
+  type BackupManifest,
+  decodeBackupManifest,
+  encodeBackupManifest,
+} from '../../../../node/offline/manifest.ts'
+import { NodeError } from '../../../../node/system/error.ts'
 import { parseListenAddress } from '../../../../node/web/index.ts'
 import { MAYOR, MAYOR_CSV } from '../../../support/desk/paper-ballots.ts'
 import {
@@ -137,7 +137,10 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'keystore',
-        covers: ['node/keys/keystore.ts decodeKeystore', 'node/keys/keystore.ts decodeCanonicalJsonFile'],
+        covers: [
+          'node/home/keys/keystore.ts decodeKeystore',
+          'node/home/keys/keystore.ts decodeCanonicalJsonFile',
+        ],
         form: 'json',
         samples: keystores.map((text) => withoutNewline(utf8(text))),
       },
@@ -155,7 +158,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'manifest of a backup',
-        covers: 'node/backup/manifest.ts decodeBackupManifest',
+        covers: 'node/offline/manifest.ts decodeBackupManifest',
         form: 'json',
         samples: [encodeBackupManifest(MANIFEST)],
       },
@@ -208,7 +211,12 @@ export function homeFiles(): readonly FuzzTarget[] {
       (text) => declared(NodeError, () => parseSettings(text, 'node.yaml')),
     ),
     ofText(
-      { name: 'month', covers: 'node/keys/trustee-months.ts parseMonth', form: 'text', samples: ['2027-01'] },
+      {
+        name: 'month',
+        covers: 'node/home/keys/trustee-months.ts parseMonth',
+        form: 'text',
+        samples: ['2027-01'],
+      },
       parseMonth,
     ),
     ofText(
@@ -223,7 +231,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'host of an HTTP request',
-        covers: 'node/web/listen-address.ts parseListenAddress',
+        covers: 'node/system/listen-address.ts parseListenAddress',
         form: 'text',
         samples: ['127.0.0.1:9700', '[::1]:9700', 'localhost:80'],
       },
@@ -240,7 +248,7 @@ export function homeFiles(): readonly FuzzTarget[] {
     ),
     {
       name: 'key file without a passphrase',
-      covers: ['node/keys/keys.ts decodeOrDecryptKeyFile'],
+      covers: ['node/home/keys/keys.ts decodeOrDecryptKeyFile'],
       form: 'text',
       samples: [utf8(`${'0f'.repeat(32)}\n`)],
       take: (input) =>

@@ -5,10 +5,10 @@ import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../../network/index.ts'
 import { openAndMigrateChainStore } from '../../../../node/chain/migration.ts'
-import { encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
-import { NodeError } from '../../../../node/error.ts'
-import { checkStoredChain } from '../../../../node/repair/check-chain.ts'
-import { deriveLastSignedFromWal } from '../../../../node/repair/signed-slots.ts'
+import { encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
+import { checkStoredChain } from '../../../../node/offline/check-chain.ts'
+import { deriveLastSignedFromWal } from '../../../../node/safety/signed-slots.ts'
+import { NodeError } from '../../../../node/system/error.ts'
 import {
   createMemoryFiles,
   openChainStore,
@@ -109,8 +109,8 @@ function impliedByJournal(): FuzzTarget {
   return {
     name: 'journal that a repair steps through',
     covers: [
-      'node/repair/signed-slots.ts deriveLastSignedFromWal',
-      'node/consensus/wal-record.ts decodeWalRecord',
+      'node/safety/signed-slots.ts deriveLastSignedFromWal',
+      'node/chain/validators/wal-record.ts decodeWalRecord',
     ],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],
@@ -138,7 +138,7 @@ async function chainUnderRepair(): Promise<FuzzTarget> {
   const samples = [packedEntries(await entriesOf(sample))]
   return {
     name: 'chain under repair',
-    covers: ['node/repair/check-chain.ts checkStoredChain'],
+    covers: ['node/offline/check-chain.ts checkStoredChain'],
     form: 'bytes',
     samples,
     take: (input) =>

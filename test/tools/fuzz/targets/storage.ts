@@ -5,7 +5,7 @@ import { crc32 } from 'node:zlib'
 import type { Input } from '../../../../consensus/index.ts'
 import { decodeMessage } from '../../../../consensus/index.ts'
 import { concat, fromUtf8, utf8 } from '../../../../core/base/index.ts'
-import { decodeWalRecord, encodeWalRecord } from '../../../../node/consensus/wal-record.ts'
+import { decodeWalRecord, encodeWalRecord } from '../../../../node/chain/validators/wal-record.ts'
 import { decodeUint32, decodeUint64, encodeUint32, encodeUint64 } from '../../../../storage/buckets.ts'
 import { StorageError } from '../../../../storage/errors.ts'
 import {
@@ -39,7 +39,7 @@ export function walDecoders(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'journal record',
-        covers: 'node/consensus/wal-record.ts decodeWalRecord',
+        covers: 'node/chain/validators/wal-record.ts decodeWalRecord',
         samples: [...records, withBlock],
       },
       decodeWalRecord,

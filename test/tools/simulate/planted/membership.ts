@@ -7,7 +7,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     rule: 'A new set decides from the height on that was decided, not from the next',
     edits: [
       {
-        file: 'node/consensus/validator-sets.ts',
+        file: 'node/chain/validators/validator-sets.ts',
         find: 'return setOf(validatorsAt(this.#chain.state(), height))',
         replace: 'return setOf(validatorsAt(this.#chain.state(), height - 1))',
       },

@@ -19,7 +19,7 @@ export type Modules = ReadonlyMap<string, string>
  * Code that can be swapped between two runs. Other modules only call it during a run, and no result of it is
  * kept for the next run.
  */
-const SWAPPABLE = /^(consensus\/|node\/consensus\/|storage\/last-signed\.ts)/
+const SWAPPABLE = /^(consensus\/|node\/(?:consensus|chain\/validators)\/|storage\/last-signed\.ts)/
 
 /** Whether a bug can share a process with other bugs. */
 export function isSwappable({ edits }: PlantedBug): boolean {

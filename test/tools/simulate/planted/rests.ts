@@ -40,7 +40,11 @@ export const RESTS: readonly PlantedBug[] = [
     name: 'rest-without-end',
     rule: 'a rest ends when the ledger says that a block is due',
     edits: [
-      { file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isRestOver()', replace: 'false' },
+      {
+        file: 'node/consensus/idle/rest-scheduler.ts',
+        find: 'this.isResting && this.#isRestOver()',
+        replace: 'false',
+      },
     ],
     convictedBy: ['liveness'],
     profile: 'rests',

@@ -1,11 +1,11 @@
 /** Operators who do only what their nodes print, by the functions behind the commands. */
 import { releaseFigures, statusOf } from '../../../../core/ledger/index.ts'
-import { listOperatorTasks, type OperatorTask } from '../../../../node/health/operator-tasks.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { NodeError } from '../../../../node/index.ts'
-import { OperatorConsent } from '../../../../node/repair/consent.ts'
-import { markHomeRestored } from '../../../../node/repair/restored-home.ts'
+import { listOperatorTasks, type OperatorTask } from '../../../../node/monitoring/health/operator-tasks.ts'
+import { OperatorConsent } from '../../../../node/safety/consent.ts'
+import { markHomeRestored } from '../../../../node/safety/restored-home.ts'
+import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { anAct } from '../../../support/ledger/ledger-builders.ts'
 import { HOME, type RollbackMachine, type RollbackWorld } from './world.ts'
 

@@ -4,8 +4,8 @@
  */
 import { quorum } from '../../../../consensus/index.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
-import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
-import { markHomeRestored } from '../../../../node/repair/restored-home.ts'
+import { markHomeRestored } from '../../../../node/safety/restored-home.ts'
+import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { HOME, OPEN_MS, type RollbackMachine, type RollbackWorld } from './world.ts'
 
 /** A `backup` is marked as restored, and has no guards. A `snapshot` does not know that it is old. */

@@ -5,7 +5,7 @@
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { choiceElectionOf } from '../../../../core/ledger/index.ts'
-import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
+import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'

@@ -4,7 +4,7 @@ import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
 import { PROFILES, type RollbackOutcome, runRollback } from './run.ts'
 
-const GATE = 'node/repair/double-sign-gate.ts'
+const GATE = 'node/safety/double-sign-gate.ts'
 const FIRST = { from: 1, count: 40 }
 
 const BUGS: readonly PlantedBug[] = [
@@ -20,7 +20,7 @@ const BUGS: readonly PlantedBug[] = [
     name: 'decryption-without-copy',
     rule: 'its trustee decrypts only a tally that the live copy has, and asks after a consent',
     edits: [
-      { file: 'node/repair/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
+      { file: 'node/safety/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
       { file: GATE, find: 'if (hasConsent) await this.#markTrusteeRestored(', replace: 'void (' },
     ],
     convictedBy: ['one-tally'],
@@ -32,7 +32,7 @@ const BUGS: readonly PlantedBug[] = [
     rule: 'peers relay the heights of validators that only dial out',
     edits: [
       {
-        file: 'node/repair/signing-recovery.ts',
+        file: 'node/safety/signing-recovery.ts',
         find: 'hops: MAX_RELAY_HOPS',
         replace: 'hops: 1, nonce: validator',
       },

@@ -12,9 +12,9 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { derivePeerName, type Transport } from '../../../../network/index.ts'
-import { openDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
-import { HomeGuards } from '../../../../node/repair/restored-home.ts'
+import { HomeGuards } from '../../../../node/safety/restored-home.ts'
+import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import type { NtpState } from '../../../../node/system/index.ts'
 import {
   createMemoryLastSigned,

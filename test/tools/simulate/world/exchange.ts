@@ -20,7 +20,10 @@ import {
   splitTicketStrikes,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { deriveTrusteePublicKey, deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import {
+  deriveTrusteePublicKey,
+  deriveTrusteeSigningKey,
+} from '../../../../node/home/keys/trustee-secrets.ts'
 import { findDueTrusteeDuty } from '../../../../node/trustee/duty.ts'
 import { createShuffleOrDecryptionJob } from '../../../../node/trustee/publications.ts'
 import {

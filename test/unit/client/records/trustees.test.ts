@@ -14,8 +14,8 @@ import {
 } from '../../../../client/index.ts'
 import { createUuid } from '../../../../core/election/index.ts'
 import { type ElectionDraft, electionCeremony } from '../../../../core/ledger/index.ts'
-import { listElectionsAwaitingTrustees } from '../../../../node/health/diagnostics.ts'
-import { MAX_WAITING_ELECTIONS } from '../../../../node/health/limits.ts'
+import { listElectionsAwaitingTrustees } from '../../../../node/monitoring/health/diagnostics.ts'
+import { MAX_WAITING_ELECTIONS } from '../../../../node/monitoring/health/limits.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import {
   aCopyOf,

@@ -7,7 +7,7 @@ import {
   type ProvenBlock,
   verifyCertifiedBlock,
 } from '../../../../node/chain/block-import.ts'
-import { ValidatorSets } from '../../../../node/consensus/validator-sets.ts'
+import { ValidatorSets } from '../../../../node/chain/validators/validator-sets.ts'
 import { SILENT } from '../../../../node/system/log/logger.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
 import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'

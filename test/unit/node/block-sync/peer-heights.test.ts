@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { STATUS_SILENCE_MS } from '../../../../node/block-sync/limits.ts'
 import { PeerHeights } from '../../../../node/block-sync/peer-heights.ts'
-import { instrumentTransport } from '../../../../node/metrics/events.ts'
-import { Instruments } from '../../../../node/metrics/instruments.ts'
+import { instrumentTransport } from '../../../../node/monitoring/metrics/events.ts'
+import { Instruments } from '../../../../node/monitoring/metrics/instruments.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 

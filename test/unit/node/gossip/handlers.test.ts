@@ -5,8 +5,8 @@ import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts
 import { encodeTransaction, encodeWithId, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, derivePeerName, encodeTransactionBatch } from '../../../../network/index.ts'
 import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
+import { MAX_ACCELERATOR_RATIO } from '../../../../node/gossip/limits.ts'
 import { awaitMempoolOutcomes, type HeldTransaction } from '../../../../node/mempool/held-transaction.ts'
-import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
 import { aBallot, anElection, aQuestion } from '../../../support/election/builders.ts'
 import {
   aDraft,

@@ -1,8 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
-import { OwnTransactions } from '../../../../node/gossip/own-transactions.ts'
-import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,
@@ -13,7 +11,9 @@ import {
   REPUBLISH_AFTER_MS,
   REPUBLISH_PAUSE_MAX_MS,
   SETTLED_PER_REPUBLISHED,
-} from '../../../../node/rpc/limits.ts'
+} from '../../../../node/gossip/limits.ts'
+import { OwnTransactions } from '../../../../node/gossip/own-transactions.ts'
+import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 

@@ -1,5 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { MAX_NAME_LENGTH, MAX_PEER_ADDRESSES, MAX_SETTINGS_CHARACTERS } from '../../../../node/home/limits.ts'
+import {
+  MAX_NAME_LENGTH,
+  MAX_PEER_ADDRESSES,
+  MAX_SETTINGS_CHARACTERS,
+  MAX_VERIFIER_THREADS,
+} from '../../../../node/home/limits.ts'
 import {
   applyDefaultSettings,
   checkSettings,
@@ -8,7 +13,6 @@ import {
   SETTING_NAMES,
 } from '../../../../node/home/settings.ts'
 import { type NodeSettings, parseSettings } from '../../../../node/index.ts'
-import { MAX_VERIFIER_THREADS } from '../../../../node/verifier/limits.ts'
 import { parseListenAddress } from '../../../../node/web/index.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 

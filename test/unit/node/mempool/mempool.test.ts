@@ -11,7 +11,7 @@ import {
   PEER_TRANSACTIONS_BURST,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../../../../node/mempool/limits.ts'
-import { NO_METER } from '../../../../node/metrics/meter.ts'
+import { NO_METER } from '../../../../node/system/meter.ts'
 import {
   aCeremonyRun,
   anAttempt,

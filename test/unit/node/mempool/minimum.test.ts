@@ -13,6 +13,8 @@ import {
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
+import { MAX_SUBMITTED_JOBS } from '../../../../node/chain/verifier/limits.ts'
+import type { BallotVerifier } from '../../../../node/chain/verifier/verifier.ts'
 import {
   MIN_WAITING_TRANSACTIONS,
   PEER_TRANSACTIONS_BURST,
@@ -20,9 +22,7 @@ import {
 } from '../../../../node/mempool/limits.ts'
 import { Mempool, type MempoolOptions } from '../../../../node/mempool/mempool.ts'
 import { SubmissionQueue } from '../../../../node/mempool/submission-queue.ts'
-import { NO_METER } from '../../../../node/metrics/meter.ts'
-import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
-import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
+import { NO_METER } from '../../../../node/system/meter.ts'
 import { runsByDepth } from '../../../support/basics/depth.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
-import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/rpc/limits.ts'
+import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/gossip/limits.ts'
 import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
 
 const id = (number: number): Uint8Array => new Uint8Array(32).fill(number)

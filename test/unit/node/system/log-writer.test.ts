@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../../../../node/limits.ts'
+import { LOG_RETRY_MS, MAX_LOG_BACKLOG_BYTES } from '../../../../node/system/limits.ts'
 import { LogWriter } from '../../../../node/system/log/writer.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 

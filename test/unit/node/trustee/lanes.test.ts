@@ -6,15 +6,16 @@ import type { Client } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { base58Digits, createUuid } from '../../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../../core/ledger/index.ts'
+import { SILENT } from '../../../../node/index.ts'
+import { MAX_TRUSTEE_LANES } from '../../../../node/safety/limits.ts'
+import { TallyChecks } from '../../../../node/safety/tally-checks.ts'
 import {
   createMemoryDecryptionRecords,
   type RecordedDecryption,
-} from '../../../../node/home/trustee-decryptions.ts'
-import { SILENT } from '../../../../node/index.ts'
+} from '../../../../node/safety/trustee-decryptions.ts'
 import { JobLanes } from '../../../../node/system/job-lanes.ts'
-import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
+import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
 import { MixnetPublications } from '../../../../node/trustee/publications.ts'
-import { TallyChecks } from '../../../../node/trustee/tally-checks.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
   aDraft,

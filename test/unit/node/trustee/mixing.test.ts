@@ -12,8 +12,8 @@ import {
   resultOf,
   type TransactionOf,
 } from '../../../../core/ledger/index.ts'
-import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
-import type { Mixer } from '../../../../node/trustee/mixer.ts'
+import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'

@@ -20,8 +20,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { updateRoots, withElectionRecordFields } from '../../../../core/ledger/state/election-state.ts'
 import { findElectionAndRequireLists, withElection } from '../../../../core/ledger/state/state.ts'
-import { createMemoryDecryptionRecords } from '../../../../node/home/trustee-decryptions.ts'
-import { deriveTrusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { deriveTrusteeSigningKey } from '../../../../node/home/keys/trustee-secrets.ts'
+import { createMemoryDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { createLocalTrusteeBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import {
   aBallot,

@@ -1,6 +1,6 @@
 /** A trustee whose key the validators remove during a key ceremony. */
 import { strict as assert } from 'node:assert'
-import { TRUSTEE_RETRY_MS } from '../../../../node/trustee/limits.ts'
+import { TRUSTEE_RETRY_MS } from '../../../../node/safety/limits.ts'
 import { aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, chainViewOf, type NodeChain } from '../../../support/node/node-chain.ts'

@@ -1,9 +1,9 @@
 /** A trustee that needs longer than its turn keeps its work, as long as no other trustee has done it. */
 import { strict as assert } from 'node:assert'
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import type { Mixer } from '../../../../node/chain/verifier/verifier.ts'
+import { TRUSTEE_RETRY_MS } from '../../../../node/safety/limits.ts'
 import { createLocalTrusteeBoard } from '../../../../node/trustee/board.ts'
-import { TRUSTEE_RETRY_MS } from '../../../../node/trustee/limits.ts'
-import type { Mixer } from '../../../../node/trustee/mixer.ts'
 import { aGenesis, cast } from '../../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../../../support/ledger/mixing-builders.ts'
 import { ELECTION } from '../../../support/ledger/ticket-builders.ts'

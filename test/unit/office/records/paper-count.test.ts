@@ -17,7 +17,7 @@ import {
   type PaperTotals,
   transactionId,
 } from '../../../../core/ledger/index.ts'
-import { saveKey } from '../../../../node/keys/keys.ts'
+import { saveKey } from '../../../../node/home/keys/keys.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'

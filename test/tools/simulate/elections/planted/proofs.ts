@@ -71,7 +71,7 @@ export const PROOFS: readonly PlantedBug[] = [
     rule: "a trustee's verdict on a tally covers the number of voters",
     edits: [
       {
-        file: 'node/trustee/view-hashes.ts',
+        file: 'node/safety/view-hashes.ts',
         find: '[ballots, ballotsRoot, voted, votedWeight,',
         replace: '[ballots, ballotsRoot, votedWeight,',
       },

@@ -27,10 +27,10 @@ import {
   withHttpResponder,
 } from '../../../../../network/index.ts'
 import { type Clock, SILENT } from '../../../../../node/index.ts'
-import { Instruments } from '../../../../../node/metrics/instruments.ts'
-import { createGaugeUpdater } from '../../../../../node/metrics/readings.ts'
+import { createOperatorEndpoints } from '../../../../../node/monitoring/api/endpoints.ts'
+import { Instruments } from '../../../../../node/monitoring/metrics/instruments.ts'
+import { createGaugeUpdater } from '../../../../../node/monitoring/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../../node/node.ts'
-import { createOperatorEndpoints } from '../../../../../node/operator-api/endpoints.ts'
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createPublicApiHandler } from '../../../../../node/web/api/routes.ts'
 import { createMemoryLastSigned, createMemoryWal, openChainStore } from '../../../../../storage/index.ts'

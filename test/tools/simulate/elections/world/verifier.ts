@@ -12,7 +12,7 @@ import {
   verifyReplacement,
   verifySentBallots,
 } from '../../../../../core/election/index.ts'
-import type { BallotJob, BallotVerifier } from '../../../../../node/verifier/verifier.ts'
+import type { BallotJob, BallotVerifier } from '../../../../../node/chain/verifier/verifier.ts'
 import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 

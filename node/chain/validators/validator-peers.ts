@@ -1,0 +1,38 @@
+/** Tells which peers are validators' nodes. */
+import { decodeSigned, quorum, SIGNED_BYTES } from '../../../consensus/index.ts'
+import { memoize } from '../../../core/base/index.ts'
+import type { GenesisValidator } from '../../../core/ledger/index.ts'
+import { decodeEnvelope, type GossipValidators, type PeerName } from '../../../network/index.ts'
+import { requirePeerIdInAddress, selectDialableAddressesOfOnePeer } from '../../../network/multiaddrs.ts'
+
+const peersAt = memoize((addresses: readonly string[]) =>
+  selectDialableAddressesOfOnePeer(addresses).map(requirePeerIdInAddress),
+)
+
+/**
+ * Whether this peer is the validator's node. If the validator's addresses name several peer ids, only the
+ * first id counts.
+ */
+export function isPeerOfValidator(
+  { addresses }: Pick<GenesisValidator, 'addresses'>,
+  peer: PeerName,
+): boolean {
+  return peersAt(addresses).includes(peer)
+}
+
+/** Describes a list of validators for the gossip layer. */
+export const validatorsForGossip: (validators: readonly GenesisValidator[]) => GossipValidators = memoize(
+  (validators) => ({
+    peers: new Set(validators.flatMap(({ addresses }) => peersAt(addresses)[0] ?? [])),
+    quorum: quorum(validators.length),
+    isProposal,
+  }),
+)
+
+function isProposal(payload: Uint8Array): boolean {
+  const envelope = decodeEnvelope(payload)
+  if (!envelope.ok || envelope.value.block === undefined) return false
+  // A message begins with its author's statement. The nested votes are not decoded, because that is costly.
+  const signed = decodeSigned(envelope.value.message.subarray(0, SIGNED_BYTES))
+  return signed.ok && signed.value.statement.kind === 'proposal'
+}

@@ -1,0 +1,386 @@
+/**
+ * Builds the JSON report that `psephos status` shows. Nothing in the report is certified, so other nodes
+ * never rely on it.
+ */
+
+import { awaitedExchanges, missingNames, waitingText } from '../../../client/index.ts'
+import type { HeightReport } from '../../../consensus/index.ts'
+import { assert, present, toHex } from '../../../core/base/index.ts'
+import {
+  type CountAwaits,
+  convictionOf,
+  type ElectionStatus,
+  electionCeremony,
+  governance,
+  type LifetimeUsage,
+  lastChance,
+  listElectionBriefs,
+  liveElections,
+  type Measure,
+  measureNetworkLifetimeUsage,
+  type Phase,
+  type State,
+  type StatementSlot,
+  stateRoot,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import type { Peer, Transport } from '../../../network/index.ts'
+import type { WriteAheadLog } from '../../../storage/index.ts'
+import type { BlockSync } from '../../block-sync/block-sync.ts'
+import type { Chain } from '../../chain/chain.ts'
+import type { ProtocolStatus, UpgradeWatch } from '../../chain/protocol-upgrade.ts'
+import { isPeerOfValidator } from '../../chain/validators/validator-peers.ts'
+import type { ConsensusReactor } from '../../consensus/reactor.ts'
+import type { Mempool } from '../../mempool/mempool.ts'
+import type { DoubleSignGate } from '../../safety/double-sign-gate.ts'
+import { type HealthCheck, runHealthChecks } from './checks.ts'
+import { listNodeProblems, type NodeCondition } from './conditions.ts'
+import { assessLiveCopySync, type CopyReport } from './copies.ts'
+import type { PastHeight, PastHeights } from './heights.ts'
+import type { Incidents } from './incidents.ts'
+import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
+import type { PeerRelease, PeerReleases } from './peer-releases.ts'
+import { measureVitals, type ValidatorPresence, type VitalsSources } from './vitals.ts'
+
+/**
+ * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
+ * consensus step.
+ */
+interface Contradiction extends StatementSlot {
+  /** Height of the block with the evidence. */
+  readonly since: number
+  /** Id of the transaction that contains the two conflicting statements. */
+  readonly evidence: string
+}
+
+interface WaitingElection {
+  readonly uuid: string
+  readonly name: string
+  readonly phase: Phase
+  readonly status: ElectionStatus
+  readonly waiting: string
+  readonly missing: readonly string[]
+}
+
+/** An election whose count waits after the closing. */
+interface ClosedElection {
+  readonly uuid: string
+  readonly name: string
+  readonly awaits: CountAwaits
+  /** The deadline of the wait, in milliseconds since 1970. It moves if the network stalls. */
+  readonly until: number
+}
+
+/** A motion of the validators that waits for approvals. */
+interface WaitingMotion {
+  readonly kind: Measure['kind']
+  readonly proposer: string
+  /** The last height at which it can be decided. */
+  readonly until: number
+  /** Whether this validator can approve it, and has not yet. */
+  readonly isAwaited: boolean
+}
+
+/** Reports of older releases lack `release`, `motions`, `isResting`, `statuses` and `closedElections`. */
+export interface Diagnostics {
+  /** The node's name in its settings. */
+  readonly name: string
+  /** The name of the node's release. */
+  readonly release?: string
+  /** The network's name in the genesis file. */
+  readonly network: string
+  /** Hexadecimal, like all ids and roots in this report. */
+  readonly networkId: string
+  /** Whether the node signs blocks, or only follows them. */
+  readonly role: 'validator' | 'observer'
+  /** Whether the node also acts as a trustee. */
+  readonly isTrustee: boolean
+  /** The node's id in libp2p. */
+  readonly peerId: string
+  /** The multiaddrs on which it listens. */
+  readonly addresses: readonly string[]
+  /** The height of the last final block. */
+  readonly height: number
+  /** The id of that block. */
+  readonly blockId: string
+  /** The root of the state after that block. */
+  readonly stateRoot: string
+  /** Time of the last block, in milliseconds since 1970. */
+  readonly blockTime: number
+  /** The time of this machine, in milliseconds since 1970. */
+  readonly now: number
+  /** The connected nodes. */
+  readonly peers: readonly (PeerRelease & {
+    readonly id: string
+    readonly addresses: readonly string[]
+    readonly height?: number
+    /** The name of the validator whose node this is. */
+    readonly validator?: string
+  })[]
+  /**
+   * Number of connected peers that are not nodes: voters and other clients. The report omits their ids (T38).
+   */
+  readonly clients: number
+  /** The validators of the next block. `publicKey` is in hexadecimal. */
+  readonly validators: readonly (ValidatorPresence &
+    PeerRelease & {
+      readonly publicKey: string
+      readonly contradiction?: Contradiction
+    })[]
+  /** The number of validators that a block needs. Older releases report none. */
+  readonly quorum?: number
+  /** The protocol version, and any upgrade. */
+  readonly protocol: ProtocolStatus
+  /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
+  readonly motions?: readonly WaitingMotion[]
+  /** Whether the node is fetching missing blocks. */
+  readonly isCatchingUp: boolean
+  /** Whether the node rests because nothing is due. */
+  readonly isResting?: boolean
+  /**
+   * The height up to which this node has verified all ballots' proofs. For higher blocks, the node relies on
+   * the validators' certificates until it has verified their ballots, too.
+   */
+  readonly proofsVerifiedTo: number
+  /** The state of consensus on the next block. Absent while the node catches up. */
+  readonly consensus?: HeightReport
+  /** How consensus on the last block went. */
+  readonly lastHeight?: PastHeight
+  /** The checks of `/readyz`. */
+  readonly checks: readonly HealthCheck[]
+  /** Descriptions of current problems with consensus and with this machine, the most important first. */
+  readonly situations: readonly NodeCondition[]
+  /** The faults of ports, log and clock that the node outlives. Older releases report none. */
+  readonly faults?: Incidents
+  /** The live copies, if this node is the only validator. Older releases report none. */
+  readonly liveCopies?: readonly CopyReport[]
+  /** Whether the validator signs nothing until further nodes answer or the operator confirms its last block. */
+  readonly awaitsConsent?: boolean
+  /** The limits over the network's life of which most is used. Older releases report none. */
+  readonly nearLimits?: readonly LifetimeUsage[]
+  /** The transactions that wait for a block, their bytes, and those that are being verified. */
+  readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
+  /** The number of elections in each phase. */
+  readonly elections: Readonly<Record<Phase, number>>
+  /** The number of elections with each status. */
+  readonly statuses?: Readonly<Record<ElectionStatus, number>>
+  /** A limited number of elections whose count waits. */
+  readonly closedElections?: readonly ClosedElection[]
+  /** A limited number of elections that wait for trustees. Those that are being decrypted come first. */
+  readonly waitingElections: readonly WaitingElection[]
+  /**
+   * Says why the chain is stalled. If it is not stalled, says what the first of `waitingElections` is waiting
+   * for. Absent if nothing is delayed.
+   */
+  readonly waiting?: string
+}
+
+interface Sources extends VitalsSources {
+  readonly name: string
+  readonly releaseName: string
+  readonly releases: PeerReleases | undefined
+  readonly isTrustee: boolean
+  readonly chain: Chain
+  readonly mempool: Mempool
+  readonly consensus: ConsensusReactor
+  readonly wal: Pick<WriteAheadLog, 'height'>
+  readonly sync: BlockSync
+  readonly transport: Transport
+  readonly upgrades: UpgradeWatch
+  readonly heights: PastHeights
+  readonly doubleSignGate: DoubleSignGate
+}
+
+const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
+  draft: 0,
+  frozen: 0,
+  open: 0,
+  sorting: 0,
+  decrypting: 0,
+  tallied: 0,
+  abandoned: 0,
+}
+
+const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
+  draft: 0,
+  frozen: 0,
+  open: 0,
+  'on-hold': 0,
+  closed: 0,
+  sorting: 0,
+  decrypting: 0,
+  tallied: 0,
+  declared: 0,
+  cancelled: 0,
+  abandoned: 0,
+  failed: 0,
+}
+
+export function buildDiagnostics(sources: Sources): Diagnostics {
+  const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, doubleSignGate } =
+    sources
+  const state = chain.state()
+  const heightReport = consensus.buildHeightReport()?.report
+  const waitingElections = listElectionsAwaitingTrustees(state)
+  const vitals = measureVitals(sources)
+
+  const slow = heights.slow()
+  const situations = listNodeProblems({
+    timing: genesis.parameters,
+    vitals,
+    restored: doubleSignGate.waitReason,
+    report: heightReport,
+    isBehindWal: wal.height() > chain.height() + 1,
+    slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
+  })
+
+  const peers = transport.peers()
+  const nodes = peers.filter(({ id }) => sync.isPeerANode(id))
+  return present({
+    name: sources.name,
+    release: sources.releaseName,
+    network: genesis.network,
+    networkId: toHex(state.networkId),
+    role: self === undefined ? ('observer' as const) : ('validator' as const),
+    isTrustee: sources.isTrustee,
+    peerId: transport.self,
+    addresses: transport.addresses(),
+    height: state.head.height,
+    blockId: toHex(state.head.id),
+    stateRoot: toHex(stateRoot(state)),
+    blockTime: state.head.time,
+    now: clock.now(),
+    peers: nodes.map((peer) => buildPeerDiagnostics(peer, sources)),
+    clients: peers.length - nodes.length,
+    validators: vitals.validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
+    quorum: vitals.quorum,
+    protocol: sources.upgrades.status(),
+    motions: sync.isCaughtUp ? listOpenMotions(state, sources) : [],
+    isCatchingUp: !sync.isCaughtUp,
+    isResting: vitals.isResting,
+    proofsVerifiedTo: chain.proofsVerifiedTo(),
+    consensus: heightReport,
+    lastHeight: heights.last(),
+    checks: runHealthChecks(vitals),
+    situations,
+    faults: vitals.faults,
+    liveCopies: doubleSignGate.listLiveChainCopies().map((copy) => assessLiveCopySync(copy, vitals)),
+    awaitsConsent: doubleSignGate.awaitsConsent,
+    nearLimits: measureNetworkLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
+    pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
+    ...summariseElections(state),
+    waitingElections,
+    waiting:
+      situations.find(({ isWaiting }) => isWaiting)?.text ?? describeWaitingElections(waitingElections),
+  })
+}
+
+function buildPeerDiagnostics(
+  { id, addresses }: Peer,
+  { genesis, sync, releases }: Sources,
+): Diagnostics['peers'][number] {
+  const validator = genesis.validators.find((candidate) => isPeerOfValidator(candidate, id))?.name
+  return {
+    ...present({ id, addresses, height: sync.peerHeightOf(id), validator }),
+    ...releases?.releaseOf(id),
+  }
+}
+
+function buildValidatorDiagnostics(
+  presence: ValidatorPresence,
+  nodes: readonly Peer[],
+  { genesis, chain, releases, releaseName, upgrades }: Sources,
+): Diagnostics['validators'][number] {
+  const validator = genesis.validators[presence.index]
+  assert(validator !== undefined, 'the vitals list the validators of the same genesis')
+  const conviction = convictionOf(chain.state(), validator.publicKey)
+  const contradiction: Contradiction | undefined = conviction && {
+    ...conviction.slot,
+    since: conviction.height,
+    evidence: toHex(conviction.evidence),
+  }
+
+  const peer = nodes.find(({ id }) => isPeerOfValidator(validator, id))
+  const release = presence.isSelf
+    ? { release: releaseName, knownTo: upgrades.status().knownTo }
+    : peer && releases?.releaseOf(peer.id)
+  return { ...presence, ...release, ...present({ publicKey: toHex(validator.publicKey), contradiction }) }
+}
+
+function listOpenMotions(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {
+  const ownKey = self === undefined ? undefined : genesis.validators[self]?.publicKey
+  const mayApprove = self !== undefined && ownKey !== undefined && !convictionOf(state, ownKey)
+  return governance(state)
+    .motions.map(({ measure, approvals }) => ({
+      kind: measure.kind,
+      proposer: genesis.validators[approvals[0] ?? -1]?.name ?? 'a validator',
+      until: lastChance(genesis, measure),
+      isAwaited: mayApprove && !approvals.includes(self),
+    }))
+    .sort((a, b) => Number(b.isAwaited) - Number(a.isAwaited))
+    .slice(0, MAX_TASKS_OF_A_KIND)
+}
+
+function summariseElections(
+  state: State,
+): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
+  const phases = { ...NO_ELECTIONS }
+  const statuses = { ...NO_STATUSES }
+  for (const { phase, status } of listElectionBriefs(state)) {
+    phases[phase]++
+    statuses[status]++
+  }
+
+  const closedElections: ClosedElection[] = []
+  for (const record of liveElections(state)) {
+    const awaits = record.ending?.awaits
+    const until = record.course?.heldUntil
+    if (awaits !== undefined && until !== undefined && closedElections.length < MAX_WAITING_ELECTIONS)
+      closedElections.push({ uuid: record.draft.uuid, name: record.draft.name, awaits, until })
+  }
+  return { elections: phases, statuses, closedElections }
+}
+
+/**
+ * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
+ * read the free space over HTTP.
+ */
+export function stripDiskSpaceForPeers(report: Diagnostics): Diagnostics {
+  const checks = report.checks.map((check) => {
+    const { value: _, ...rest } = check
+    return check.name === 'disk' ? rest : check
+  })
+  return { ...report, checks }
+}
+
+/**
+ * Lists the elections that wait for their trustees. Closed elections come before drafts, because voters are
+ * waiting for their results.
+ */
+export function listElectionsAwaitingTrustees(state: State): readonly WaitingElection[] {
+  const found: WaitingElection[] = []
+  for (const status of ['decrypting', 'sorting', 'draft'] as const)
+    for (const record of liveElections(state)) {
+      if (statusOf(record) !== status) continue
+      if (found.length >= MAX_WAITING_ELECTIONS) return found
+      const { uuid, name } = record.draft
+      const ceremony = electionCeremony(state, uuid)
+      if (ceremony === undefined) continue
+
+      const exchanges = awaitedExchanges(record).flatMap((exchange) => {
+        const exchangeCeremony = electionCeremony(state, exchange.uuid)
+        return exchangeCeremony === undefined ? [] : [{ number: exchange.number, ceremony: exchangeCeremony }]
+      })
+      const election = { record, ceremony, exchanges }
+      const waiting = waitingText(election)
+      if (waiting !== undefined)
+        found.push({ uuid, name, phase: record.phase, status, waiting, missing: missingNames(election) })
+    }
+  return found
+}
+
+function describeWaitingElections([first, ...others]: readonly WaitingElection[]): string | undefined {
+  if (first === undefined) return undefined
+  const more = others.length === 0 ? '' : ` (and ${others.length} more)`
+  return `election ${first.uuid}: ${first.waiting}${more}`
+}

@@ -1,0 +1,190 @@
+/**
+ * Records how consensus went at recent heights: how long it took, how many rounds it needed, and which
+ * validators delayed it. Logs the heights at which it was slow.
+ */
+
+import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../../consensus/index.ts'
+import { durationText, listText } from '../../../core/base/index.ts'
+import type { CommittedBlock } from '../../chain/chain.ts'
+import type { ValidatorSets } from '../../chain/validators/validator-sets.ts'
+import type { ConsensusReactor } from '../../consensus/reactor.ts'
+import type { Logger } from '../../system/log/logger.ts'
+import type { Clock } from '../../system/time/clock.ts'
+import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
+import { computeStallLimitMs } from './vitals.ts'
+
+export interface PastHeights {
+  afterCommit(committed: CommittedBlock): void
+  last(): PastHeight | undefined
+  /** Returns the last slow height. `at` is the time on the monotonic clock when its block became final. */
+  slow(): (PastHeight & { readonly at: number }) | undefined
+}
+
+/**
+ * Records each height at which this node followed the consensus. Skips a height if the node only downloaded
+ * the finished block.
+ */
+export function createHeightTimingTracker(
+  validatorSets: Pick<ValidatorSets, 'currentAmendedGenesis'>,
+  {
+    clock,
+    consensus,
+    logger,
+  }: { readonly clock: Clock; readonly consensus: ConsensusReactor; readonly logger: Logger },
+): PastHeights {
+  const slowLog = new SlowHeightLog(logger)
+  let last: PastHeight | undefined
+  let slow: (PastHeight & { readonly at: number }) | undefined
+  // Remember the validators and parameters of the current height. When `afterCommit` runs, `validatorSets`
+  // already returns the values of the following height.
+  let current = validatorSets.currentAmendedGenesis()
+
+  const afterCommit = ({ height, round }: CommittedBlock): void => {
+    const { parameters, validators } = current
+    const n = validators.length
+    current = validatorSets.currentAmendedGenesis()
+    const { report, begunAt } = consensus.buildHeightReport() ?? {}
+    if (begunAt === undefined || report?.height !== height) return
+
+    const at = clock.monotonic()
+    const late = blameValidatorsForTimeouts(report, round, n).map((index) => validators[index]?.name ?? '')
+    last = { height, tookMs: at - begunAt, rounds: round + 1, late }
+
+    const isSlow = last.tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
+    const isTooSlow = last.tookMs > computeStallLimitMs(parameters, n)
+    if (isSlow) slow = { ...last, at }
+    slowLog.record(last, isTooSlow ? 'warn' : isSlow ? 'info' : 'none', at)
+  }
+
+  return { afterCommit, last: () => last, slow: () => slow }
+}
+
+/**
+ * Returns the validators that are to blame for the rounds that timed out. Normally a round's proposer is to
+ * blame, because a late proposal keeps honest validators from voting.
+ *
+ * There is one exception: the proposal received votes, but so many validators stayed silent that no quorum
+ * was possible (more than f). A silent validator is one that neither voted nor asked for the next round. In
+ * that case the silent validators are to blame.
+ */
+export function blameValidatorsForTimeouts(
+  report: HeightReport,
+  lastRound: number,
+  n: number,
+): readonly number[] {
+  const late = new Set<number>()
+  const needed = quorum(n)
+  for (let round = 0; round < lastRound; round++) {
+    const votes = report.rounds.find((reported) => reported.round === round)
+    const roundChanges = report.rounds.find((reported) => reported.round === round + 1)?.roundChanges ?? []
+    const { prepares = [], commits = [] } = votes ?? {}
+    const heard = new Set([...(prepares.length < needed ? prepares : commits), ...roundChanges])
+    const silent = Array.from({ length: n }, (_, index) => index).filter((index) => !heard.has(index))
+
+    const wasProposed = votes?.proposal !== undefined && prepares.length > maxFaulty(n)
+    if (wasProposed && silent.length > maxFaulty(n)) for (const index of silent) late.add(index)
+    else late.add(proposerOf(report.height, round, n))
+  }
+  return [...late].sort((a, b) => a - b)
+}
+
+export interface PastHeight {
+  readonly height: number
+  /** Milliseconds from when this node started consensus on this height until it finalised the block. */
+  readonly tookMs: number
+  /** Number of rounds. 1 if no round timed out. */
+  readonly rounds: number
+  readonly late: readonly string[]
+}
+
+/**
+ * How slow a height was, expressed as a log level. `info`: the height took at least as long as one round
+ * timeout. `warn`: it took longer than `computeStallLimitMs`, the time after which a node counts as stuck.
+ */
+export type SlowHeightLevel = 'none' | 'info' | 'warn'
+
+interface Series {
+  readonly first: number
+  readonly last: number
+  readonly slow: number
+  readonly late: readonly string[]
+  readonly level: 'info' | 'warn'
+  readonly begunAt: number
+  readonly lastSlowAt: number
+  readonly loggedAt: number
+}
+
+/**
+ * Logs slow heights without flooding the log. While one of n validators is offline, a round times out at
+ * every n-th height. So this class logs only the first slow height, an hourly summary, and the return to
+ * normal. It also logs a height if a validator is late that was not late before, or if the slowness reaches
+ * the level `warn` for the first time.
+ */
+export class SlowHeightLog {
+  readonly #logger: Logger
+  #series: Series | undefined
+
+  constructor(logger: Logger) {
+    this.#logger = logger
+  }
+
+  record(height: PastHeight, slowness: SlowHeightLevel, now: number): void {
+    if (slowness === 'none') this.#endSeriesIfOver(now)
+    else this.#extendSeries(height, slowness, now)
+  }
+
+  #endSeriesIfOver(now: number): void {
+    const series = this.#series
+    if (series === undefined || now - series.lastSlowAt < SLOW_HEIGHTS_OVER_MS) return
+    this.#series = undefined
+    // Omit the summary if only one height was slow, because that height has its own log line.
+    if (series.slow > 1)
+      this.#logger.info('heights are no longer slow', summariseSlowHeights(series, series.lastSlowAt))
+  }
+
+  #extendSeries(past: PastHeight, slowness: Series['level'], now: number): void {
+    const series = this.#series
+    const { height, late } = past
+    const times = { begunAt: now, lastSlowAt: now, loggedAt: now }
+    const before: Series = series ?? {
+      first: height,
+      last: height,
+      slow: 0,
+      late: [],
+      level: 'info',
+      ...times,
+    }
+    const isWorse = slowness === 'warn' && before.level === 'info'
+    const isNews = series === undefined || isWorse || late.some((name) => !before.late.includes(name))
+    const isReminder = !isNews && now - before.loggedAt >= SLOW_HEIGHTS_REMINDER_MS
+
+    this.#series = {
+      ...before,
+      last: height,
+      slow: before.slow + 1,
+      late: [...new Set([...before.late, ...late])],
+      level: isWorse ? 'warn' : before.level,
+      lastSlowAt: now,
+      loggedAt: isReminder ? now : before.loggedAt,
+    }
+
+    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: describePastSlowHeight(past) })
+    if (isReminder)
+      this.#logger[this.#series.level]('heights are slow', summariseSlowHeights(this.#series, now))
+  }
+}
+
+function summariseSlowHeights(
+  { first, last, begunAt, late, slow }: Series,
+  now: number,
+): Record<string, unknown> {
+  const heights = last - first + 1
+  const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
+  const why = `${slow} of ${heights} heights within ${durationText(now - begunAt)} lost a round or more${who}`
+  return { slow, heights, late, why }
+}
+
+export function describePastSlowHeight({ height, tookMs, rounds, late }: PastHeight): string {
+  const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
+  return `height ${height} took ${(tookMs / 1000).toFixed(1)} s and ${rounds} round${rounds === 1 ? '' : 's'}${who}`
+}

@@ -1,0 +1,73 @@
+/** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
+import { stat } from 'node:fs/promises'
+import { present } from '../../../core/base/index.ts'
+import { isBackupGone } from '../../home/backup-presence.ts'
+import { checkpointPath } from '../../home/checkpoint.ts'
+import { homeKeyFiles, type PublicHome } from '../../home/home.ts'
+import { loadBackupFolderFromSetup, loadHomeNote } from '../../home/notes.ts'
+import { detectStartStopCommands } from '../../home/service.ts'
+import { openDecryptionRecords, type WaitingDecryption } from '../../safety/trustee-decryptions.ts'
+import { MAX_TASKS_OF_A_KIND } from './limits.ts'
+import type { HomeFacts } from './operator-tasks.ts'
+
+/** Loads the facts. It takes no lock and opens no key. An unreadable file counts as missing. */
+export async function loadHomeFacts({
+  directory,
+  settings,
+  genesis,
+  peerId,
+}: PublicHome): Promise<HomeFacts> {
+  // The note stays in the home after the pages have given up their certificate.
+  const hasCertificate = (settings.pages?.certificate ?? settings.pages?.acme) !== undefined
+  const [waiting, damage, backup, backupFolder, changedAt, certificate] = await Promise.all([
+    loadDecryptionsAwaitingOperator(directory).catch(() => []),
+    loadHomeNote(directory, 'damage'),
+    loadHomeNote(directory, 'backup'),
+    loadBackupFolderFromSetup(directory),
+    genesis.practice === true ? undefined : readLastKeyChangeTime(directory),
+    hasCertificate ? loadHomeNote(directory, 'certificate') : undefined,
+  ])
+
+  const { stop } = detectStartStopCommands(directory)
+  return {
+    directory,
+    name: settings.name,
+    stop,
+    peerId,
+    waiting,
+    ...present({ damage }),
+    backup,
+    isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
+    backupFolder,
+    changedAt,
+    certificate,
+  }
+}
+
+/** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */
+async function loadDecryptionsAwaitingOperator(directory: string): Promise<readonly WaitingDecryption[]> {
+  const decryptions = openDecryptionRecords(directory)
+  const unanswered: WaitingDecryption[] = []
+  for (const decryption of await decryptions.loadAwaitingPermission())
+    if (
+      unanswered.length < MAX_TASKS_OF_A_KIND &&
+      !(await decryptions.isAllowed(decryption, decryption.hash))
+    )
+      unanswered.push(decryption)
+  return unanswered
+}
+
+/** Returns when a key or the checkpoint last changed, or undefined without a validator or a trustee. */
+async function readLastKeyChangeTime(directory: string): Promise<number | undefined> {
+  const { validator, trusteeSeed } = homeKeyFiles(directory)
+  const [validatorAt, trusteeAt, checkpointAt] = await Promise.all(
+    [validator.path, trusteeSeed.path, checkpointPath(directory)].map((path) =>
+      stat(path).then(
+        ({ mtimeMs }) => Math.floor(mtimeMs),
+        () => undefined,
+      ),
+    ),
+  )
+  if (validatorAt === undefined && trusteeAt === undefined) return undefined
+  return Math.max(validatorAt ?? 0, trusteeAt ?? 0, checkpointAt ?? 0)
+}

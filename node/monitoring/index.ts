@@ -1,0 +1,16 @@
+/** Exports what operators monitor: a node's report, the operator's tasks, metrics and their server. */
+
+export { type HttpServer, startOperatorHttpServer } from './api/server.ts'
+export { formatShortDuration } from './health/checks.ts'
+export type { Diagnostics } from './health/diagnostics.ts'
+export { loadHomeFacts } from './health/home-facts.ts'
+export { BACKUP_AGE_MS, HIGH_CLOCK_OFFSET_MS } from './health/limits.ts'
+export {
+  listOperatorTasks,
+  type OperatorTask,
+  type OperatorTaskCode,
+  rateTlsRenewalUrgency,
+  URGENCIES,
+} from './health/operator-tasks.ts'
+export type { PeerRelease } from './health/peer-releases.ts'
+export { Instruments } from './metrics/instruments.ts'

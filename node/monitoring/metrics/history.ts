@@ -1,0 +1,108 @@
+/**
+ * Keeps a few metrics of the last hour in memory, so that the dashboard's graphs are full when it opens. The
+ * counts come from the instruments of `/metrics`, so both agree. A sample reads no disk and sends nothing.
+ */
+
+import type { Registry } from 'prom-client'
+import { memoize, present } from '../../../core/base/index.ts'
+import { listElectionBriefs, type State } from '../../../core/ledger/index.ts'
+import { measureResidentBytes } from '../../system/process/resident-memory.ts'
+import type { Clock, Timer } from '../../system/time/clock.ts'
+import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../api/limits.ts'
+import { createJsonResponse, type OperatorEndpoint } from '../api/server.ts'
+import type { HistorySample, MetricsHistory } from '../api/types.ts'
+import type { MonitoredNode } from './monitored-node.ts'
+import { countBallotsOnBoards } from './readings.ts'
+
+export interface RunningHistory {
+  readonly endpoint: OperatorEndpoint
+  stop(): void
+}
+
+interface Sources {
+  readonly node: Pick<MonitoredNode, 'chain' | 'mempool' | 'vitals'>
+  readonly registry: Registry
+  /** The metrics of libp2p. */
+  readonly hostRegistry: Registry
+  readonly clock: Clock
+}
+
+/** Takes a sample now and then at each interval, until it is stopped. */
+export function startMetricsHistory(sources: Sources): RunningHistory {
+  const { clock } = sources
+  const startedAt = clock.now()
+  const origin = clock.monotonic()
+  const uptimeMs = (): number => Math.round(clock.monotonic() - origin)
+  const samples: HistorySample[] = []
+  let timer: Timer
+
+  const takeSample = async (): Promise<void> => {
+    timer = clock.setTimer(HISTORY_INTERVAL_MS, () => void takeSample())
+    samples.push({ uptimeMs: uptimeMs(), ...(await takeMetricsSample(sources)) })
+    if (samples.length > MAX_HISTORY_SAMPLES) samples.shift()
+  }
+  void takeSample()
+
+  const answer: OperatorEndpoint['answer'] = ({ after }) => {
+    // A missing or malformed value selects all samples.
+    const lastKnownMs = typeof after === 'string' && /^\d+$/.test(after) ? Number(after) : -1
+    const history: MetricsHistory = {
+      startedAt,
+      uptimeMs: uptimeMs(),
+      samples: samples.filter((sample) => sample.uptimeMs > lastKnownMs),
+    }
+    return createJsonResponse(history)
+  }
+  return { endpoint: { path: '/history', answer }, stop: () => timer.cancel() }
+}
+
+/** A resting node keeps its state, so it need not visit all elections for each sample. */
+const countAllBallots = memoize((state: State) => countBallotsOnBoards(listElectionBriefs(state)))
+
+async function takeMetricsSample({
+  node,
+  registry,
+  hostRegistry,
+}: Sources): Promise<Omit<HistorySample, 'uptimeMs'>> {
+  const { diskFreeBytes, isCatchingUp } = node.vitals()
+  const gauges = {
+    isCatchingUp,
+    ballots: countAllBallots(node.chain.state()),
+    mempool: node.mempool.size,
+    ...present({ memoryBytes: measureResidentBytes(), diskFreeBytes }),
+  }
+
+  const [blocks, rounds, steps, traffic] = await Promise.all([
+    collectSeriesOfMetric(registry, 'psephos_consensus_blocks_total'),
+    collectSeriesOfMetric(registry, 'psephos_consensus_rounds_total'),
+    collectSeriesOfMetric(registry, 'psephos_consensus_step_duration_seconds'),
+    collectSeriesOfMetric(hostRegistry, 'libp2p_data_transfer_bytes_total'),
+  ])
+  const working = steps.filter(
+    ({ metricName, labels }) => metricName?.endsWith('_sum') && labels.step !== 'waiting-for-work',
+  )
+
+  return {
+    ...gauges,
+    blocks: sumMetricValues(blocks),
+    rounds: sumMetricValues(rounds),
+    consensusMs: Math.round(1000 * sumMetricValues(working)),
+    receivedBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global received')),
+    sentBytes: sumMetricValues(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
+  }
+}
+
+/** One line of `/metrics`. Only the lines of a histogram have names of their own. */
+interface Series {
+  readonly metricName?: string
+  readonly labels: Readonly<Partial<Record<string, string | number>>>
+  readonly value: number
+}
+
+async function collectSeriesOfMetric(registry: Registry, name: string): Promise<readonly Series[]> {
+  return (await registry.getSingleMetric(name)?.get())?.values ?? []
+}
+
+function sumMetricValues(series: readonly Series[]): number {
+  return series.reduce((total, { value }) => total + value, 0)
+}

@@ -1,0 +1,264 @@
+/**
+ * Implements `psephos backup`, which copies the files of a home (a node's directory), even while the node is
+ * running. `inventory.ts` says which. The copy counts only after it has passed the check of a home.
+ *
+ * The copy omits the WAL and the last-signed record, which guard against signing twice. They would be
+ * outdated by the time the backup is restored, and an outdated guard is worse than none (T31).
+ * `../safety/signing-recovery.ts` protects a restored validator instead.
+ *
+ * A home whose node was never started has no database. A backup is still useful, because the home's keys
+ * exist nowhere else.
+ */
+import { readdir, rm } from 'node:fs/promises'
+import { basename, dirname, join, resolve } from 'node:path'
+import { shell, toHex } from '../../core/base/index.ts'
+import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
+import { downgradeStoredTurnouts } from '../chain/migration.ts'
+import { createStartCacheFile } from '../chain/start-cache-file.ts'
+import { loadAncestorDirectoryIds } from '../home/backup-presence.ts'
+import {
+  BACKUP_MANIFEST,
+  dataPaths,
+  pathExists,
+  readHomeWithOptionalGenesis,
+  requireNotBackup,
+} from '../home/home.ts'
+import type { PassphraseProvider } from '../home/keys/keys.ts'
+import { type HomeNotes, loadHomeNote, type NotedBackup, saveHomeNote } from '../home/notes.ts'
+import { NodeError, type NodeErrorCode } from '../system/error.ts'
+import { createDirectoryAtomically } from '../system/files/durable-writes.ts'
+import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
+import { findDamageMessage, type OnHeight } from './check-chain.ts'
+import { isDirectoryEmptyOrMissing } from './check-data.ts'
+import { checkHome, listBackupDamage } from './check-home.ts'
+import { listFilesToBackUp } from './inventory.ts'
+import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
+import {
+  type BackupManifest,
+  copyFileKeepingTimes,
+  encodeBackupManifest,
+  findFileHashInManifest,
+  loadBackupManifest,
+  requireDiskSpace,
+  syncAndHashFiles,
+  syncAndListUnchangedTables,
+} from './manifest.ts'
+import { deleteOldBackups } from './rotation.ts'
+import type { ComparedHistory } from './verified-history.ts'
+
+interface BackupOptions {
+  readonly home: string
+  readonly out: string
+  /** How many dated backups to keep in the folder of `out` (`rotation.ts`). Default: all. */
+  readonly keep?: number | undefined
+  /** The passphrase, with which the copied keys are checked, and its file, which is never copied. */
+  readonly passphrase?: { readonly ask: PassphraseProvider; readonly file?: string | undefined } | undefined
+  /** The time of the backup, in milliseconds since 1970. */
+  readonly now: number
+  readonly release: string
+  readonly onProgress?: (done: number, total: number) => void
+  readonly onHeight?: OnHeight
+}
+
+export interface Backup {
+  readonly manifest: BackupManifest
+  /** Absent if the home has no chain. */
+  readonly history: ComparedHistory | undefined
+  /** Whether the keys are encrypted and were not opened. */
+  readonly isLocked: boolean
+  /** The files of the home and of its settings that the backup lacks. */
+  readonly skipped: readonly string[]
+  /** Sentences about keys that the card names and the home lacks. Older backups are kept then. */
+  readonly missingKeys: readonly string[]
+  readonly deleted: readonly string[]
+}
+
+const DAMAGE: readonly NodeErrorCode[] = ['storage-damaged', 'settings-invalid', 'genesis-invalid']
+
+/**
+ * Copies a home, and notes the outcome there. When the promise resolves, the copy is complete, sound and
+ * durable. On failure it rejects with a `NodeError` and leaves no partial copy.
+ */
+export async function backupHome(options: BackupOptions): Promise<Backup> {
+  const { home, out, now: at, keep } = options
+  await requireNotBackup(home)
+
+  try {
+    const made = await createVerifiedHomeCopy(options)
+    const place = resolve(out)
+    const noted = {
+      at,
+      height: made.manifest.height,
+      place,
+      directoryIds: await loadAncestorDirectoryIds(place),
+    }
+    await updateBackupNote(home, async (before) => ({
+      ...(await buildNoteAfterBackup(before, made, noted)),
+      verified: made.history?.present,
+    }))
+
+    const rotates = keep !== undefined && made.missingKeys.length === 0
+    return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
+  } catch (error) {
+    const failure = toNodeErrorWithAdvice(error)
+    const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
+    await updateBackupNote(home, async (before) => ({
+      ...before,
+      failed: { at, isDamage: DAMAGE.includes(failure.code), reason },
+    }))
+    throw failure
+  }
+}
+
+async function buildNoteAfterBackup(
+  { good, keyless }: HomeNotes['backup'],
+  { manifest, missingKeys }: Omit<Backup, 'deleted'>,
+  made: NotedBackup,
+): Promise<HomeNotes['backup']> {
+  // If the home has lost its chain, only the older note shows `repair` that the home is not new.
+  const chooseNoted = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
+
+  const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
+  const hasLostKey =
+    missingKeys.length > 0 &&
+    older?.files.some(
+      ({ path }) => path.startsWith('keys/') && findFileHashInManifest(manifest, path) === undefined,
+    )
+  if (hasLostKey) return { good, keyless: chooseNoted(keyless) }
+  return { good: chooseNoted(good), keyless: made.height === 0 ? keyless : undefined }
+}
+
+/** A home that cannot be written can still be backed up. */
+async function updateBackupNote(
+  home: string,
+  update: (before: HomeNotes['backup']) => Promise<HomeNotes['backup']>,
+): Promise<void> {
+  if (!(await pathExists(join(home, 'keys')))) return
+  await saveHomeNote(home, 'backup', await update((await loadHomeNote(home, 'backup')) ?? {})).catch(
+    () => undefined,
+  )
+}
+
+async function createVerifiedHomeCopy(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
+  const { out, passphrase, onHeight } = options
+  const home = await readHomeWithOptionalGenesis(options.home)
+  const { paths, skipped } = await listFilesToBackUp(home, passphrase?.file ? [out, passphrase.file] : [out])
+
+  return createDirectoryAtomically(out, 'file-exists', async (draft) => {
+    for (const path of paths)
+      await copyFileKeepingTimes(draft, home.directory, path).catch(async (error: unknown) => {
+        // The running node may have removed the file.
+        if (await pathExists(join(home.directory, path))) throw error
+      })
+    await copyChainDatabase(draft, options)
+
+    const { verified, good } = (await loadHomeNote(home.directory, 'backup')) ?? {}
+    const older = good && (await loadBackupManifest(good.place).catch(() => undefined))
+    const tables = older ? await syncAndListUnchangedTables(draft, older) : []
+    const since = {
+      verified,
+      soundTables: new Set(tables.map(({ path }) => basename(path))),
+      cache: await createStartCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
+    }
+    const checked = await checkHome(draft, {
+      ask: passphrase?.ask,
+      onHeight,
+      since,
+      original: home.directory,
+    })
+
+    // Release 0.7 can restore only a copy without turnouts.
+    const { store, count, close } = checked.chain
+    await (store && count === 0 ? downgradeStoredTurnouts(store).finally(close) : close())
+
+    const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
+    const [damage] = listBackupDamage(checked)
+    if (damage !== undefined) throw createDamagedCopyError(withHomePaths(damage), options)
+    const { isLocked, faults, trust } = checked.files
+    if (isLocked && options.keep !== undefined)
+      throw new NodeError(
+        'passphrase-missing',
+        '--keep deletes older backups, so it must check the encrypted keys: give --passphrase-file FILE',
+      )
+
+    // Remove LevelDB's lock file and its text logs, which reveal this machine's directory names.
+    for (const name of ['LOG', 'LOG.old', 'LOCK'])
+      await rm(join(dataPaths(draft).database, name), { force: true })
+
+    const network = trust === undefined ? null : toHex(trust.networkId)
+    const head = checked.chain.state?.head
+    const manifest: BackupManifest = {
+      version: 1,
+      backup: 'home',
+      name: home.settings.name,
+      network,
+      height: checked.chain.height,
+      blockId: head === undefined ? network : toHex(head.id),
+      madeAt: new Date(options.now).toISOString(),
+      release: options.release,
+      files: await syncAndHashFiles(draft, undefined, tables),
+    }
+    await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeBackupManifest(manifest))
+    const { history } = checked.chain
+    return {
+      manifest,
+      history,
+      isLocked,
+      skipped,
+      missingKeys: faults.map(({ what }) => withHomePaths(what)),
+    }
+  })
+}
+
+function createDamagedCopyError(what: string, { home, out }: BackupOptions): NodeError {
+  return new NodeError(
+    'storage-damaged',
+    `no backup was made, because the copy is damaged: ${what}. Keep your older backups. ` +
+      `If the home is sound, check the disk of ${dirname(out)}. ` +
+      shell`To check the home, stop the node, and run psephos repair --home ${home}`,
+  )
+}
+
+async function copyChainDatabase(draft: string, options: BackupOptions): Promise<void> {
+  const paths = dataPaths(options.home)
+  if (await isDirectoryEmptyOrMissing(paths.database)) return
+
+  let total = 0
+  await removeStaleStagingDirectories(paths.data)
+  await copyLevelDatabase({
+    from: paths.database,
+    staging: join(paths.data, `${STAGING}${process.pid}`),
+    to: dataPaths(draft).database,
+    onSize: async (bytes) => {
+      total = bytes
+      await requireDiskSpace(draft, bytes)
+    },
+    onCopied: (bytes) => options.onProgress?.(bytes, total),
+  }).catch((error: unknown) => {
+    const isHeadless = error instanceof StorageError && error.code === 'missing'
+    const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : findDamageMessage(error)
+    throw what === undefined ? error : createDamagedCopyError(what, options)
+  })
+}
+
+const STAGING = 'backup-'
+
+/**
+ * Removes the staging directories that were left behind when a backup process was killed. Otherwise their
+ * links to LevelDB's table files would take up disk space after LevelDB has deleted those files.
+ */
+async function removeStaleStagingDirectories(data: string): Promise<void> {
+  for (const name of await readdir(data).catch(() => [])) {
+    const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN
+    if (Number.isSafeInteger(pid) && !isProcessRunning(pid))
+      await rm(join(data, name), { recursive: true, force: true })
+  }
+}
+
+function isProcessRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch (error) {
+    return error instanceof Error && 'code' in error && error.code === 'EPERM'
+  }
+}

@@ -1,0 +1,271 @@
+/**
+ * Checks whether a database holds a complete finalised chain for this network:
+ * - No height is missing, and each block refers to its parent.
+ * - A quorum signed each block, and the indexes have its transactions.
+ * - The stored state matches the last block's state root.
+ *
+ * Blocks are not executed again, because the parent hashes tie every block to the signed last block.
+ */
+
+import type { TrustRoot } from '../../client/index.ts'
+import { equalBytes, toHex } from '../../core/base/index.ts'
+import {
+  type Amended,
+  amendmentsIn,
+  areElectionListsEvicted,
+  type Block,
+  blockId,
+  decodeBlock,
+  decodeWholeBlock,
+  type Genesis,
+  genesisAt,
+  genesisState,
+  listElectionBriefs,
+  listReplacingBallotBeleniosIds,
+  loadElectionLists,
+  loadStateWithoutEndedLists,
+  type StartCacheItem,
+  type State,
+  setEnds,
+  stateRoot,
+  subjectsOf,
+  validatorKeysOf,
+  validatorsRoot,
+} from '../../core/ledger/index.ts'
+import { type ChainStore, StorageError } from '../../storage/index.ts'
+import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-import.ts'
+import { matchesTransactionsRoot } from '../chain/chain.ts'
+import { NodeError } from '../system/error.ts'
+import { MAX_REPORTED_ERRORS } from './limits.ts'
+import { type ComparedHistory, isElectionInHashedHistory } from './verified-history.ts'
+
+/** Is called after each checked block. */
+export type OnHeight = (height: number, total: number) => void
+
+/** The result of a check. `faults` describes the first `MAX_REPORTED_ERRORS`, and `count` is the total. */
+export interface CheckedChain {
+  readonly height: number
+  readonly faults: readonly string[]
+  readonly count: number
+  /** Absent if the validator sets cannot be proved. */
+  readonly sets?: StoredSets | undefined
+  /** The state after the last block, without the lists of ended elections. Absent if there is a fault. */
+  readonly state?: State | undefined
+  /** Present if the check has compared the history. */
+  readonly history?: ComparedHistory | undefined
+}
+
+/**
+ * Returns an error's message if the error reports damaged data. Returns undefined for other errors, which a
+ * repair cannot solve.
+ */
+export function findDamageMessage(error: unknown): string | undefined {
+  const isDamage =
+    (error instanceof StorageError && (error.code === 'damaged' || error.code === 'wrong-schema')) ||
+    (error instanceof NodeError && error.code === 'storage-damaged')
+  return isDamage ? error.message.replace(PREFIX, '') : undefined
+}
+
+/** Runs one check and notes its fault. Returns the check's value, or undefined after a fault. */
+type TryCheck = <T>(check: () => Promise<T>) => Promise<T | undefined>
+
+/** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
+export async function checkStoredChain(
+  store: ChainStore,
+  trust: TrustRoot,
+  onHeight?: OnHeight,
+  compare?: (state: State) => Promise<ComparedHistory>,
+  cache?: readonly StartCacheItem[],
+): Promise<CheckedChain> {
+  const faults = new Set<string>()
+  let count = 0
+  const tryCheck: TryCheck = (check) =>
+    check().catch((error: unknown) => {
+      const what = findDamageMessage(error)
+      if (what === undefined) throw error
+      // Several checks read the same block, so they can find the same fault.
+      if (!faults.has(what)) count++
+      if (faults.size < MAX_REPORTED_ERRORS) faults.add(what)
+      return undefined
+    })
+
+  const height = store.height()
+  const sets = await tryCheck(async () => {
+    const stored = await loadVerifiedValidatorSets(store, trust)
+    if (stored === undefined)
+      throw createDatabaseDamageError('its blocks do not announce the validators that its state names')
+    return stored
+  })
+
+  // A damaged state is reported after the blocks, because a damaged block may be its cause.
+  const loading = loadCheckedState(store, trust, cache)
+  const loaded = await loading.catch(() => undefined)
+  const history = loaded && compare && (await tryCheck(() => compare(loaded)))
+
+  const from = Math.max(1, history?.unchanged?.height ?? 0)
+  /** The id of the previous block, or undefined if that block was not read. */
+  let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
+  for (let current = from; current <= height; current++) {
+    const expectedParent: Uint8Array | undefined = parent
+    const header = (await tryCheck(() => loadCheckedBlock(store, current)))?.header
+    parent = header && blockId(header)
+    if (header !== undefined) {
+      await tryCheck(async () => {
+        if (
+          header.height !== current ||
+          (expectedParent !== undefined && !equalBytes(header.parent, expectedParent))
+        )
+          throw createDatabaseDamageError(`block ${current} does not follow block ${current - 1}`)
+      })
+      await checkCertificateAndIndexes(store, current, sets?.rules, tryCheck)
+    }
+    onHeight?.(current, height)
+  }
+
+  const state = await tryCheck(() => loading)
+  if (state !== undefined) await checkEndedElectionLists(store, state, history?.unchanged, tryCheck)
+  return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
+}
+
+/** Checks the lists of ended elections one after the other, so that only one is in memory. */
+async function checkEndedElectionLists(
+  store: ChainStore,
+  state: State,
+  unchanged: ComparedHistory['unchanged'],
+  tryCheck: TryCheck,
+): Promise<void> {
+  for (const [index, { uuid }] of listElectionBriefs(state).entries()) {
+    if (isElectionInHashedHistory(unchanged, index) || !areElectionListsEvicted(state, uuid)) continue
+    await tryCheck(async () => {
+      const lists = await loadElectionLists(state, uuid, (range) => store.stateEntries(range))
+      if (!lists.ok) throw createDatabaseDamageError(`the stored state: ${lists.error.detail}`)
+    })
+  }
+}
+
+async function loadCheckedBlock(store: ChainStore, height: number): Promise<Block> {
+  const stored = await store.loadBlock(height)
+  const block = stored === undefined ? undefined : decodeBlock(stored.block)
+  if (block === undefined || !block.ok || !matchesTransactionsRoot(block.value))
+    throw createDatabaseDamageError(`block ${height} cannot be read`)
+  return block.value
+}
+
+async function checkCertificateAndIndexes(
+  store: ChainStore,
+  height: number,
+  rules: BlockImportOptions | undefined,
+  tryCheck: TryCheck,
+): Promise<void> {
+  const stored = await store.loadBlock(height)
+  await tryCheck(async () => {
+    // Skip the signature check if the validator sets could not be loaded. `checkStoredChain` has already reported
+    // that fault.
+    if (stored === undefined || (rules !== undefined && !verifyCertifiedBlock(stored, rules).ok))
+      throw createUnsignedBlockError(height)
+  })
+
+  const block = stored && decodeWholeBlock(stored.block)
+  await tryCheck(async () => {
+    if (!block?.ok) throw createDatabaseDamageError(`block ${height} cannot be read`)
+  })
+  if (!block?.ok) return
+
+  const { transactions } = block.value
+  for (const [index, hash] of [
+    ...transactions.map(({ hash }) => hash).entries(),
+    ...listReplacingBallotBeleniosIds(transactions),
+  ])
+    await tryCheck(async () => {
+      const locations = await store.findTransactionLocations(hash)
+      if (!locations.some((location) => location.height === height && location.index === index))
+        throw createDatabaseDamageError(
+          `the index does not have transaction ${toHex(hash)} of block ${height}`,
+        )
+    })
+
+  for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
+    await tryCheck(async () => {
+      if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
+        throw createDatabaseDamageError(`the index of elections does not have block ${height}`)
+    })
+}
+
+/** Loads the stored state without the lists of ended elections, and checks it against the last block. */
+export async function loadCheckedState(
+  store: ChainStore,
+  { genesis, networkId }: TrustRoot,
+  cache?: readonly StartCacheItem[],
+): Promise<State> {
+  const state = await loadStateWithoutEndedLists(
+    genesis,
+    networkId,
+    (range) => store.stateEntries(range),
+    undefined,
+    cache,
+  )
+  if (!state.ok) throw createDatabaseDamageError(`the stored state: ${state.error.detail}`)
+
+  const height = store.height()
+  const header = height === 0 ? undefined : (await loadCheckedBlock(store, height)).header
+  if (
+    state.value.head.height !== height ||
+    !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
+  )
+    throw createDatabaseDamageError(`the stored state is not that of block ${height}`)
+  if (header !== undefined && !equalBytes(header.stateRoot, stateRoot(state.value)))
+    throw createDatabaseDamageError(`the stored state has not the root of block ${height}`)
+  return state.value
+}
+
+/**
+ * The prefix of error messages that report damage. The chain store's errors have the same prefix.
+ * `findDamageMessage` removes the prefix from the messages that it returns.
+ */
+const PREFIX = 'the database does not add up: '
+
+function createDatabaseDamageError(what: string): NodeError {
+  return new NodeError('storage-damaged', `${PREFIX}${what}`)
+}
+
+function createUnsignedBlockError(height: number): NodeError {
+  return createDatabaseDamageError(`no quorum signed block ${height} as it is stored`)
+}
+
+export interface StoredSets {
+  readonly genesisAt: (height: number) => Genesis
+  readonly rules: BlockImportOptions
+}
+
+/**
+ * Loads the validator sets from the stored state. The state is not trusted, so the sets are checked against
+ * the blocks: the last block that each set signed must have a valid certificate and must announce the next
+ * set. Returns undefined if the check fails.
+ */
+async function loadVerifiedValidatorSets(
+  store: ChainStore,
+  { genesis, networkId }: TrustRoot,
+): Promise<StoredSets | undefined> {
+  const amendments = await amendmentsIn(store.stateEntries())
+  if (!amendments.ok) return undefined
+
+  const amended: Amended = { genesis, inside: { amendments: amendments.value } }
+  const genesisOf = (height: number): Genesis => genesisAt(amended, height)
+  const rules: BlockImportOptions = {
+    networkId,
+    validatorSets: {
+      at: (height) => ({ keys: validatorKeysOf(genesisOf(height)) }),
+      isSettledAt: () => true,
+    },
+  }
+
+  for (const height of setEnds(amended, 1, store.height(), amendments.value.length)) {
+    const stored = await store.loadBlock(height)
+    const block = stored && decodeBlock(stored.block)
+    if (stored === undefined || block?.ok !== true || !verifyCertifiedBlock(stored, rules).ok)
+      return undefined
+    const announced = validatorsRoot(validatorKeysOf(genesisOf(height + 1)))
+    if (!equalBytes(block.value.header.nextValidatorsRoot, announced)) return undefined
+  }
+  return { genesisAt: genesisOf, rules }
+}

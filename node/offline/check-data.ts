@@ -1,0 +1,212 @@
+/** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
+import { readdir } from 'node:fs/promises'
+import type { TrustRoot } from '../../client/index.ts'
+import type { StartCacheItem, State } from '../../core/ledger/index.ts'
+import {
+  type ChainStore,
+  type Database,
+  MAX_WAL_BYTES,
+  MAX_WAL_RECORD_BYTES,
+  openLevelDatabase,
+  readLastSigned,
+  readWal,
+  requireWellFormedLevelTables,
+  type SignedSlot,
+  StorageError,
+} from '../../storage/index.ts'
+import { openAndMigrateChainStore } from '../chain/migration.ts'
+import type { DataPaths } from '../home/home.ts'
+import type { VerifiedHistory } from '../home/notes.ts'
+import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
+import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
+import type { FileDamage } from './check-keys.ts'
+import { hashAndCompareChainHistory } from './verified-history.ts'
+
+export type DatabaseCondition =
+  /** `height` is 0 if the database has no block yet. */
+  | { readonly is: 'sound'; readonly height: number }
+  | { readonly is: 'damaged'; readonly what: string }
+  /** A chain cannot be checked without its genesis file. */
+  | { readonly is: 'unchecked' }
+
+export type WalCondition =
+  /** `implies` is the last-signed record that can be derived from this WAL. */
+  | { readonly is: 'sound'; readonly height: number; readonly implies: SignedSlot | undefined }
+  | { readonly is: 'full'; readonly height: number }
+  | { readonly is: 'missing' }
+  /** `height` is the height in the WAL's header, or undefined if the header is damaged, too. */
+  | { readonly is: 'damaged'; readonly what: string; readonly height: number | undefined }
+
+export type LastSignedCondition =
+  | { readonly is: 'sound'; readonly recorded: SignedSlot | undefined }
+  | { readonly is: 'missing' }
+  | { readonly is: 'damaged'; readonly what: string }
+
+/** The conditions of the two files that guard against signing twice. */
+export interface GuardConditions {
+  readonly journal: WalCondition
+  readonly lastSigned: LastSignedCondition
+}
+
+export interface DataConditions {
+  readonly faults: readonly FileDamage[]
+  readonly database: DatabaseCondition
+  /** Absent in a home without a validator key. */
+  readonly guards?: GuardConditions | undefined
+  readonly isRestored: boolean
+  /** Whether the node has stopped because another process signed with its key. */
+  readonly isKeyInUse?: boolean
+}
+
+/** A checked database. It stays open until `close`, so that its lock keeps a daemon from starting. */
+export interface CheckedDatabase extends CheckedChain {
+  /** Absent if there is no database, or if it cannot be opened. */
+  readonly store?: ChainStore
+  /** Whether the database names another network than the genesis file. Either of them may be damaged. */
+  readonly isForeign?: boolean
+  /** Whether the database exists but is not open, so that a daemon can start in the meantime. */
+  readonly isUnlocked?: boolean
+  close(): Promise<void>
+}
+
+export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, close: async () => undefined }
+
+/**
+ * Checks a database. One that cannot be opened counts as damaged. With `since`, the check skips a verified
+ * history and tables that are unchanged, and decodes no record that the start cache has.
+ */
+export async function checkDatabase(
+  path: string,
+  trust: TrustRoot,
+  onHeight?: OnHeight,
+  since?: {
+    readonly verified: VerifiedHistory | undefined
+    readonly cache?: readonly StartCacheItem[]
+    readonly soundTables?: ReadonlySet<string>
+  },
+): Promise<CheckedDatabase> {
+  // Return early if there is no database, because opening one would create it.
+  if (await isDirectoryEmptyOrMissing(path)) return NO_DATABASE
+
+  let database: Database | undefined
+  const close = async (): Promise<void> => database?.close()
+  try {
+    await requireWellFormedLevelTables(path, since?.soundTables)
+    const opened = await openLevelDatabase(path)
+    database = opened
+
+    const store = await openAndMigrateChainStore(database, trust.networkId)
+    const compare = since && ((state: State) => hashAndCompareChainHistory(opened, state, since.verified))
+    return { ...(await checkStoredChain(store, trust, onHeight, compare, since?.cache)), store, close }
+  } catch (error) {
+    const isForeign = error instanceof StorageError && error.code === 'wrong-network'
+    const what = isForeign ? 'it names another network than the genesis file' : findDamageMessage(error)
+    if (what !== undefined)
+      return { height: 0, faults: [what], count: 1, isForeign, isUnlocked: database === undefined, close }
+    await close().catch(() => undefined)
+    throw error
+  }
+}
+
+export function toDatabaseCondition({ height, faults, count }: CheckedChain): DatabaseCondition {
+  if (count === 0) return { is: 'sound', height }
+  const more = count > 1 ? ` (and ${count - 1} more)` : ''
+  return { is: 'damaged', what: `${faults[0]}${more}` }
+}
+
+export async function checkDoubleSignGuards(
+  paths: DataPaths,
+  signatory: Signatory,
+): Promise<GuardConditions> {
+  return {
+    journal: await checkWal(paths.journal, signatory),
+    lastSigned: await checkLastSigned(paths.lastSigned),
+  }
+}
+
+function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
+  return catchStorageDamage<WalCondition>(
+    async () => {
+      const content = await readWal(path)
+      if (content === undefined) return { is: 'missing' }
+      if (!content.ok)
+        return {
+          is: 'damaged',
+          what: `at byte ${content.offset}: ${content.what}`,
+          height: content.height,
+        }
+
+      const { height } = content
+      if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
+      const implies = deriveLastSignedFromWal(content, signatory)
+      return implies === undefined && height > 0
+        ? { is: 'damaged', what: 'it has a record that no node writes', height }
+        : { is: 'sound', height, implies }
+    },
+    (what) => ({ is: 'damaged', what, height: undefined }),
+  )
+}
+
+function checkLastSigned(path: string): Promise<LastSignedCondition> {
+  return catchStorageDamage<LastSignedCondition>(
+    async () => {
+      const content = await readLastSigned(path)
+      return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
+    },
+    (what) => ({ is: 'damaged', what }),
+  )
+}
+
+async function catchStorageDamage<T>(check: () => Promise<T>, onDamage: (what: string) => T): Promise<T> {
+  try {
+    return await check()
+  } catch (error) {
+    const what = findDamageMessage(error)
+    if (what === undefined) throw error
+    return onDamage(what)
+  }
+}
+
+export async function isDirectoryEmptyOrMissing(path: string): Promise<boolean> {
+  const names = await readdir(path).catch((error: unknown) => {
+    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return []
+    throw new StorageError('failed', `${path} cannot be read: check the disk's health and permissions`, error)
+  })
+  return names.length === 0
+}
+
+export function describeDataConditions({
+  faults,
+  database,
+  guards,
+  isRestored,
+  isKeyInUse,
+}: DataConditions): readonly string[] {
+  const lines = [...faults.map(({ what }) => what), `database: ${describeDatabaseCondition(database)}`]
+  if (isKeyInUse) lines.push('its key has signed something that this home does not know')
+  if (isRestored) return [...lines, 'restored from a backup: it does not know what it signed last']
+  if (guards === undefined) return lines
+  const { journal, lastSigned } = guards
+  return [
+    ...lines,
+    `journal: ${describeWalCondition(journal)}`,
+    `last-signed record: ${describeLastSignedCondition(lastSigned)}`,
+  ]
+}
+
+function describeDatabaseCondition(database: DatabaseCondition): string {
+  if (database.is === 'unchecked') return 'not checked, because that needs the genesis file'
+  if (database.is === 'damaged') return `damaged: ${database.what}`
+  return database.height === 0 ? 'empty' : `sound, a complete chain of height ${database.height}`
+}
+
+function describeWalCondition(journal: WalCondition): string {
+  const height = 'height' in journal && journal.height !== undefined ? `, of height ${journal.height}` : ''
+  return journal.is === 'damaged' ? `damaged${height}: ${journal.what}` : `${journal.is}${height}`
+}
+
+function describeLastSignedCondition(record: LastSignedCondition): string {
+  if (record.is === 'missing') return 'missing'
+  if (record.is === 'damaged') return `damaged: ${record.what}`
+  return `sound, ${record.recorded === undefined ? 'nothing was signed' : describeLastSignedSlot(record.recorded)}`
+}

@@ -1,0 +1,136 @@
+/**
+ * Checks a home's keys against each other and against its public files. An encrypted key is authenticated, so
+ * opening it finds any damage. A plain key has no checksum, so it is compared with the card and the peer id.
+ */
+import { join, relative } from 'node:path'
+import { fromHex, toHex } from '../../core/base/index.ts'
+import { publicKeyOf } from '../../core/crypto/index.ts'
+import { derivePeerName } from '../../network/index.ts'
+import { systemFiles } from '../../storage/index.ts'
+import { homeKeyFiles, type KeyFile } from '../home/home.ts'
+import { decodeOrDecryptKeyFile, type NodeKeys, type PassphraseProvider } from '../home/keys/keys.ts'
+import { isKeystore } from '../home/keys/keystore.ts'
+import { MAX_KEY_FILE_BYTES } from '../home/keys/limits.ts'
+import { decodeSeedAndMonthKey } from '../home/keys/trustee-months.ts'
+import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
+import { runAsRootIfPathNamed } from '../home/owner.ts'
+import { NodeError } from '../system/error.ts'
+import { findDamageMessage } from './check-chain.ts'
+
+/**
+ * A damaged or missing file. `path` is relative to the home, and `what` is a sentence that names the file.
+ */
+export interface FileDamage {
+  readonly path: string
+  /**
+   * - `file`: only a backup or the operator can replace it.
+   * - `missing-key`: the card names this key, but the node also starts without it.
+   * - `trustee-record`: without it, the trustee could decrypt twice.
+   * - `trustee-note`: the trustee works without it.
+   */
+  readonly kind: 'file' | 'missing-key' | 'trustee-record' | 'trustee-note'
+  readonly what: string
+}
+
+/** The public name of a key, and the file that states it. A file without a signature may be wrong itself. */
+export interface KeyClaim {
+  readonly name: string
+  readonly file: string
+  readonly isSigned: boolean
+}
+
+export type KeyClaims = { readonly [K in keyof NodeKeys]-?: KeyClaim | undefined }
+
+export interface KeyCheckOptions {
+  /** Without it, encrypted keys stay closed, and only their form is checked. */
+  readonly ask?: PassphraseProvider | undefined
+  /** Key files to read from a backup, in place of the home's own. */
+  readonly replaced?: { readonly backup: string; readonly paths: readonly string[] }
+}
+
+export interface CheckedKeys {
+  readonly faults: readonly FileDamage[]
+  /** Whether a key stayed closed for want of the passphrase. */
+  readonly isLocked: boolean
+  /** The validator's public key, from its key or its card. */
+  readonly validator: Uint8Array | undefined
+  readonly peerId: string | undefined
+}
+
+const PUBLIC_NAMES: Readonly<Record<keyof NodeKeys, (secret: Uint8Array) => string>> = {
+  network: derivePeerName,
+  validator: (secret) => toHex(publicKeyOf(secret)),
+  trusteeSeed: (secret) => toHex(deriveTrusteePublicKey(decodeSeedAndMonthKey(secret).seed)),
+}
+
+/** Checks the keys. Fails with `passphrase-wrong` if the passphrase opens none of them. */
+export async function checkHomeKeys(
+  directory: string,
+  claims: KeyClaims,
+  options: KeyCheckOptions,
+): Promise<CheckedKeys> {
+  const faults: FileDamage[] = []
+  const names: Partial<Record<keyof NodeKeys, string>> = {}
+  const conditions: KeyCondition[] = []
+
+  for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {
+    const [path, claim] = [relative(directory, file.path), claims[role]]
+    const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
+    const key = await runAsRootIfPathNamed(source, () =>
+      tryDecryptKeyFile({ ...file, path: source }, options.ask),
+    )
+    conditions.push(key)
+
+    if (key.is === 'missing' && (role === 'network' || claim !== undefined))
+      faults.push({ path, kind: role === 'network' ? 'file' : 'missing-key', what: `${source} is missing` })
+    if (key.is === 'damaged' || key.is === 'refused') faults.push({ path, kind: 'file', what: key.what })
+    if (key.is !== 'plain' && key.is !== 'opened') continue
+
+    names[role] = PUBLIC_NAMES[role](key.secret)
+    if (key.is === 'opened' || claim === undefined || claim.name === names[role]) continue
+    faults.push({ path, kind: 'file', what: `${source} is not the key that ${claim.file} names` })
+    if (claim.isSigned) names[role] = claim.name
+    else faults.push({ path: claim.file, kind: 'file', what: `${claim.file} does not fit ${source}` })
+  }
+
+  if (conditions.some(({ is }) => is === 'refused') && !conditions.some(({ is }) => is === 'opened'))
+    throw new NodeError(
+      'passphrase-wrong',
+      'the passphrase opens no encrypted key of the home: give the right one',
+    )
+
+  const validator = names.validator ?? claims.validator?.name
+  return {
+    faults,
+    isLocked: conditions.some(({ is }) => is === 'locked'),
+    validator: validator === undefined ? undefined : fromHex(validator),
+    peerId: names.network ?? claims.network?.name,
+  }
+}
+
+type KeyCondition =
+  | { readonly is: 'missing' | 'locked' }
+  | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
+  | { readonly is: 'damaged' | 'refused'; readonly what: string }
+
+async function tryDecryptKeyFile(
+  { path, purpose }: KeyFile,
+  ask: PassphraseProvider | undefined,
+): Promise<KeyCondition> {
+  try {
+    const file = await systemFiles.read(path, MAX_KEY_FILE_BYTES)
+    if (file === undefined) return { is: 'missing' }
+    return {
+      is: isKeystore(file) ? 'opened' : 'plain',
+      secret: await decodeOrDecryptKeyFile(path, file, purpose, ask),
+    }
+  } catch (error) {
+    const code = error instanceof NodeError ? error.code : undefined
+    if (code === 'passphrase-missing') return { is: 'locked' }
+    if (code === 'passphrase-wrong')
+      return { is: 'refused', what: `${path} does not open with the passphrase of the other keys` }
+    const what = code === 'key-invalid' ? (error as NodeError).message : findDamageMessage(error)
+    if (what === undefined) throw error
+    return { is: 'damaged', what }
+  }
+}

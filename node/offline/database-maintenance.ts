@@ -1,0 +1,154 @@
+/**
+ * Implements `psephos db`, which measures and compacts a home's database. If another process has the
+ * database open, LevelDB's lock makes the command fail with `home-in-use`.
+ */
+import { statSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import { reasonOf } from '../../core/base/index.ts'
+import { decodeHeaderOf, elections, loadStateWithoutEndedLists } from '../../core/ledger/index.ts'
+import {
+  type ChainStore,
+  type Database,
+  type DatabaseMaintenance,
+  type DataKind,
+  estimateBlockRangeSize,
+  estimateDiskSizeByKind,
+  openLevelDatabase,
+  requireWellFormedLevelTables,
+} from '../../storage/index.ts'
+import { downgradeStoredTurnouts, openAndMigrateChainStore } from '../chain/migration.ts'
+import { dataPaths, type PublicHome, pathExists } from '../home/home.ts'
+import { NodeError } from '../system/error.ts'
+import { toNodeErrorWithAdvice } from '../system/process/lifetime.ts'
+
+export interface DatabaseFigures {
+  readonly bytes: number
+  /** Approximate sizes by kind of data, excluding data that LevelDB has not merged yet. */
+  readonly kinds: Readonly<Record<DataKind, number>>
+  readonly height: number
+  readonly elections: number
+  readonly ballots: number
+  /**
+   * Average daily growth over the last `days` days of the chain (at most 30). Absent if there are too few
+   * blocks to estimate it.
+   */
+  readonly growth?: { readonly days: number; readonly bytesPerDay: number }
+}
+
+const DAY_MS = 86_400_000
+const GROWTH_DAYS = 30
+
+export function loadDatabaseStats(home: PublicHome): Promise<DatabaseFigures> {
+  return withHomeDatabase(home, async (database) => {
+    const store = await openAndMigrateChainStore(database, home.networkId)
+    const state = await loadStateWithoutEndedLists(home.genesis, home.networkId, (range) =>
+      store.stateEntries(range),
+    )
+    if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
+
+    const records = elections(state.value)
+    const bytes = await measureDatabaseSizeOnDisk(home)
+    const kinds = await estimateDiskSizeByKind(database)
+    const growth = await estimateDatabaseGrowth(database, store, bytes, kinds.blocks)
+    const figures = {
+      bytes,
+      kinds,
+      height: store.height(),
+      elections: records.length,
+      ballots: records.reduce((sum, { ballots }) => sum + ballots, 0),
+    }
+    return growth === undefined ? figures : { ...figures, growth }
+  })
+}
+
+/**
+ * Compacts the database, so that LevelDB frees the space of overwritten and deleted data. Returns the size of
+ * the database on disk before and after. Both are measured while the database is closed, because LevelDB
+ * begins to merge files as soon as it opens.
+ */
+export async function compactDatabase(
+  home: PublicHome,
+): Promise<{ readonly before: number; readonly after: number }> {
+  const before = await measureDatabaseSizeOnDisk(home)
+  await withHomeDatabase(home, async (database) => {
+    await downgradeStoredTurnouts(await openAndMigrateChainStore(database, home.networkId))
+    await database.compact()
+  })
+  return { before, after: await measureDatabaseSizeOnDisk(home) }
+}
+
+async function withHomeDatabase<T>(
+  home: PublicHome,
+  use: (database: Database & DatabaseMaintenance) => Promise<T>,
+): Promise<T> {
+  const path = dataPaths(home.directory).database
+  try {
+    if (!(await pathExists(path)))
+      throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
+    await requireWellFormedLevelTables(path)
+    const database = await openLevelDatabase(path)
+    try {
+      return await use(database)
+    } finally {
+      await database.close()
+    }
+  } catch (error) {
+    throw toNodeErrorWithAdvice(error, home.directory)
+  }
+}
+
+/** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
+async function measureDatabaseSizeOnDisk({ directory }: PublicHome): Promise<number> {
+  const path = dataPaths(directory).database
+  try {
+    if (!(await pathExists(path))) return 0
+    let bytes = 0
+    for (const name of await readdir(path))
+      bytes += statSync(join(path, name), { throwIfNoEntry: false })?.size ?? 0
+    return bytes
+  } catch (error) {
+    throw new NodeError(
+      'storage-failed',
+      `${path}: cannot list the database's files: ${reasonOf(error)}`,
+      error,
+    )
+  }
+}
+
+/**
+ * Estimates how fast the database grows, assuming that its total size is proportional to the size of the
+ * blocks.
+ */
+async function estimateDatabaseGrowth(
+  database: DatabaseMaintenance,
+  store: ChainStore,
+  bytes: number,
+  blockBytes: number,
+): Promise<DatabaseFigures['growth']> {
+  const height = store.height()
+  if (height < 2 || blockBytes === 0) return undefined
+  const lastTime = await loadBlockTime(store, height)
+
+  // Find the first block within the last GROWTH_DAYS days. Binary search works because block times increase
+  // with the height.
+  let [low, high] = [1, height]
+  while (low < high) {
+    const middle = Math.floor((low + high) / 2)
+    if ((await loadBlockTime(store, middle)) < lastTime - GROWTH_DAYS * DAY_MS) low = middle + 1
+    else high = middle
+  }
+
+  const days = (lastTime - (await loadBlockTime(store, low))) / DAY_MS
+  if (days === 0) return undefined
+  const share = (await estimateBlockRangeSize(database, low, height + 1)) / blockBytes
+  return { days, bytesPerDay: Math.round((bytes * share) / days) }
+}
+
+async function loadBlockTime(store: ChainStore, height: number): Promise<number> {
+  const stored = await store.loadBlock(height)
+  const header = stored && decodeHeaderOf(stored.block)
+  if (header === undefined || !header.ok)
+    throw new NodeError('storage-damaged', `block ${height} cannot be read`)
+  return header.value.time
+}

@@ -1,0 +1,102 @@
+/** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
+import { readdir } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { shell, toHex } from '../../core/base/index.ts'
+import { requirePeerIdInAddress } from '../../network/multiaddrs.ts'
+import { BACKUP_MANIFEST, pathExists } from '../home/home.ts'
+import { loadBackupFolderFromSetup, loadHomeNote } from '../home/notes.ts'
+import { detectStartStopCommands } from '../home/service.ts'
+import { formatShortBlockName, listElectionsTakingBallots } from '../safety/consent.ts'
+import { selectLiveCopyAddresses } from '../safety/live-copies.ts'
+import { fetchOtherNodeHeads } from '../safety/peer-heads.ts'
+import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
+import type { RepairContext } from './advice.ts'
+import type { CheckedHome } from './check-home.ts'
+import { findFileHashInManifest, loadBackupManifest } from './manifest.ts'
+import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
+
+export interface RepairContextOptions {
+  /** The home's path in commands. A home that is being restored does not lie there yet. */
+  readonly home: string
+  /** Multiaddrs of nodes that the operator names. */
+  readonly peers: readonly string[]
+  /** The current time in milliseconds since 1970. */
+  readonly now: number
+  readonly choices?: RepairChoices
+  /** A backup to name in place of the one in the home's note. */
+  readonly backup?: KnownBackup | undefined
+  /** Whether `psephos setup` must be given the passphrase of the keys. */
+  readonly lacksPassphrase?: boolean
+  /** Whether to find out if another process runs at this node's published address. */
+  readonly asksOwnAddress: boolean
+  readonly onAsk?: (() => void) | undefined
+}
+
+/**
+ * Returns the context of a repair. Asks the known nodes if the operator names one, if the home has live
+ * copies or may have a twin, or if a validator that the network cannot spare has something to repair. In a
+ * larger network the daemon asks (`safety/signing-recovery.ts`).
+ */
+export async function gatherRepairContext(
+  checked: CheckedHome,
+  options: RepairContextOptions,
+): Promise<RepairContext> {
+  const { directory, files, chain, findings, members } = checked
+  const { home } = options
+  const { good, keyless } = (await loadHomeNote(directory, 'backup')) ?? {}
+  const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
+  const folder = good === undefined ? await loadBackupFolderFromSetup(directory) : dirname(good.place)
+  const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
+  const isNotedThere = noted !== undefined && (await pathExists(join(noted.place, BACKUP_MANIFEST)))
+  const lastId = chain.state?.head.id ?? files.trust?.networkId
+
+  const context: RepairContext = {
+    ...findings,
+    members,
+    others: [],
+    hasRun: (noted?.height ?? 0) > 0 || ceremonies.length > 0,
+    backup: options.backup ?? (isNotedThere ? noted : undefined),
+    home,
+    start: options.lacksPassphrase
+      ? shell`psephos setup --home ${home} --passphrase-file FILE`
+      : detectStartStopCommands(home, directory).start,
+    backupFolder: folder ?? 'FOLDER',
+    fileBackup: good && (await hasAllMissingKeysInBackup(good.place, checked)) ? good.place : 'BACKUP',
+    block: lastId && formatShortBlockName(chain.height, toHex(lastId)),
+    time: chain.height > 0 ? chain.state?.head.time : undefined,
+    elections: chain.state === undefined ? [] : listElectionsTakingBallots(chain.state, options.now),
+  }
+  if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return context
+
+  const plan = planRepair(context, options.choices)
+  const isAtStake =
+    files.hasValidatorKey && !canOthersFormQuorum(members.count) && (!plan.ok || plan.steps.length > 0)
+  const peers = members.isLone ? (files.settings?.peers ?? []) : []
+  const self = { key: files.validator, peer: files.peerId }
+  const copies = selectLiveCopyAddresses(peers, chain.state ?? files.trust, self).map(requirePeerIdInAddress)
+  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return context
+
+  const isOwn = (address: string): boolean => requirePeerIdInAddress(address) === files.peerId
+  const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
+  const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
+  if (asked.length > 0) options.onAsk?.()
+
+  const answers = await fetchOtherNodeHeads(files.trust, asked, chain.count === 0 ? chain.store : undefined)
+  return {
+    ...context,
+    others: answers.filter(({ address }) => !isOwn(address)),
+    copies: answers.filter(({ address }) => copies.includes(requirePeerIdInAddress(address))),
+    runsAt: answers.find(({ address, is }) => isOwn(address) && is !== 'silent')?.address,
+  }
+}
+
+async function hasAllMissingKeysInBackup(
+  backup: string,
+  { findings: { faults } }: CheckedHome,
+): Promise<boolean> {
+  const manifest = await loadBackupManifest(backup).catch(() => undefined)
+  return (
+    manifest !== undefined &&
+    faults.every(({ kind, path }) => kind !== 'missing-key' || findFileHashInManifest(manifest, path))
+  )
+}

@@ -1,0 +1,281 @@
+/**
+ * Implements `psephos repair`: checks a home, plans its recovery, and carries out the plan. A repair deletes
+ * no data. The database's lock keeps a daemon from running in the home, so the plan that the operator has
+ * seen is still true when it is carried out. Only a damaged database is unlocked earlier, for its recovery.
+ */
+
+import { cp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { assert } from '../../core/base/index.ts'
+import {
+  copyAside,
+  moveAside,
+  openLevelDatabase,
+  repairLevelDatabase,
+  requireDatabaseUnlocked,
+  StorageError,
+  saveLastSigned,
+  saveWal,
+  systemFiles,
+} from '../../storage/index.ts'
+import { SILENCE } from '../chain/validators/wal-record.ts'
+import { dataPaths, memoizePassphraseProvider, pathExists, readHome } from '../home/home.ts'
+import type { PassphraseProvider } from '../home/keys/keys.ts'
+import { loadHomeNote, removeHomeNote, saveHomeNote } from '../home/notes.ts'
+import { type ConsentWait, OperatorConsent } from '../safety/consent.ts'
+import { markFirstToResumeVoting, markHomeRestored, unmarkHomeRestored } from '../safety/restored-home.ts'
+import { canOthersFormQuorum } from '../safety/signing-recovery.ts'
+import { DECRYPTED_PATH, openDecryptionRecords } from '../safety/trustee-decryptions.ts'
+import { NodeError } from '../system/error.ts'
+import { replaceFileAtomically } from '../system/files/durable-writes.ts'
+import { rethrowAsNodeError } from '../system/process/lifetime.ts'
+import { buildRepairAdvice, type RepairAdvice, type RepairContext } from './advice.ts'
+import type { OnHeight } from './check-chain.ts'
+import { checkDatabase } from './check-data.ts'
+import { inspectHomeFiles } from './check-files.ts'
+import { type CheckedHome, checkHome } from './check-home.ts'
+import { isFileSameAsInBackup } from './compare-backup.ts'
+import { loadBackupManifest } from './manifest.ts'
+import {
+  isFixableOnlyFromBackup,
+  planRepair,
+  type RepairChoices,
+  type RepairPlan,
+  type RepairStep,
+} from './plan.ts'
+import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
+import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
+
+export interface RepairOptions
+  extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
+  readonly choices: RepairChoices
+  /** The name of the block that the operator confirms. */
+  readonly confirmBlock?: string | undefined
+  readonly ask: PassphraseProvider
+  /** Whether to open encrypted keys even if the plan does not depend on them. */
+  readonly opensKeys: boolean
+  readonly onHeight?: OnHeight
+}
+
+/** The context and the plan of a repair. The caller must call `close`, which unlocks the database. */
+export interface Repair {
+  readonly context: RepairContext
+  readonly plan: RepairPlan
+  readonly advice: RepairAdvice
+  /** Whether encrypted keys were not opened. */
+  readonly isLocked: boolean
+  /** Carries out the plan. Returns the paths of the files that were set aside, or why it changed nothing. */
+  carryOut(): Promise<{ readonly setAside: readonly string[] } | { readonly refusal: RepairAdvice }>
+  close(): Promise<void>
+}
+
+/** Returns the wait of a running validator for a consent, or undefined if no node waits in this home. */
+export async function loadPendingConsentRequest(home: string): Promise<ConsentWait | undefined> {
+  const wait = await new OperatorConsent(home).loadRequest()
+  if (wait === undefined) return undefined
+
+  try {
+    await (await openLevelDatabase(dataPaths(home).database)).close()
+    return undefined
+  } catch (error) {
+    return error instanceof StorageError && error.code === 'locked' ? wait : rethrowAsNodeError(error)
+  }
+}
+
+/** Throws `other-block` unless the operator has named the home's last block. */
+export function requireOperatorNamedLastBlock(confirmed: string, last: string | undefined): void {
+  if (confirmed === last) return
+  const detail = `the last block of this home is ${last ?? 'unknown'}, not ${confirmed}: compare again`
+  throw new NodeError('other-block', detail)
+}
+
+/** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
+export function prepareRepair(options: RepairOptions): Promise<Repair> {
+  return checkHomeAndPlanRepair({ ...options, ask: memoizePassphraseProvider(options.ask) }).catch(
+    (error: unknown) => {
+      const isRunning = error instanceof StorageError && error.code === 'locked'
+      if (!isRunning || options.confirmBlock === undefined) return rethrowAsNodeError(error)
+      throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
+    },
+  )
+}
+
+async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
+  const { home, choices, confirmBlock, ask, onHeight } = options
+  const files = await inspectHomeFiles(home)
+  // A home without a network has nothing to repair, and this reader says so.
+  if (files.trust === undefined && !files.faults.some(isFixableOnlyFromBackup)) await readHome(home)
+
+  const needsKey = files.hasValidatorKey && files.validator === undefined && files.faults.length === 0
+  const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
+  try {
+    const judged = await dropGenesisFaultIfSameInBackup(checked, choices.backup)
+    const context = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
+
+    if (confirmBlock !== undefined && canOthersFormQuorum(context.members.count))
+      throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
+    if (confirmBlock !== undefined) requireOperatorNamedLastBlock(confirmBlock, context.block)
+
+    const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
+    const plan = planRepair(context, { ...choices, giveUpAfter })
+    const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
+    let replacements: ReplacementFiles | undefined
+    if (paths.length > 0) {
+      assert(choices.backup !== undefined, 'a plan takes files only from a named backup')
+      replacements = await loadReplacementFiles({ home, backup: choices.backup }, paths, ask)
+    }
+
+    const advice = buildRepairAdvice(plan, context)
+    return {
+      context,
+      plan,
+      advice: { ...advice, lines: [...advice.lines, ...(replacements?.lines ?? [])] },
+      isLocked: checked.files.isLocked,
+      carryOut: () =>
+        executeRepairPlan(plan, { ...options, checked, context, replacements }).catch(rethrowAsNodeError),
+      close: checked.chain.close,
+    }
+  } catch (error) {
+    await checked.chain.close().catch(() => undefined)
+    throw error
+  }
+}
+
+/** Clears the genesis file of blame for a database of another network, if the backup has the same file. */
+async function dropGenesisFaultIfSameInBackup(
+  checked: CheckedHome,
+  backup: string | undefined,
+): Promise<CheckedHome> {
+  const { directory, chain, findings } = checked
+  if (!chain.isForeign || backup === undefined) return checked
+  if (!(await isFileSameAsInBackup(directory, await loadBackupManifest(backup), 'genesis.json')))
+    return checked
+  const faults = findings.faults.filter(({ path }) => path !== 'genesis.json')
+  return { ...checked, findings: { ...findings, faults } }
+}
+
+interface Work extends RepairOptions {
+  readonly checked: CheckedHome
+  readonly context: RepairContext
+  readonly replacements: ReplacementFiles | undefined
+}
+
+async function executeRepairPlan(plan: RepairPlan, work: Work): ReturnType<Repair['carryOut']> {
+  assert(plan.ok, 'only a plan that can be carried out is')
+  const { home, now, context } = work
+  if (work.checked.chain.isUnlocked) await requireDatabaseUnlocked(dataPaths(home).database)
+
+  const trial = plan.steps.find((step) => step.act === 'try-on-copy')
+  if (trial !== undefined && (await tryRepairOnDatabaseCopy(work)) < trial.height)
+    return { refusal: buildRepairAdvice({ ok: false, obstacle: 'only-copy' }, context) }
+
+  const suffix = `.set-aside-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`
+  const setAside: string[] = []
+  const keepAside: KeepAside = async (path, how) => {
+    if (!(await pathExists(path))) return
+    await how(path, `${path}${suffix}`)
+    setAside.push(`${path}${suffix}`)
+  }
+  for (const step of plan.steps) await executeRepairStep(step, keepAside, work)
+
+  if (plan.next === 'start') await removeHomeNote(home, 'damage')
+  const note = await loadHomeNote(home, 'backup')
+  // The damage that the last backup has found is gone.
+  if (plan.next === 'start' && note?.failed?.isDamage)
+    await saveHomeNote(home, 'backup', { ...note, failed: undefined })
+  return { setAside }
+}
+
+/** Copies or moves a file to a name with the date, if it exists. */
+type KeepAside = (path: string, how: typeof copyAside) => Promise<void>
+
+async function executeRepairStep(step: RepairStep, keepAside: KeepAside, work: Work): Promise<void> {
+  const { home, now, checked, context, replacements } = work
+  const paths = dataPaths(home)
+  switch (step.act) {
+    case 'take-file': {
+      const bytes = replacements?.files.get(step.path)
+      assert(bytes !== undefined, 'the files of the plan were loaded')
+
+      const path = join(home, step.path)
+      await keepAside(path, copyAside)
+      await systemFiles.prepare(path)
+      return replaceFileAtomically(path, bytes, PUBLIC_FILES.test(step.path) ? 0o644 : 0o600)
+    }
+    case 'forget-record': {
+      // Mark the trustee before the record goes, so that a crash leaves no gap without a mark.
+      const [path, decryptions] = [join(home, step.path), openDecryptionRecords(home)]
+      const isMainLost = context.faults.some((fault) => fault.path === DECRYPTED_PATH)
+      if (step.path === DECRYPTED_PATH)
+        await keepAside(path, copyAside).then(() => decryptions.resetAsRestored(now))
+      else if (step.isLasting && !isMainLost) await decryptions.markRestored(now)
+      return step.path === DECRYPTED_PATH ? undefined : keepAside(path, moveAside)
+    }
+    case 'write-record':
+      await keepAside(paths.lastSigned, copyAside)
+      return saveLastSigned(paths.lastSigned, step.recorded)
+    case 'bar':
+      // Write the last-signed record before the WAL. If the process crashes in between, only one of the
+      // two is written, and the record protects against double signing better than the WAL does.
+      await keepAside(paths.lastSigned, copyAside)
+      await saveLastSigned(paths.lastSigned, step.recorded)
+      await keepAside(paths.journal, copyAside)
+      await saveWal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
+      return unmarkHomeRestored(paths)
+    case 'ask-others':
+      // The trustee's records may be as old as the guards.
+      if (context.isKeyInUse) await openDecryptionRecords(home).markRestored(now)
+      await markHomeRestored(paths, 'Repaired. It is not known what this validator signed last.')
+      return setDamagedGuardsAside(keepAside, work)
+    case 'go-first':
+      return markFirstToResumeVoting(paths)
+    case 'try-on-copy':
+      // `executeRepairPlan` has done this before all other steps.
+      return
+    case 'leave-chain':
+    case 'mend-database':
+      await checked.chain.close()
+      // Treat an empty chain as a failed recovery, so that the old files are kept under another name.
+      if (step.act === 'leave-chain' || (await repairAndCheckDatabase(paths.database, work)) === 0)
+        await keepAside(paths.database, moveAside)
+  }
+}
+
+const PUBLIC_FILES = /^(?:node\.yaml|peer-id|(?:genesis|checkpoint|card)\.json)$/
+
+async function setDamagedGuardsAside(keepAside: KeepAside, { home, context }: Work): Promise<void> {
+  for (const guard of ['journal', 'lastSigned'] as const)
+    if (context.guards?.[guard].is === 'damaged') await keepAside(dataPaths(home)[guard], moveAside)
+}
+
+/** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. Returns its height. */
+async function tryRepairOnDatabaseCopy(work: Work): Promise<number> {
+  const path = dataPaths(work.home).database
+  const copy = `${path}.trial`
+  const remove = (): Promise<void> => rm(copy, { recursive: true, force: true })
+  // Close first, because LevelDB may be rewriting its files.
+  await work.checked.chain.close()
+
+  await remove()
+  try {
+    await cp(path, copy, { recursive: true, dereference: true })
+    return await repairAndCheckDatabase(copy, work)
+  } finally {
+    await remove()
+  }
+}
+
+/** Recovers a database, and returns the height of its chain; 0 if the chain is not complete. */
+async function repairAndCheckDatabase(path: string, { checked, onHeight }: Work): Promise<number> {
+  try {
+    await repairLevelDatabase(path)
+  } catch {
+    return 0
+  }
+
+  const { trust } = checked.files
+  assert(trust !== undefined, 'only a home with a genesis file has a damaged database')
+  const { height, count, close } = await checkDatabase(path, trust, onHeight)
+  await close()
+  return count === 0 ? height : 0
+}

@@ -1,0 +1,45 @@
+/**
+ * Records in `data/stopped` how far each live copy had got when the only validator was shut down. A copy that
+ * was shut down first is then not mistaken for one that has lost blocks.
+ *
+ * The record does not prove that the disk is the newest one, because a snapshot has it too. The copy does:
+ *
+ * 1. The trustee decrypts only after every copy has the blocks that fixed the tally
+ *    (`./decryption-gate.ts`). So a copy that has kept its blocks knows of every decryption.
+ * 2. A start takes the copies' blocks first (`double-sign-gate.ts`). If a decryption came after this disk, the
+ *    node thus gets the same tally. It does not matter how far behind a copy is.
+ * 3. A copy with fewer blocks than it once had is no such witness. The record tells how many it had. Without
+ *    a record for the disk's height, as after a crash, the node expects all of the disk's blocks.
+ *
+ * The record never lets a validator sign sooner: it waits for the copies as always, and a home that is marked
+ * as restored ignores the record.
+ *
+ * Assumptions, because no node can tell these cases from two shutdowns:
+ * - The validator and its copies are not all put back to earlier disks.
+ * - No snapshot is booted from before the operator gave up a copy, by consent, permission or in the settings.
+ * - Blocks that no copy has received are lost with the disk, and their heights are signed again.
+ */
+import * as z from 'zod'
+import { fromJson, utf8 } from '../../core/base/index.ts'
+import type { DurableFiles } from '../../storage/index.ts'
+import { MAX_MARK_BYTES } from './limits.ts'
+
+export interface CleanStop {
+  /** The height of the validator's last block. */
+  readonly height: number
+  /** The height that each copy had last confirmed, by its peer id. */
+  readonly copies: Readonly<Record<string, number>>
+}
+
+const STOP = z.object({ height: z.number(), copies: z.record(z.string(), z.number()) })
+
+/** Loads the record. A damaged one counts as missing. */
+export async function loadCleanStopRecord(path: string, files: DurableFiles): Promise<CleanStop | undefined> {
+  const bytes = await files.read(path, MAX_MARK_BYTES).catch(() => undefined)
+  return bytes && STOP.safeParse(fromJson(bytes)).data
+}
+
+/** Saves the record. If the disk refuses it, the next start is treated as one after a crash. */
+export function saveCleanStopRecord(path: string, stop: CleanStop, files: DurableFiles): Promise<void> {
+  return files.replace(path, utf8(`${JSON.stringify(stop)}\n`)).catch(() => undefined)
+}

@@ -1,0 +1,38 @@
+/** Defines what the decryption gate reads of the chain. `trustee/board.ts` extends it. */
+import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../client/index.ts'
+import type { ElectionRecord, TicketBatch } from '../../core/ledger/index.ts'
+
+/**
+ * A batch of tickets that the trustees must decrypt (`core/ledger/tickets/ticket-batches.ts`), together with
+ * the certified records of the batch's election and exchange.
+ */
+export interface OpenBatch {
+  readonly election: ElectionRecord
+  readonly batch: TicketBatch
+  readonly exchange: ElectionWithCeremony
+  /**
+   * Whether the election accepts credentials from the batch's exchange (docs/guides/exchange.md). This can be
+   * false because, before protocol version 4, the ledger also allows batches of tickets from other exchanges.
+   */
+  readonly isCounting: boolean
+}
+
+/** Whether the live copies have the blocks that a decryption rests on, or how long they have lacked them. */
+export type CopyStatus = 'yes' | 'soon' | 'overdue'
+
+export interface GateBoard {
+  /** Tells whether the data with this name would outlive this machine's disk. Default: `yes`. */
+  copied?(name: string): CopyStatus
+  /** Returns the trustee's unfinished elections, and possibly others. */
+  live?(): readonly ElectionRecord[]
+  /**
+   * Whether this machine has executed the chain's blocks itself. If so, a faulty quorum cannot forge the
+   * state.
+   */
+  readonly isExecuted?: boolean
+  /**
+   * Checks on this machine that the certified tally of a closed election matches the election's valid
+   * ballots, and that each shuffle is a valid shuffle of the previous one's output.
+   */
+  checkTally(election: ElectionWithCeremony, options: TallyCheckOptions): Promise<TallyCheck>
+}

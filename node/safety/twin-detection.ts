@@ -1,0 +1,175 @@
+/**
+ * Detects when another process signs with this validator's key (T31).
+ *
+ * The node saves its last-signed record to disk before it sends a statement. So no statement sent from this
+ * home directory is later than the recorded one. Suppose a statement has our valid signature, but is later
+ * than the recorded one or contradicts it. Then either another process is using our key, or this home was
+ * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
+ * continued. Before its first signature it recovers (`./double-sign-gate.ts`), and later it stops.
+ *
+ * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
+ * Before it signs its first statement, it also asks its peers for the last statement that they have received
+ * from this validator. A peer cannot invent a statement, because that would take our signature. A peer can
+ * withhold a statement, though, so the node asks all peers.
+ *
+ * If two nodes start from copies of the same home at the same moment, they may equivocate before they hear
+ * from each other. Only an operator can prevent that.
+ */
+
+import type { Evidence, Signed, Statement } from '../../consensus/index.ts'
+import { decodeSigned, MAX_ROUND, statementBytes } from '../../consensus/index.ts'
+import { LruMap } from '../../core/base/index.ts'
+import { verifySignature } from '../../core/crypto/index.ts'
+import { encodeStatementRequest, NetworkError, type PeerName, type Transport } from '../../network/index.ts'
+import { compareSlots, type LastSigned, type SigningSlot } from '../../storage/index.ts'
+import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
+import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
+import { signingSlotOf } from '../chain/validators/consensus-message.ts'
+import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
+import { NodeError } from '../system/error.ts'
+import type { Logger } from '../system/log/logger.ts'
+
+export interface TwinDetectorDependencies {
+  readonly lastSigned: LastSigned
+  readonly transport: Transport
+  readonly logger: Logger
+  /** Begins a recovery because of an unknown statement, and returns whether that was still possible. */
+  readonly tryRecoverFrom: (slot: SigningSlot) => boolean
+  /** Called with a fatal error. The function must stop the node immediately. */
+  readonly onFailure: (error: NodeError) => void
+}
+
+/** Stops the node if another process signs with its validator key. Does nothing on a node without a key. */
+export class TwinDetector {
+  readonly #options: ConsensusOptions
+  readonly #dependencies: TwinDetectorDependencies
+  readonly #answeredPeers = new LruMap<true>(MAX_KNOWN_PEERS)
+  #highestHeard: Statement | undefined
+
+  constructor(options: ConsensusOptions, dependencies: TwinDetectorDependencies) {
+    this.#options = options
+    this.#dependencies = dependencies
+  }
+
+  /**
+   * Whether a statement would show that another process uses our key, assuming that its signature is valid.
+   */
+  isSuspectedTwinStatement(signed: Signed): boolean {
+    return this.#hasOurValidatorIndex(signed) && this.#isUnknownToLastSigned(signed.statement)
+  }
+
+  #hasOurValidatorIndex({ validator, statement }: Signed): boolean {
+    return this.#options.validatorSets.ownSeatAt(statement.height)?.index === validator
+  }
+
+  /**
+   * Given a statement signed with our key, returns true if it cannot have come from this node's home
+   * directory.
+   */
+  #isUnknownToLastSigned(statement: Statement): boolean {
+    const bytes = statementBytes(this.#options.networkId, statement)
+    return !this.#dependencies.lastSigned.mayHaveSigned(signingSlotOf(statement), bytes)
+  }
+
+  get highestOwnVoteHeard(): Statement | undefined {
+    return this.#highestHeard
+  }
+
+  #checkOwnStatement(statement: Statement): void {
+    const slot = signingSlotOf(statement)
+    const highest = this.#highestHeard
+    if (highest === undefined || compareSlots(slot, signingSlotOf(highest)) > 0)
+      this.#highestHeard = statement
+
+    if (this.#isUnknownToLastSigned(statement) && !this.#dependencies.tryRecoverFrom(slot))
+      this.#stopNode(slot)
+  }
+
+  /**
+   * Stops the node if a verified statement is signed with our key but did not come from this node's home
+   * directory.
+   */
+  checkStatement(signed: Signed): void {
+    if (this.#hasOurValidatorIndex(signed)) this.#checkOwnStatement(signed.statement)
+  }
+
+  /**
+   * Stops the node if the evidence is against this validator. Ignores the evidence if `psephos repair` has
+   * already blocked signing at the evidence's height, because that means an operator has dealt with the
+   * cause.
+   */
+  stopIfEvidenceAgainstUs({ first }: Evidence): void {
+    if (!this.#hasOurValidatorIndex(first)) return
+
+    const last = this.#dependencies.lastSigned.lastSlot()
+    const slot = signingSlotOf(first.statement)
+    const isDealtWith = last?.round === MAX_ROUND && last.height >= slot.height
+    if (!isDealtWith) this.#stopNode(slot)
+  }
+
+  /**
+   * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
+   * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
+   */
+  async fetchOwnLastVoteFromPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
+    const { transport, logger } = this.#dependencies
+    const { signer } = this.#options.validatorSets
+    if (signer === undefined || (this.#answeredPeers.has(peer) && !isAgain)) return true
+
+    try {
+      const request = encodeStatementRequest({ validator: signer.publicKey })
+      for await (const chunk of transport.request(peer, 'statement', request, signal)) {
+        if (!this.checkEncodedStatement(chunk))
+          transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
+      }
+      this.#answeredPeers.set(peer, true)
+      return true
+    } catch (error) {
+      if (!(error instanceof NetworkError)) throw error
+      logger.debug('a peer did not tell our last vote', { peer, code: error.code })
+      return false
+    }
+  }
+
+  /**
+   * Judges a statement if our key signed it, and returns whether it did. Does not check the validator index,
+   * because this node may not know the validator set of that height yet.
+   */
+  checkEncodedStatement(bytes: Uint8Array): boolean {
+    const { networkId, validatorSets } = this.#options
+    const signed = decodeSigned(bytes)
+    const key = validatorSets.signer?.publicKey
+    if (!signed.ok || key === undefined) return false
+
+    const { statement, signature } = signed.value
+    if (!verifySignature(statementBytes(networkId, statement), signature, key)) return false
+    this.#checkOwnStatement(statement)
+    return true
+  }
+
+  #stopNode(slot: SigningSlot): void {
+    const { logger, lastSigned, onFailure } = this.#dependencies
+    const last = lastSigned.lastSlot()
+    const fields = {
+      height: slot.height,
+      heard: describeSigningSlot(slot),
+      recorded: describeSigningSlot(last),
+    }
+    logger.error('another process signs with the key of this validator', fields)
+
+    const heard = `the key of this validator has signed ${describeSigningSlot(slot)}`
+    onFailure(
+      createKeyInUseError(`${heard}, and the last that this home signed is ${describeSigningSlot(last)}`),
+    )
+  }
+}
+
+/** Creates the error that stops a validator with a twin. `toNodeErrorWithAdvice` adds the command that comes next. */
+export function createKeyInUseError(finding: string): NodeError {
+  const advice = 'If a copy of this home runs on another machine, keep only one of them for good'
+  return new NodeError('key-in-use', `${finding}. ${advice}`)
+}
+
+function describeSigningSlot(slot: SigningSlot | undefined): string {
+  return slot === undefined ? 'nothing' : `height ${slot.height}, round ${slot.round}, step ${slot.step}`
+}

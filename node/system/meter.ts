@@ -1,0 +1,52 @@
+/**
+ * Defines the `Meter` interface, through which a node reports events for its metrics. The meter's methods
+ * return nothing, so a node behaves the same with and without metrics.
+ */
+import type { HeightReport, StatementKind } from '../../consensus/index.ts'
+
+export type ConsensusStep = HeightReport['phase']
+
+export interface VerifiedBatch {
+  readonly ballots: number
+  readonly urgency: VerificationPriority
+  readonly waitedMs: number
+  readonly tookMs: number
+}
+
+/**
+ * How full a bounded queue or collection is. `length` counts items, or bytes if the name in `queue` contains
+ * the word "bytes".
+ */
+export interface QueueFill {
+  readonly queue: string
+  readonly length: number
+  readonly limit: number
+}
+
+/** Receives events of a node. Never throws. */
+export interface Meter {
+  /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
+  enterConsensusStep(step: ConsensusStep | undefined): void
+  countLateVote(kind: StatementKind): void
+  countOfferedTransaction(code: string): void
+  recordVerifiedBatch(batch: VerifiedBatch): void
+  /** Reports ballots that were refused because the queue for verification is full. */
+  countRefusedBallots(ballots: number): void
+}
+
+const ignore = (): void => {}
+
+export const NO_METER: Meter = {
+  enterConsensusStep: ignore,
+  countLateVote: ignore,
+  countOfferedTransaction: ignore,
+  recordVerifiedBatch: ignore,
+  countRefusedBallots: ignore,
+}
+
+/**
+ * The priority of a verification. `urgent` jobs go first and are never refused, because a proposed block is
+ * waiting for them. `background` jobs go last, but still get a small share of the threads' time even if
+ * `normal` jobs keep arriving.
+ */
+export type VerificationPriority = 'urgent' | 'normal' | 'background'

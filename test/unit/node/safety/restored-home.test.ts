@@ -1,0 +1,89 @@
+import { strict as assert } from 'node:assert'
+import { readdir, writeFile } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { MAX_ROUND } from '../../../../consensus/index.ts'
+import { hasDoNotVoteWalRecord } from '../../../../node/chain/validators/wal-record.ts'
+import { type DataPaths, dataPaths } from '../../../../node/home/home.ts'
+import {
+  HomeGuards,
+  isHomeMarkedRestored,
+  markFirstToResumeVoting,
+  markHomeRestored,
+  planVotingAfterSkippingHeight,
+} from '../../../../node/safety/restored-home.ts'
+import { createSigningBarrier } from '../../../../node/safety/signed-slots.ts'
+import { openDoubleSignGuards, saveLastSigned } from '../../../../storage/index.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+
+function withMarked(use: (paths: DataPaths) => Promise<void>): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const paths = dataPaths(join(directory, 'home'))
+    await markHomeRestored(paths, 'Restored.')
+    await use(paths)
+  })
+}
+
+describe('the guards of a restored home', () => {
+  it('T31 are on disk before the mark goes, and bind the next start', () =>
+    withMarked(async (paths) => {
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      assert.equal(await isHomeMarkedRestored(paths), true)
+      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
+      assert.equal(await isHomeMarkedRestored(paths), false)
+      await guards.wal.close()
+      await guards.lastSigned.close()
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, 39)
+      assert.deepEqual(lastSigned.lastSlot(), { height: 41, round: MAX_ROUND, step: 3 })
+      assert.deepEqual([wal.height(), hasDoNotVoteWalRecord(wal.records())], [42, true])
+      await wal.close()
+      await lastSigned.close()
+    }))
+
+  it('T31 begin above a round, and forget the word to go first, where that was given', () =>
+    withMarked(async (paths) => {
+      await markFirstToResumeVoting(paths)
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      assert.equal(guards.isFirstToResumeVoting, true)
+      const slot = { height: 42, round: 3, step: 0 }
+      await guards.saveGuardsAndUnlockSigning({
+        recorded: { slot, hash: new Uint8Array(32) },
+        height: 42,
+        isSilent: false,
+      })
+      await guards.wal.close()
+      await guards.lastSigned.close()
+      assert.deepEqual(await readdir(paths.data), ['journal', 'last-signed'])
+      const { wal, lastSigned } = await openDoubleSignGuards(paths, 41)
+      assert.deepEqual(
+        [lastSigned.lastSlot(), wal.height(), hasDoNotVoteWalRecord(wal.records())],
+        [slot, 42, false],
+      )
+      await wal.close()
+      await lastSigned.close()
+    }))
+
+  it('T31 never go back behind a record that an attempt before a crash has left', () =>
+    withMarked(async (paths) => {
+      await saveLastSigned(paths.lastSigned, createSigningBarrier(50))
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      await guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41)))
+      assert.equal(guards.lastSigned.lastSlot()?.height, 50)
+      assert.equal(guards.wal.height(), 51)
+      await guards.wal.close()
+    }))
+
+  it('T31 stay shut, and the home marked, where the disk does not take them', () =>
+    withMarked(async (paths) => {
+      const guards = await HomeGuards.open(dirname(paths.data), 0)
+      await writeFile(paths.lastSigned, 'no record')
+      await assert.rejects(
+        guards.saveGuardsAndUnlockSigning(planVotingAfterSkippingHeight(createSigningBarrier(41))),
+        {
+          code: 'damaged',
+        },
+      )
+      assert.equal(await isHomeMarkedRestored(paths), true)
+      const slot = { height: 100, round: 0, step: 2 }
+      assert.equal((await guards.lastSigned.sign(slot, new Uint8Array(1), (bytes) => bytes)).ok, false)
+    }))
+})

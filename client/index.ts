@@ -4,6 +4,9 @@
  * modules.
  */
 export { proposerOf } from '../consensus/index.ts'
+export type * from './api/custody.ts'
+export type * from './api/enrolment.ts'
+export type * from './api/enrolment-messages.ts'
 export type {
   CastBallot,
   CastOptions,
@@ -25,15 +28,12 @@ export { createRecount, type TallyCheck, type TallyCheckOptions } from './archiv
 export type { UrnCounts } from './archive/urn.ts'
 export { type Client, wrapReader } from './connection/client.ts'
 export { type ClientConnection, connect, createClientTransport } from './connection/connect.ts'
-export type * from './connection/options.ts'
+export type * from './connection/dependencies.ts'
 export * from './custody/holders.ts'
-export type * from './custody/types.ts'
 export { logInAddress } from './enrolment/address.ts'
 export { personBytes } from './enrolment/enrolled-as.ts'
-export type * from './enrolment/messages.ts'
 export * from './enrolment/receipts.ts'
 export { fetchToken, readDesk } from './enrolment/requests.ts'
-export type * from './enrolment/types.ts'
 export {
   asResult,
   type ClientError,
@@ -52,15 +52,13 @@ export {
 export { encodeCheckpointFile, parseAndVerifyCheckpoint } from './light/checkpoint-file.ts'
 export { encodeForkFile, verifyForkFile } from './light/fork-file.ts'
 export {
-  type Checkpoint,
   changesValidatorSet,
   decodeSentLightBlock,
   decodeSignedHead,
   encodeSignedHead,
-  type LightBlock,
-  type SignedHead,
   type TrustedHead,
 } from './light/light-block.ts'
+export type { ClientOptions } from './light/options.ts'
 export { ReachedHeights } from './light/reached-heights.ts'
 export type { LightSyncResult } from './light/sync.ts'
 export {
@@ -72,6 +70,7 @@ export {
 export * from './limits.ts'
 export { recordBehind } from './queries/api-election.ts'
 export { toApiQuestion } from './queries/api-question.ts'
+export { type BallotName, ballotName, isBallotName, parseBallotName } from './queries/ballot-name.ts'
 export { ballotIdOf } from './queries/ballots.ts'
 export { describeTransaction } from './queries/block-transactions.ts'
 export { readOldBlocks, type VerifiedBlock } from './queries/blocks.ts'
@@ -82,6 +81,7 @@ export * from './queries/group.ts'
 export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis } from './queries/offices.ts'
+export * from './queries/record-figures.ts'
 export {
   type CountedMember,
   countGroup,
@@ -91,6 +91,7 @@ export {
   requireResult,
 } from './queries/results.ts'
 export * from './queries/same-questions.ts'
+export * from './queries/schedule.ts'
 export * from './queries/short-members.ts'
 export { canChange, invalidText } from './queries/status.ts'
 export { splitTelephone, withoutTelephone, withTelephone } from './queries/telephone.ts'
@@ -98,14 +99,14 @@ export * from './queries/translations.ts'
 export { ElectionWatch } from './queries/watch.ts'
 export * from './records/compare-audit.ts'
 export * from './records/condense.ts'
-export * from './records/figures.ts'
 export { type ActLocale, actSentence } from './records/phrases.ts'
-export * from './records/reconciliation.ts'
 export { leastToDecrypt, revealsVotes } from './records/secrecy.ts'
 export { madeStrikes } from './records/strikes.ts'
 export * from './records/trustees.ts'
 export type * from './records/types.ts'
 export * from './result/index.ts'
+export * from './result/reconciliation.ts'
+export { parsePageAddress } from './rpc/page-address.ts'
 export { createSemaphore } from './rpc/semaphore.ts'
 export {
   checkpointOrGenesisValidators,
@@ -114,9 +115,9 @@ export {
   multiaddrToPageUrl,
 } from './rpc/validator-addresses.ts'
 export type * from './types.ts'
-export { type BallotName, ballotName, isBallotName, parseBallotName } from './voting/ballot-name.ts'
+export type { Checkpoint, LightBlock, SignedHead } from './types.ts'
 export { verifyChallenge } from './voting/challenge.ts'
-export { type LetterLink, letterLink, parseLetterLink, parsePageAddress } from './voting/letter-link.ts'
+export { type LetterLink, letterLink, parseLetterLink } from './voting/letter-link.ts'
 export type { BallotStore } from './voting/pending-ballots.ts'
 export { credentialOf, notOnRoll } from './voting/prepare.ts'
 export { verifyReceipt } from './voting/receipt.ts'
@@ -124,5 +125,4 @@ export { joinReceipts, splitReceipts } from './voting/receipt-file.ts'
 export { isOfFormerValidators } from './voting/receipt-status.ts'
 export { notOpenText } from './voting/rejections.ts'
 export { ballotRuleOf } from './voting/replacement.ts'
-export * from './voting/schedule.ts'
 export { summariseSubmission } from './voting/submit.ts'

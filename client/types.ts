@@ -3,9 +3,11 @@
  * certified data that it returns.
  */
 
+import type { Certificate } from '../consensus/index.ts'
 import type { UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
+  BlockHeader,
   Ceremony,
   Conviction,
   ElectionRecord,
@@ -17,8 +19,6 @@ import type {
 } from '../core/ledger/index.ts'
 import type { PeerName, SubmitOutcome } from '../network/index.ts'
 import type * as api from './api.ts'
-import type { LonePeriod } from './custody/lone-validator.ts'
-import type { Checkpoint } from './light/light-block.ts'
 
 /** The root of a client's trust: the genesis file, its hash, and a checkpoint that was verified from it. */
 export interface TrustRoot {
@@ -159,4 +159,45 @@ export interface ChallengeContent {
    * caller gave no genesis file to check that proof against.
    */
   readonly certifiedAt?: number
+}
+
+/** The last time in which the network had only one validator. */
+export interface LonePeriod {
+  readonly name: string
+  /** The first height with more validators. Missing if the validator is still alone. */
+  readonly endHeight?: number
+  /** The time of the block at `endHeight`. Missing if that block was not read. */
+  readonly endTime?: number
+}
+
+/** The public keys of a validator set, in the set's order. */
+export type ValidatorKeys = readonly Uint8Array[]
+
+/** A header and its certificate. They have not necessarily been verified. */
+export interface SignedHead {
+  readonly header: BlockHeader
+  /** The block id, 64 hexadecimal digits. */
+  readonly id: string
+  readonly certificate: Certificate
+}
+
+/** A header and its certificate, with the keys of the validators at that height. */
+export interface SignedHeader extends SignedHead {
+  readonly validators: ValidatorKeys
+}
+
+/**
+ * A signed header, plus the keys of the validators at the next height. A client needs these keys to verify
+ * later blocks.
+ */
+export interface LightBlock extends SignedHeader {
+  readonly nextValidators: ValidatorKeys
+}
+
+/** The changes of a network's validators so far (`light/checkpoint.ts`). */
+export interface Checkpoint {
+  /** The blocks after which the validators changed, in ascending order. */
+  readonly changes: readonly LightBlock[]
+  /** The addresses of each validator after the last change, if known. They are not signed. */
+  readonly addresses: readonly (readonly string[])[]
 }

@@ -1,2 +1,2 @@
 /** Exports the transport for browsers. The transport in `index.ts` is for Node.js. */
-export { createPageTransport } from './http/page-transport.ts'
+export { createPageTransport } from './hosts/page-transport.ts'

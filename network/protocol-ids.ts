@@ -4,7 +4,7 @@
  * the whole id.
  */
 import { assert, toHex } from '../core/base/index.ts'
-import { buildProtocolPathFromTag } from './http/requests.ts'
+import { buildProtocolPathFromTag } from './protocol-path.ts'
 import type { Protocol, Topic } from './types.ts'
 
 /** Returns the part of every name that identifies the network: 16 hexadecimal digits. */

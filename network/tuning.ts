@@ -3,7 +3,6 @@
  * limits.
  */
 import type { DeadlineTimer } from './deadline.ts'
-import type { PeerScoreOptions } from './peers/peer-scoring.ts'
 import { PROTOCOL_LIMITS, type ProtocolLimits } from './protocol-limits.ts'
 import type { Protocol } from './types.ts'
 
@@ -41,4 +40,11 @@ export function tunedLimitsOf(tuning: TransportTuning | undefined, protocol: Pro
 /** Returns the part of a limit of connections that `socketShare` allows. */
 export function scaleSocketLimit(tuning: TransportTuning | undefined, limit: number): number {
   return Math.ceil(limit * (tuning?.socketShare ?? 1))
+}
+
+export interface PeerScoreOptions {
+  readonly threshold?: number
+  readonly halfLifeMs?: number
+  readonly denyMs?: number
+  readonly maxPeers?: number
 }

@@ -1,7 +1,7 @@
 /** The types of `psephos/client` for elections, polls and their results. */
 import type { Companion } from '../../core/election/rules/index.ts'
 import type { ElectionStatus, Ending, Lot } from '../../core/ledger/index.ts'
-import type { ElectionDecision } from '../verdict/json-types.ts'
+import type { ElectionDecision } from './decision.ts'
 import type { ReadAt } from './light-client.ts'
 
 /** A question on the ballot. */

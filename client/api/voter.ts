@@ -1,8 +1,5 @@
 /** The types of `psephos/client` for the client that voters use. */
 import type { Booklet, Picture } from '../../core/election/files/index.ts'
-import type { Custody } from '../custody/types.ts'
-import type { LogInVoter } from '../enrolment/types.ts'
-import type { ElectionDecision } from '../verdict/json-types.ts'
 import type {
   CastBallot,
   CastOptions,
@@ -17,7 +14,10 @@ import type {
   Standing,
   VoterStatus,
 } from './ballots.ts'
+import type { Custody } from './custody.ts'
+import type { ElectionDecision } from './decision.ts'
 import type { Election, ListedElection, Poll, Votes } from './elections.ts'
+import type { LogInVoter } from './enrolment.ts'
 import type { LightClient } from './light-client.ts'
 import type { Following, OwnPaper, OwnPapers, SeriesLetter } from './series.ts'
 

@@ -8,9 +8,9 @@ import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
 import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import { readDescription } from '../queries/translations.ts'
+import { claimedResult, splitVotes, statedRules } from '../result/archive-figures.ts'
 import { type ElectionFigures, voteRows } from '../result/index.ts'
 import { type LoweredHurdle, lowerHurdles } from '../verdict/eligible.ts'
-import { claimedResult, splitVotes, statedRules } from './figures.ts'
 
 /** The votes that an archive can be known to lack: those of other electorates, and those on paper. */
 export type MissingVotes = 'part-of-poll' | 'paper'

@@ -24,7 +24,6 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
-import type { SignedHead } from '../light/light-block.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
 import {
   type ChainReader,
@@ -38,7 +37,7 @@ import {
 import { certifiedGenesis } from '../queries/offices.ts'
 import { provingBlock } from '../records/proving-block.ts'
 import type { ProvingBlock } from '../records/types.ts'
-import type { CertifiedGenesis, TrustRoot } from '../types.ts'
+import type { CertifiedGenesis, SignedHead, TrustRoot } from '../types.ts'
 import {
   CERTIFIED_PART,
   type CertifiedPart,

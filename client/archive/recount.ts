@@ -8,11 +8,12 @@
  * valid board, the client goes back to the invalid archive and reads it to the end. This shows whether the
  * peer forged the archive or a quorum certified it.
  */
+
 import { ok, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
+import type { Transaction } from '../../core/ledger/index.ts'
 import { decodeTransaction, MAX_TRANSACTION_BYTES, transactionId } from '../../core/ledger/index.ts'
 import { encodeIds, encodeUuid, type PeerName, type Transport } from '../../network/index.ts'
-import type { Client } from '../connection/client.ts'
 import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
 import { fetchResponseChunks } from '../rpc/query.ts'
@@ -20,6 +21,10 @@ import type { ElectionWithCeremony } from '../types.ts'
 import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
 import { pacedParts } from './download-limits.ts'
 import { ReviewedShuffles } from './reviewed-shuffles.ts'
+
+interface TransactionReader {
+  transaction(id: Uint8Array): Promise<Transaction | undefined>
+}
 
 export type { TallyCheck }
 
@@ -41,7 +46,7 @@ interface RecountSource {
   readonly transport: Pick<Transport, 'dial' | 'peers' | 'request'>
   /** The multiaddrs of the peers to ask. Peers that are already connected are asked, too. */
   readonly peers: readonly string[]
-  readonly client: Pick<Client, 'transaction'>
+  readonly client: TransactionReader
   readonly clock: RecountClock
   /** Starts a ballot verifier for one recount. The recount stops the verifier when it ends. */
   readonly startVerifier: () => CountVerifier & { stop(): Promise<void> }
@@ -155,7 +160,7 @@ async function recountFrom(
 
 interface Source {
   readonly transport: Pick<Transport, 'request'>
-  readonly client: Pick<Client, 'transaction'>
+  readonly client: TransactionReader
 }
 
 /**

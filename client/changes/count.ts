@@ -3,7 +3,7 @@
  */
 import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
 import type { BallotShortage } from '../queries/short-members.ts'
-import { type ReconciliationFigures, reconciliationOf } from '../records/reconciliation.ts'
+import { type ReconciliationFigures, reconciliationOf } from '../result/reconciliation.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
 /** A figure of the reconciliation, ready to be drawn. */

@@ -10,12 +10,13 @@ import {
 import type { Database } from '../../storage/index.ts'
 import { orThrow } from '../error.ts'
 import { HeaderClient } from '../light/light-client.ts'
+import type { ClientOptions } from '../light/options.ts'
 import { openLightStore } from '../light/trusted-store.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet } from '../rpc/peer-set.ts'
 import type { VotingReader } from '../voting/cast.ts'
 import { databaseBallotStore, memoryBallotStore, pendingBallots } from '../voting/pending-ballots.ts'
-import type { ClientDependencies, ClientOptions } from './options.ts'
+import type { ClientDependencies } from './dependencies.ts'
 
 /**
  * The dependencies of {@link connect}. It takes factories for the transport and the database, because it

@@ -1,7 +1,7 @@
 /** Explains in sentences who can decrypt an election. */
 
+import type { Custody, KeyHolder } from '../api/custody.ts'
 import { type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
-import type { Custody, KeyHolder } from './types.ts'
 
 /** The sentences that people must read before they publish a draft, sign its roll, or vote. */
 export interface CustodyLines {

@@ -5,16 +5,9 @@
  * - A sole validator can forge a history in which it was not alone, and so remove the warning. Validators
  *   that join later accept a forged history.
  */
-import { type Amendment, amendedAt, type ElectionRecord, type Genesis } from '../../core/ledger/index.ts'
 
-/** The last time in which the network had only one validator. */
-export interface LonePeriod {
-  readonly name: string
-  /** The first height with more validators. Missing if the validator is still alone. */
-  readonly endHeight?: number
-  /** The time of the block at `endHeight`. Missing if that block was not read. */
-  readonly endTime?: number
-}
+import { type Amendment, amendedAt, type ElectionRecord, type Genesis } from '../../core/ledger/index.ts'
+import type { LonePeriod } from '../types.ts'
 
 /** Returns undefined if every block up to `height` had several validators. */
 export function lonePeriodOf(

@@ -1,7 +1,7 @@
 /** Validates the addresses of enrolment servers, and builds their log-in URLs. */
 import { normaliseWebAddress } from '../../network/index.ts'
+import type { LogInOptions } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
-import type { LogInOptions } from './types.ts'
 
 const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
 

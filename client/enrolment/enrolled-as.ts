@@ -18,9 +18,9 @@
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
+import type { DeskReceipt, EnrolledAs } from '../api/enrolment.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
 import { parsePerson } from './responses.ts'
-import type { DeskReceipt, EnrolledAs } from './types.ts'
 
 /** An entry's tickets, log-in token, network and election. */
 type TokenFacts = Pick<ReceiptFacts, 'network' | 'election' | 'tickets'> & { readonly token: string }

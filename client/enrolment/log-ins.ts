@@ -5,10 +5,10 @@
 import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { registrarsOf } from '../../core/ledger/index.ts'
+import type { HandedIn, LoggedIn } from '../api/enrolment.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { handInAt } from './requests.ts'
-import type { HandedIn, LoggedIn } from './types.ts'
 
 export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'

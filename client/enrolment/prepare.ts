@@ -24,11 +24,11 @@ import {
   SALT_BYTES,
 } from '../../core/election/index.ts'
 import { anyBallotJson, createExchangeBallot, groupOf } from '../../core/election/internal.ts'
+import type { PreparedLogIn } from '../api/enrolment.ts'
+import type { HandedTicket } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
-import type { HandedTicket } from './messages.ts'
 import { openExchanges, type ReadyExchange } from './open-exchanges.ts'
-import type { PreparedLogIn } from './types.ts'
 
 /** A ticket that has no proof yet, together with the ticket's private code. */
 interface Drawn {

@@ -9,9 +9,9 @@
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
 import { normaliseWebAddress } from '../../network/index.ts'
+import type { DeskFailure, DeskReceipt, HandedIn } from '../api/enrolment.ts'
+import type { DeskKey, EntryReceipt, HandedTicket } from '../api/enrolment-messages.ts'
 import { enrolmentServerAddress } from './address.ts'
-import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
-import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
 /**
  * Returns the bytes that a registrar signs to authorise its enrolment server's key. `network` is the network

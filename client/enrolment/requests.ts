@@ -8,14 +8,14 @@
  */
 import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
 import { buildPostOptions, normaliseWebAddress } from '../../network/index.ts'
+import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from '../api/enrolment.ts'
+import type { DeskNotice, Entry } from '../api/enrolment-messages.ts'
 import { PsephosError } from '../error.ts'
 import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
 import { enrolmentServerAddress } from './address.ts'
 import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
-import type { DeskNotice, Entry } from './messages.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
 import { parseEnrolmentRejection, parseNotice, parseReceipt } from './responses.ts'
-import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 

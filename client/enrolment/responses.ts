@@ -1,6 +1,7 @@
 /** Parses the JSON responses of enrolment servers. Fields that this release does not know are dropped. */
-import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from './messages.ts'
-import type { EnrolledAs } from './types.ts'
+
+import type { EnrolledAs } from '../api/enrolment.ts'
+import type { DeskKey, DeskNotice, DeskRefusal, EntryReceipt } from '../api/enrolment-messages.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Types<T> = { readonly [K in keyof T]-?: 'string' | 'number' }

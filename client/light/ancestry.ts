@@ -9,18 +9,13 @@
  */
 import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import type { ClientOptions } from '../connection/options.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import { combineSignals } from '../rpc/query.ts'
+import type { LightBlock, SignedHead, SignedHeader } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
-import {
-  type LightBlock,
-  type SignedHead,
-  type SignedHeader,
-  type TrustedHead,
-  toTrustedHead,
-} from './light-block.ts'
+import { type TrustedHead, toTrustedHead } from './light-block.ts'
+import type { ClientOptions } from './options.ts'
 import type { ForkEvidence, LightStore } from './trusted-store.ts'
 import {
   type LightRejection,

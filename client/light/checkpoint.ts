@@ -17,14 +17,11 @@
  */
 import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { CHECKPOINT_CHANGES_MAX } from '../limits.ts'
-import type { TrustRoot } from '../types.ts'
+import type { Checkpoint, LightBlock, SignedHead, TrustRoot } from '../types.ts'
 import {
-  type Checkpoint,
   changesValidatorSet,
   genesisToTrustedHead,
-  type LightBlock,
   matchesValidatorsRoot,
-  type SignedHead,
   type TrustedHead,
   toTrustedHead,
 } from './light-block.ts'

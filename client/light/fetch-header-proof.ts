@@ -9,9 +9,8 @@ import type { PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
-import type { TrustRoot } from '../types.ts'
+import type { SignedHead, TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
-import type { SignedHead } from './light-block.ts'
 import {
   buildHeaderProof,
   encodeHeadTrimmedToQuorum,

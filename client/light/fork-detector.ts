@@ -18,7 +18,7 @@ import { type CodedError, equalBytes, LruMap, ok, type Result, toHex } from '../
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
-import type { SignedHeader } from './light-block.ts'
+import type { SignedHeader } from '../types.ts'
 import type { LightStore } from './trusted-store.ts'
 
 /** Remembers and compares the heads that peers have shown. */

@@ -21,8 +21,8 @@ import {
 import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
-import type { TrustRoot } from '../types.ts'
-import { decodeSignedHeader, encodeSignedHead, type SignedHeader, type ValidatorKeys } from './light-block.ts'
+import type { SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
+import { decodeSignedHeader, encodeSignedHead } from './light-block.ts'
 import { type ForkEvidence, isFork, type LightStore } from './trusted-store.ts'
 import { verifyHeader } from './verify-header.ts'
 

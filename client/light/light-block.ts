@@ -4,42 +4,12 @@
  * verified, because the header contains their Merkle root.
  */
 
-import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
+import { decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
 import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
-import {
-  type BlockHeader,
-  blockId,
-  decodeHeader,
-  encodeHeader,
-  type Genesis,
-  validatorsRoot,
-} from '../../core/ledger/index.ts'
+import { blockId, decodeHeader, encodeHeader, type Genesis, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
-
-/** The public keys of a validator set, in the set's order. */
-export type ValidatorKeys = readonly Uint8Array[]
-
-/** A header and its certificate. They have not necessarily been verified. */
-export interface SignedHead {
-  readonly header: BlockHeader
-  /** The block id, 64 hexadecimal digits. */
-  readonly id: string
-  readonly certificate: Certificate
-}
-
-/** A header and its certificate, with the keys of the validators at that height. */
-export interface SignedHeader extends SignedHead {
-  readonly validators: ValidatorKeys
-}
-
-/**
- * A signed header, plus the keys of the validators at the next height. A client needs these keys to verify
- * later blocks.
- */
-export interface LightBlock extends SignedHeader {
-  readonly nextValidators: ValidatorKeys
-}
+import type { LightBlock, SignedHead, SignedHeader, ValidatorKeys } from '../types.ts'
 
 /**
  * A trusted block, which the client uses as the starting point for verifying later blocks. It is either a
@@ -51,14 +21,6 @@ export interface TrustedHead extends ReadAt {
   readonly blockId: string
   /** The validators of the next height. */
   readonly validators: ValidatorKeys
-}
-
-/** The changes of a network's validators so far (`checkpoint.ts`). */
-export interface Checkpoint {
-  /** The blocks after which the validators changed, in ascending order. */
-  readonly changes: readonly LightBlock[]
-  /** The addresses of each validator after the last change, if known. They are not signed. */
-  readonly addresses: readonly (readonly string[])[]
 }
 
 /** Whether the validator set changes after this block. */

@@ -15,27 +15,19 @@
 import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
 import { longestAwakeBlockGapMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
-import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
 import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
+import type { Checkpoint, LightBlock, SignedHead, SignedHeader } from '../types.ts'
 import { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal, hasReplacedValidators } from './checkpoint.ts'
 import { fetchHeaderProofIfIncomplete } from './fetch-header-proof.ts'
 import { createForkDetector, type ForkDetector } from './fork-detector.ts'
-import {
-  type Checkpoint,
-  changesValidatorSet,
-  decodeSignedHead,
-  encodeSignedHead,
-  type LightBlock,
-  type SignedHead,
-  type SignedHeader,
-  type TrustedHead,
-} from './light-block.ts'
+import { changesValidatorSet, decodeSignedHead, encodeSignedHead, type TrustedHead } from './light-block.ts'
 import { NetworkClock } from './network-clock.ts'
+import type { ClientOptions, LightDependencies } from './options.ts'
 import { ReachedHeights } from './reached-heights.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
 import { createForkError, type ForkEvidence, type LightStore, memoryLightStore } from './trusted-store.ts'
@@ -46,7 +38,7 @@ import { createLightBlockQuery, decodeLightTrace, headOfTrace } from './verify-s
 /** Follows the block headers of one network. This object must be the only writer to its store. */
 export class HeaderClient {
   readonly #options: ClientOptions
-  readonly #dependencies: ClientDependencies
+  readonly #dependencies: LightDependencies
   readonly #store: LightStore
   readonly #peers: PeerSet
   readonly #forkDetector: ForkDetector
@@ -66,7 +58,7 @@ export class HeaderClient {
    */
   constructor(
     options: ClientOptions,
-    dependencies: ClientDependencies,
+    dependencies: LightDependencies,
     peers: PeerSet = createPeerSet(options.peers, dependencies.transport, dependencies.onWarning, {
       ...options,
       ...dependencies,

@@ -2,9 +2,9 @@
  * Decides what a store keeps when it is opened with a checkpoint. The keys of former validators may have put
  * false blocks or a fork into the store while its client had no checkpoint, or an older one.
  */
-import type { TrustRoot } from '../types.ts'
+import type { LightBlock, SignedHeader, TrustRoot } from '../types.ts'
 import { checkpointHeadOrGenesis } from './checkpoint.ts'
-import { type LightBlock, type SignedHeader, type TrustedHead, toTrustedHead } from './light-block.ts'
+import { type TrustedHead, toTrustedHead } from './light-block.ts'
 import { verifyDescentFromTrustedHead } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */

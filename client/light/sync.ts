@@ -11,11 +11,11 @@ import {
   type PeerResponses,
 } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
-import type { TrustRoot } from '../types.ts'
+import type { LightBlock, TrustRoot } from '../types.ts'
 import type { AncestryVerifier } from './ancestry.ts'
 import { checkpointHeadOrGenesis, createOutdatedHeadRefusal } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
-import type { LightBlock, TrustedHead } from './light-block.ts'
+import type { TrustedHead } from './light-block.ts'
 import { type CurrentAsker, isLowerButNotOlderHeader, queryUntilPeerIsUpToDate } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
 import { createLightBlockQuery, decodeLightTrace, headOfTrace, type LightTrace } from './verify-skipping.ts'

@@ -34,21 +34,18 @@ import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../n
 import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
-import type { TrustRoot } from '../types.ts'
+import type { LightBlock, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   changesValidatorSet,
   decodeSentLightBlock,
   decodeSignedHeader,
   genesisToTrustedHead,
-  type LightBlock,
   matchesValidatorsRoot,
-  type SignedHeader,
   type TrustedHead,
   toSentHeader,
   toSentLightBlock,
   toTrustedHead,
-  type ValidatorKeys,
 } from './light-block.ts'
 import { isForkDescendedFromCheckpoint, selectCheckpointDescendants } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'

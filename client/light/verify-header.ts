@@ -39,12 +39,8 @@ import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/in
 import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
-import {
-  matchesValidatorsRoot,
-  type SignedHeader,
-  type TrustedHead,
-  type ValidatorKeys,
-} from './light-block.ts'
+import type { SignedHeader, ValidatorKeys } from '../types.ts'
+import { matchesValidatorsRoot, type TrustedHead } from './light-block.ts'
 
 /**
  * Why a header is refused. If the code is `not-enough-trust`, the header may still be valid. The client must

@@ -10,7 +10,7 @@ import { quorum } from '../../consensus/index.ts'
 import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
 import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
-import type { TrustRoot } from '../types.ts'
+import type { LightBlock, SignedHead, SignedHeader, TrustRoot, ValidatorKeys } from '../types.ts'
 import { checkpointHeadOrGenesis, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   changesValidatorSet,
@@ -18,13 +18,9 @@ import {
   decodeSignedHead,
   encodeSignedHead,
   genesisToTrustedHead,
-  type LightBlock,
-  type SignedHead,
-  type SignedHeader,
   type TrustedHead,
   toSentLightBlock,
   toTrustedHead,
-  type ValidatorKeys,
 } from './light-block.ts'
 import type { LightStore } from './trusted-store.ts'
 import { type LightRejection, verifyDescentFromTrustedHead, verifyHeader } from './verify-header.ts'

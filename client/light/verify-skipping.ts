@@ -24,7 +24,8 @@ import {
   LIGHT_TIMEOUT_MS,
 } from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
-import { decodeSentLightBlock, type LightBlock, type TrustedHead, toTrustedHead } from './light-block.ts'
+import type { LightBlock } from '../types.ts'
+import { decodeSentLightBlock, type TrustedHead, toTrustedHead } from './light-block.ts'
 import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify-header.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */

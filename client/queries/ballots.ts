@@ -8,7 +8,7 @@ import { countedBallotIn, hasEndedWithoutResult } from '../../core/ledger/index.
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import type { CertifiedElection, CertifiedVoter } from '../types.ts'
-import { withoutBlanks } from '../voting/ballot-name.ts'
+import { withoutBlanks } from './ballot-name.ts'
 import {
   type ChainReader,
   type ProvedBallot,

@@ -12,10 +12,9 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../../network/index.ts'
-import type { LightBlock, SignedHead } from '../light/light-block.ts'
 import { RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import type { FinalisedBlock } from '../types.ts'
+import type { FinalisedBlock, LightBlock, SignedHead } from '../types.ts'
 import { type ChainReader, credibleResponses } from './certified-reads.ts'
 
 /** A block with its signed header. */

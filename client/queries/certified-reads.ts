@@ -60,7 +60,6 @@ import {
 } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
-import type { SignedHead } from '../light/light-block.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { queryUntilPeerIsUpToDate } from '../light/reached-heights.ts'
 import {
@@ -71,8 +70,8 @@ import {
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
-import type { CertifiedElection, ElectionWithCeremony, TrustRoot } from '../types.ts'
-import { backOffMs } from '../voting/schedule.ts'
+import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
+import { backOffMs } from './schedule.ts'
 
 /**
  * Everything needed to read from a network: its peers, and the light client that verifies the block headers

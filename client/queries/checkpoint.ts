@@ -10,11 +10,11 @@ import {
   NO_CHANGES,
   verifyValidatorChanges,
 } from '../light/checkpoint.ts'
-import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
+import { changesValidatorSet } from '../light/light-block.ts'
 import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
 import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import type { TrustRoot } from '../types.ts'
+import type { Checkpoint, TrustRoot } from '../types.ts'
 import type { ChainReader } from './certified-reads.ts'
 
 /**

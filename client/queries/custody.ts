@@ -4,8 +4,8 @@ import { decodeGovernanceProof, verifyGovernance } from '../../core/ledger/index
 import type { Custody } from '../api.ts'
 import { custodyOf } from '../custody/holders.ts'
 import type { CertifiedGovernance } from '../types.ts'
-import { recentLookUp, type VoterLookUp } from '../voting/look-up.ts'
 import { type ChainReader, electionWithoutVotes, oneChunk } from './certified-reads.ts'
+import { recentLookUp, type VoterLookUp } from './look-up.ts'
 import { officesAfter, readGenesis } from './offices.ts'
 
 /**

@@ -21,7 +21,6 @@ import {
   verifyListed,
 } from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
-import type { SignedHead } from '../light/light-block.ts'
 import {
   ELECTIONS_MAX,
   ELECTIONS_PAGE_MIN,
@@ -30,6 +29,7 @@ import {
   WHOLE_LIST_MAX,
 } from '../limits.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
+import type { SignedHead } from '../types.ts'
 import {
   type ChainReader,
   checkProof,

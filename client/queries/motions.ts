@@ -15,7 +15,6 @@ import {
   recount,
   statusOf,
 } from '../../core/ledger/index.ts'
-import type { Client } from '../connection/client.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
 import { followCopies } from './group.ts'
@@ -53,7 +52,7 @@ export type MotionStage =
  * `before`, it reads only one of each status again, and the others if that one has changed.
  */
 export async function followMeeting(
-  client: Pick<Client, 'election'>,
+  client: { election(uuid: string): Promise<CertifiedElection> },
   id: string,
   before?: MeetingProceedings,
 ): Promise<MeetingProceedings> {

@@ -13,7 +13,7 @@ import {
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
-import { claimedResult } from '../archive/figures.ts'
+import { claimedResult } from '../result/archive-figures.ts'
 
 /** Whether an election was cancelled, or its count failed, before the ballots that count were fixed. */
 function isStopped(record: ElectionRecord): boolean {

@@ -1,11 +1,11 @@
 /** Finds the certified blocks that prove an act, or prove that a time was reached. */
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
-import { encodeSignedHead, type SignedHead } from '../light/light-block.ts'
+import { encodeSignedHead } from '../light/light-block.ts'
 import { createLightBlockQuery, decodeLightTrace } from '../light/verify-skipping.ts'
 import { type ChainReader, credibleResponses } from '../queries/certified-reads.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import type { CertifiedGenesis } from '../types.ts'
+import type { CertifiedGenesis, SignedHead } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
 /**

@@ -6,8 +6,8 @@
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
 import type { ElectionOrganiser, ElectionRules, TurnoutQuorum } from '../../core/election/rules/index.ts'
 import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
+import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
-import type { VerdictGap } from './gap.ts'
 
 /** The figures of an election, or the sum of several elections with the same questions. */
 export interface ElectionFigures {

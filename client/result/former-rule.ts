@@ -2,8 +2,9 @@
  * The cases in which paper ballots withhold the verdict of an election that was drafted before protocol
  * version 6. Declared results depend on them, so they never change. `../verdict/uncertain.ts` replaces them.
  */
+
+import type { VerdictGap } from '../api/verdict-gap.ts'
 import type { ElectionFigures, QuorumFigures } from './figures.ts'
-import type { VerdictGap } from './gap.ts'
 
 /** Returns the gap that the paper ballots of an election, or of a poll's electorates, have by this rule. */
 export function formerPaperGap(parts: readonly ElectionFigures[]): VerdictGap | undefined {

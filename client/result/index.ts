@@ -3,8 +3,9 @@
  * to show a result. This folder imports only types from the client's other folders, so that an audit can
  * start without loading the client.
  */
+
+export type { VerdictGap } from '../api/verdict-gap.ts'
 export * from './figures.ts'
 export * from './former-rule.ts'
-export type { VerdictGap } from './gap.ts'
 export * from './model.ts'
 export * from './rows.ts'

@@ -1,7 +1,7 @@
 /** Lists the validators' addresses, which a client connects to if its user specifies no peers. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
 import type { TrustRoot } from '../types.ts'
-import { parsePageAddress } from '../voting/letter-link.ts'
+import { parsePageAddress } from './page-address.ts'
 
 /** Matches the multiaddr of a validator's web pages. Captures the host, the port and the scheme. */
 const PAGE = /^\/(?:dns[46]?|ip[46])\/([a-z\d.:-]+)\/tcp\/(\d+)\/(https?)\/p2p\/\w+$/

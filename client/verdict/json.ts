@@ -3,18 +3,18 @@
 import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/election/verdict/index.ts'
-import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
-import { countView } from '../counting/view.ts'
-import type { CountJson } from '../counting/view-types.ts'
-import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
-import { countByRule, withoutWinners } from './count.ts'
 import type {
   DecidedList,
   DecidedTie,
   ElectionDecision,
   NamedAnswer,
   QuestionDecision,
-} from './json-types.ts'
+} from '../api/decision.ts'
+import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
+import { countView } from '../counting/view.ts'
+import type { CountJson } from '../counting/view-types.ts'
+import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
+import { countByRule, withoutWinners } from './count.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'

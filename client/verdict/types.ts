@@ -8,6 +8,7 @@ import type {
   SeatsVerdict,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
+import type { Uncertainty } from '../api/decision.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import type {
   NumbersResult,
@@ -18,7 +19,6 @@ import type {
   VotesResult,
 } from '../result/index.ts'
 import type { NamedBase } from '../rules/index.ts'
-import type { Uncertainty } from './json-types.ts'
 
 export interface DecidedElection extends ResultModel {
   readonly questions: readonly DecidedQuestion[]

@@ -10,6 +10,7 @@
  */
 import { sumOf } from '../../core/election/verdict/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
+import type { Uncertainty } from '../api/decision.ts'
 import {
   type ElectionFigures,
   isTurnoutByBallots,
@@ -17,7 +18,6 @@ import {
   type ResultModel,
   resultModel,
 } from '../result/index.ts'
-import type { Uncertainty } from './json-types.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
 interface Weights {

@@ -31,11 +31,10 @@ import {
   MAX_VALIDATOR_KEYS,
   type SentLightBlock,
 } from '../../network/index.ts'
-import type { SignedHead } from '../light/light-block.ts'
 import { encodeHeadTrimmedToQuorum, type HeaderProof, verifySequential } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
-import type { TrustRoot } from '../types.ts'
+import type { SignedHead, TrustRoot } from '../types.ts'
 
 /** The proofs in a receipt or challenge file, each encoded as bytes. */
 export interface CertifiedPart {

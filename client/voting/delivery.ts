@@ -1,5 +1,5 @@
 /**
- * Gets one ballot onto the board. `schedule.ts` says when which peer is asked. An attempt is one `cast`
+ * Gets one ballot onto the board. `queries/schedule.ts` says when which peer is asked. An attempt is one `cast`
  * request, whose response has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
@@ -35,11 +35,11 @@ import {
   queryBallot,
   queryPeer,
 } from '../queries/certified-reads.ts'
+import { forgetLookUp } from '../queries/look-up.ts'
+import { type AttemptEnd, CastSchedule } from '../queries/schedule.ts'
 import { createNoResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
-import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
 import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, withOwnMessage } from './rejections.ts'
-import { type AttemptEnd, CastSchedule } from './schedule.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 import { isTaken, outcomesIn, type PeerRejection, summariseSubmission } from './submit.ts'
 

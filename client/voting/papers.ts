@@ -14,8 +14,8 @@ import type { OwnPaper, OwnPapers, SeriesLetter } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { readVoter } from '../queries/ballots.ts'
 import { type ChainReader, readElection } from '../queries/certified-reads.ts'
+import { lookUpPaper } from '../queries/look-up.ts'
 import type { ChangeHint } from '../rpc/query.ts'
-import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */

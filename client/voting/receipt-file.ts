@@ -1,6 +1,6 @@
 /** The file for several ballots of one voter: a JSON list of their receipts (`receipt.ts`). */
 import { RECEIPT_CHARACTERS_MAX, RECEIPTS_MAX } from '../limits.ts'
-import { withoutBlanks } from './ballot-name.ts'
+import { withoutBlanks } from '../queries/ballot-name.ts'
 
 /** Returns the text of one file for the receipts of several ballots. A single receipt stays as it is. */
 export function joinReceipts(receipts: readonly string[]): string {

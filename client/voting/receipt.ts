@@ -25,9 +25,9 @@ import { hasEndedWithoutResult, MAX_UUID_LENGTH } from '../../core/ledger/index.
 import { checkpointHeadOrGenesis } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
+import { withoutBlanks } from '../queries/ballot-name.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { TrustRoot, VerifiedReceipt } from '../types.ts'
-import { withoutBlanks } from './ballot-name.ts'
 import {
   CERTIFIED_PART,
   type CertifiedPartRejection,

@@ -7,13 +7,14 @@ import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
 import type { toStartNetworkError } from '../errors.ts'
-import type { createGossip, createGossipService, Gossip } from '../gossip/gossip.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
+import type { Libp2pTransports } from '../patches/web-sockets.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
 import { ConnectionManager } from '../peers/connection-manager.ts'
-import { hostOfMultiaddr } from '../peers/connection-pruning.ts'
+import type { DnsResolvers } from '../peers/dnsaddr.ts'
+import type { HostLogLevel, Libp2pNode, Libp2pOptions, Libp2pTransport } from '../peers/host.ts'
 import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
 import { startPingingPeers } from '../peers/pings.ts'
 import { protocolId } from '../protocol-ids.ts'
@@ -22,6 +23,7 @@ import { EARLY } from '../rpc/early-streams.ts'
 import { handleRequest, sendRequest } from '../rpc/request-response.ts'
 import type { SlotHolder } from '../rpc/request-slots.ts'
 import { isProtocolViolation, yieldChunksInFairTurns } from '../rpc/response-frames.ts'
+import { hostOfMultiaddr } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, tunedLimitsOf } from '../tuning.ts'
 import {
   type FairScheduler,
@@ -34,8 +36,8 @@ import {
   type RequestHandler,
   type Topic,
 } from '../types.ts'
-import type { HostLogLevel, Libp2pOptions, Libp2pTransport } from './host.ts'
-import { createLibp2pNode, type DnsResolvers, type Libp2pNode, type Libp2pTransports } from './libp2p-node.ts'
+import type { createGossip, createGossipService, Gossip } from './gossip.ts'
+import { createLibp2pNode } from './libp2p-node.ts'
 
 /** The parts of a host that depend on the platform. */
 export interface HostPlatform {

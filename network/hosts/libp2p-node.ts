@@ -3,10 +3,10 @@
  * their limits. The platform-specific code (node-host.ts, browser-transport.ts) chooses the transports and
  * whether to use gossip, so that a web page loads only the code that it can use.
  */
-import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
+
 import { privateKeyFromRaw } from '@libp2p/crypto/keys'
-import { type Identify, identify } from '@libp2p/identify'
-import type { Libp2p, PeerId, PrivateKey } from '@libp2p/interface'
+import { identify } from '@libp2p/identify'
+import type { PeerId, PrivateKey } from '@libp2p/interface'
 import { ping } from '@libp2p/ping'
 import { encode } from 'it-length-prefixed'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
@@ -15,19 +15,19 @@ import { assert, concat, present } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import * as limits from '../limits.ts'
 import { paceConnection } from '../patches/connection-pacing.ts'
-import { createDirectDialer, type DirectDialer } from '../patches/direct-dials.ts'
+import { createDirectDialer } from '../patches/direct-dials.ts'
 import { createStrictNoise } from '../patches/handshake.ts'
 import { trimIdentifyMessages } from '../patches/identify-limits.ts'
 import { patchByteListToMergeChunks } from '../patches/merged-chunks.ts'
 import { createMuxerFactory } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
-import { createPerHostHandshakeLimit } from '../peers/connection-pruning.ts'
+import type { Libp2pTransports } from '../patches/web-sockets.ts'
+import type { DnsResolvers } from '../peers/dnsaddr.ts'
+import type { Libp2pNode } from '../peers/host.ts'
 import { networkIdHexPrefix } from '../protocol-ids.ts'
+import { createPerHostHandshakeLimit } from '../sockets/connection-pruning.ts'
 import { scaleSocketLimit, type TransportTuning } from '../tuning.ts'
 import type { PeerName } from '../types.ts'
-
-export type Libp2pTransports = NonNullable<Libp2pOptions['transports']>
-export type DnsResolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>
 
 export interface Libp2pNodeOptions {
   readonly networkId: Uint8Array
@@ -41,13 +41,6 @@ export interface Libp2pNodeOptions {
   readonly isDenied: (peer: PeerName) => boolean
   readonly metrics?: Libp2pOptions['metrics'] | undefined
   readonly tuning?: TransportTuning | undefined
-}
-
-export interface Libp2pNode {
-  readonly direct: DirectDialer
-  readonly libp2p: Libp2p
-  readonly identify: Identify
-  readonly pubsub?: GossipSub
 }
 
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {

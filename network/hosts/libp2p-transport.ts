@@ -2,7 +2,7 @@
  * Creates libp2p hosts. libp2p is loaded only when a host is created, because it is large and most commands
  * and tests need only the encodings.
  */
-import type { Libp2pOptions, Libp2pTransport } from './host.ts'
+import type { Libp2pOptions, Libp2pTransport } from '../peers/host.ts'
 
 /** Creates a host that is not started yet. Rejects with a NetworkError if an address is malformed. */
 export async function createLibp2pTransport(options: Libp2pOptions): Promise<Libp2pTransport> {

@@ -6,8 +6,8 @@ import { toStartNetworkError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
 import { createLimitedWebSockets } from '../patches/web-sockets.ts'
 import { createDnsaddrResolvers } from '../peers/dnsaddr.ts'
+import type { Libp2pOptions, Libp2pTransport } from '../peers/host.ts'
 import { scaleSocketLimit } from '../tuning.ts'
-import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createLibp2pHost } from './libp2p-host.ts'
 
 /**
@@ -15,7 +15,7 @@ import { createLibp2pHost } from './libp2p-host.ts'
  * part in gossip.
  */
 export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTransport> {
-  const gossip = options.gossip ? await import('../gossip/gossip.ts') : undefined
+  const gossip = options.gossip ? await import('./gossip.ts') : undefined
   // libp2p passes these options on to `net.connect`, although its type names only some of them.
   const dialOpts = { noDelay: true, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }
   const maxSockets = scaleSocketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)

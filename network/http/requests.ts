@@ -1,10 +1,3 @@
-/**
- * Builds the HTTP requests that browsers send to a node. Each is a POST whose body is a form with the encoded
- * request. The URL is the node's base address followed by the protocol's id.
- *
- * This file imports little code, because a page's first script uses it before the client is loaded.
- */
-import type { Protocol } from '../types.ts'
 import { encodeForm, FORM_TYPE } from './form.ts'
 
 /** Sends a request to an address, as the platform's `fetch` does. */
@@ -44,28 +37,4 @@ export function normaliseWebAddress(address: string): string | undefined {
     // The address is invalid. We catch the error instead of calling `URL.canParse`, which Safari 16 lacks.
     return undefined
   }
-}
-
-/**
- * The version of each protocol whose encoding has changed; all other protocols are at version 1. Version 2
- * made these changes:
- * - `status` includes the peer's time;
- * - a submitted ballot may come with data that speeds up its verification;
- * - a proof can show that an election or ballot does not exist.
- */
-const PROTOCOL_VERSIONS: Readonly<Partial<Record<Protocol, number>>> = {
-  status: 2,
-  submit: 2,
-  elections: 2,
-  election: 2,
-  ballot: 2,
-  archive: 2,
-}
-
-/**
- * Returns a protocol's URL path, relative to a node's base address. `tag` is the first 16 hexadecimal digits
- * of the network id.
- */
-export function buildProtocolPathFromTag(tag: string, protocol: Protocol): string {
-  return `psephos/${tag}/${protocol}/${PROTOCOL_VERSIONS[protocol] ?? 1}`
 }

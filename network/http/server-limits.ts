@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
-import { limitSocketsFairlyByHost } from '../peers/socket-limits.ts'
+import { limitSocketsFairlyByHost } from '../sockets/socket-limits.ts'
 import {
   MAX_HTTP_SOCKETS,
   MAX_MISSING_CHUNK_BYTES,

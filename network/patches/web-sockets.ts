@@ -4,12 +4,13 @@
  * - An invalid frame ends the whole process, because nothing listens for the error.
  * - It keeps any number of sockets open that never upgrade to a WebSocket.
  */
+
 import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
+import type { Libp2pOptions } from 'libp2p'
 import { assert } from '../../core/base/index.ts'
-import type { Libp2pTransports } from '../hosts/libp2p-node.ts'
 import { limitHttpSocketsAndRequests } from '../http/server-limits.ts'
 import {
   CLOSE_TIMEOUT_MS,
@@ -126,3 +127,5 @@ function limitHttpHeaderBytes(socket: Socket & { readonly parser?: unknown }): v
   }
   socket.on('data', count)
 }
+
+export type Libp2pTransports = NonNullable<Libp2pOptions['transports']>

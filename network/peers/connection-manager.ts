@@ -12,10 +12,9 @@ import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interfa
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
 import { toDialNetworkError } from '../errors.ts'
-import type { Libp2pOptions } from '../hosts/host.ts'
-import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
+import { hostOfMultiaddr, isOpen, pickConnectionToPrune } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, scaleSocketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
@@ -27,9 +26,9 @@ import {
   requirePeerIdInAddress,
   toPeerId,
 } from './addresses.ts'
-import { hostOfMultiaddr, isOpen, pickConnectionToPrune } from './connection-pruning.ts'
 import { createDeduplicatingDialer, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
+import type { Libp2pNode, Libp2pOptions } from './host.ts'
 import type { PeerScores } from './peer-scoring.ts'
 
 export interface ConnectionManagerOptions {

@@ -8,9 +8,9 @@
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { awaitUnlessAborted, createDeadline } from '../deadline.ts'
-import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import { DIAL_TIMEOUT_MS } from '../limits.ts'
 import { peerIdOfMultiaddr } from './addresses.ts'
+import type { Libp2pNode } from './host.ts'
 
 export type Dial = (target: Multiaddr, signal: AbortSignal) => Promise<Connection>
 

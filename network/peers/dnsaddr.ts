@@ -3,9 +3,10 @@
  * and keeps every response. The owner of a DNS name could use this to fill the memory of every node that
  * dials that name.
  */
+
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
-import type { DnsResolvers } from '../hosts/libp2p-node.ts'
+import type { Libp2pOptions } from 'libp2p'
 import { MAX_ADDRESSES_PER_PEER } from '../limits.ts'
 import { MAX_REPORTED_ADDRESS_BYTES } from '../wire-limits.ts'
 import { findDialablePeerId, peerIdOfMultiaddr } from './addresses.ts'
@@ -51,3 +52,5 @@ async function fetchDnsTxtRecords(name: string, signal?: AbortSignal): Promise<s
     signal?.removeEventListener('abort', cancel)
   }
 }
+
+export type DnsResolvers = NonNullable<NonNullable<Libp2pOptions['connectionManager']>['resolvers']>

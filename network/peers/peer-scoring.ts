@@ -2,15 +2,10 @@
  * Records penalty points for peers that break rules. A peer that reaches the threshold is banned for a while,
  * and then starts again from zero.
  */
-import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
-import type { PeerName } from '../types.ts'
 
-export interface PeerScoreOptions {
-  readonly threshold?: number
-  readonly halfLifeMs?: number
-  readonly denyMs?: number
-  readonly maxPeers?: number
-}
+import { DENY_MS, MAX_SCORED_PEERS, SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../limits.ts'
+import type { PeerScoreOptions } from '../tuning.ts'
+import type { PeerName } from '../types.ts'
 
 export interface PeerScores {
   /** Adds penalty points. Returns true if these points get the peer banned. */

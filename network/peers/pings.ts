@@ -11,7 +11,7 @@
 import type { Connection, Libp2p } from '@libp2p/interface'
 import { PING_INTERVAL_MS, PING_TIMEOUT_MS, SILENCE_CHECK_MS } from '../limits.ts'
 import { muxerOf } from '../patches/muxer.ts'
-import { isOpen } from './connection-pruning.ts'
+import { isOpen } from '../sockets/connection-pruning.ts'
 
 export interface Pinging<C extends object> {
   readonly connections: () => readonly C[]

@@ -42,7 +42,7 @@ const VOTE: PageStages = {
 const WITHOUT_LIBP2P: Plugin = {
   name: 'without-libp2p',
   setup: ({ onLoad }) => {
-    onLoad({ filter: /[\\/]network[\\/]browser-transport\.ts$/, namespace: 'file' }, () => ({
+    onLoad({ filter: /[\\/]network[\\/]hosts[\\/]browser-transport\.ts$/, namespace: 'file' }, () => ({
       contents: "export function createBrowserTransport() { throw new Error('this page has no libp2p') }",
     }))
   },

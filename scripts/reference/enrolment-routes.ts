@@ -26,7 +26,7 @@ export const ENROLMENT_TEXT: string = `An enrolment server answers these request
   the same form as a request to a node. Binary values are in hexadecimal, and times are in milliseconds since
   1970. A refusal is plain text if \`Accept\` includes \`text/html\`.`
 
-const MESSAGES = 'client/enrolment/messages.ts'
+const MESSAGES = 'client/api/enrolment-messages.ts'
 const HANDLERS = 'apps/enrolment/serving/enrolment-server.ts'
 const HEADER = { required: true, schema: TEXT } as const
 const REDIRECT: RouteResponse = { description: 'A redirect.', headers: { Location: HEADER } }
@@ -97,7 +97,7 @@ export function enrolment({ typeOf }: TypeCompiler, schemas: TypeSchemas): reado
       '/standing',
       'Says whether the person who logged in has an entry, and whether that entry came from this log-in.',
       {
-        200: response('The answer.', schemaOf('client/enrolment/types.ts', 'EnrolmentStanding')),
+        200: response('The answer.', schemaOf('client/api/enrolment.ts', 'EnrolmentStanding')),
         ...refusals(),
       },
       body(MESSAGES, 'Entry'),

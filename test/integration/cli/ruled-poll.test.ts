@@ -1,8 +1,8 @@
 /** Every output gives a poll with rules one verdict, and gives none to a part of it. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import type { ElectionDecision } from '../../../client/api/decision.ts'
 import { addFigures, recordFigures, turnoutOf } from '../../../client/index.ts'
-import type { ElectionDecision } from '../../../client/verdict/json-types.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { aDraftWith, COMPANION } from '../../support/ledger/companions.ts'

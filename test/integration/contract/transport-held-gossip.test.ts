@@ -3,14 +3,11 @@ import assert from 'node:assert/strict'
 import type { Connection, Stream, StreamMuxer } from '@libp2p/interface'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { createGossipService } from '../../../network/gossip/gossip.ts'
-import {
-  createLibp2pNode,
-  type Libp2pNode,
-  type Libp2pNodeOptions,
-} from '../../../network/hosts/libp2p-node.ts'
+import { createGossipService } from '../../../network/hosts/gossip.ts'
+import { createLibp2pNode, type Libp2pNodeOptions } from '../../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Transport, type TransportTuning } from '../../../network/index.ts'
 import { GOSSIP_CHECK_MS } from '../../../network/limits.ts'
+import type { Libp2pNode } from '../../../network/peers/host.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { afterSteps, eventually } from '../../support/contract/transport-suite.ts'

@@ -6,8 +6,8 @@ import type { Stream } from '@libp2p/interface'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { createGossipService } from '../../../network/gossip/gossip.ts'
-import { createLibp2pNode, type Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
+import { createGossipService } from '../../../network/hosts/gossip.ts'
+import { createLibp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import {
   createLibp2pTransport,
   derivePeerName,
@@ -27,6 +27,7 @@ import {
   READ_AHEAD_BYTES,
   STREAM_BUFFER_BYTES,
 } from '../../../network/limits.ts'
+import type { Libp2pNode } from '../../../network/peers/host.ts'
 import { protocolId, topicName } from '../../../network/protocol-ids.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { afterSteps, collect, eventually, failsWith } from '../../support/contract/transport-suite.ts'

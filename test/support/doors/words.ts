@@ -1,6 +1,6 @@
 /** Reduces what a door shows to the words of `stories.ts`. */
 import { strict as assert } from 'node:assert'
-import type { QuestionDecision } from '../../../client/verdict/json-types.ts'
+import type { QuestionDecision } from '../../../client/api/decision.ts'
 import type { Claim, Doubt, Lack } from './stories.ts'
 
 /** What a door says about a result. Both lists are sorted, and have no word twice. */

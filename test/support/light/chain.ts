@@ -4,8 +4,7 @@
  * derived.
  */
 
-import type { LightBlock } from '../../../client/light/light-block.ts'
-import type { TrustRoot } from '../../../client/types.ts'
+import type { LightBlock, TrustRoot } from '../../../client/types.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { createSigner, type Signer, sha256 } from '../../../core/crypto/index.ts'

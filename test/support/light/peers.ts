@@ -3,8 +3,8 @@
  * can stop an endless answer. A peer is a function from a request to chunks, and its address is its name.
  */
 
-import type { LightBlock } from '../../../client/light/light-block.ts'
 import { toSentLightBlock } from '../../../client/light/light-block.ts'
+import type { LightBlock } from '../../../client/types.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   decodeLightRequest,

@@ -1,12 +1,9 @@
 /** Nodes of libp2p with our patches, on the loopback address. */
 import '../../../network/hosts/polyfills.ts'
 import { tcp } from '@libp2p/tcp'
-import {
-  createLibp2pNode,
-  type Libp2pNode,
-  type Libp2pNodeOptions,
-} from '../../../network/hosts/libp2p-node.ts'
+import { createLibp2pNode, type Libp2pNodeOptions } from '../../../network/hosts/libp2p-node.ts'
 import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
+import type { Libp2pNode } from '../../../network/peers/host.ts'
 
 export const NETWORK_ID: Uint8Array = new Uint8Array(32).fill(7)
 export const LOOPBACK = '/ip4/127.0.0.1/tcp/0'

@@ -214,30 +214,27 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
   })
 }
 
-/**
- * Returns the floors of a top folder from the lowest up, as the table under "Floors" in its README has them.
- * Each is a folder's name.
- */
+/** Returns the folders and files that the table under "Floors" in a README names, from the last to the first. */
 export function parseFloors(readme: string): readonly string[] {
-  const section = /^## Floors\n.*?(?=^## |$(?!\n))/ms.exec(readme)?.[0] ?? ''
-  return [...section.matchAll(/^\| `([\w-]+)\/` \|/gm)].map(([, name]) => name!).reverse()
+  const section = readme.split(/^## /m).find((text) => text.startsWith('Floors\n')) ?? ''
+  const firstCells = section.match(/^\|[^|]*/gm)?.join('') ?? ''
+  return [...firstCells.matchAll(/`([\w.-]+)\/?`/g)].map(([, name]) => name!).reverse()
 }
 
 /**
- * Finds folders in `top` that have no floor, and imports from a higher floor, even of types. The files directly
- * in `top` stand above all floors, except those in `ground`, which stand below them.
+ * Finds folders in `top` that have no floor, and imports from a higher floor, even of types. A file directly
+ * in `top` stands above all floors, unless it is a floor itself.
  */
 export function checkFloors(
   files: readonly SourceFile[],
   top: SourceFolder,
   floors: readonly string[],
-  ground: readonly string[] = [],
 ): readonly string[] {
   const floorOf = (path: string): number | undefined => {
     if (!path.startsWith(`${top}/`)) return -1
     const [name = '', ...rest] = path.slice(top.length + 1).split('/')
-    if (rest.length === 0) return ground.includes(name) ? -1 : floors.length
-    return floors.includes(name) ? floors.indexOf(name) : undefined
+    if (floors.includes(name)) return floors.indexOf(name)
+    return rest.length === 0 ? floors.length : undefined
   }
 
   return files

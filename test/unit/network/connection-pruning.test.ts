@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
+import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
 import {
   createPerHostHandshakeLimit,
   hostOfMultiaddr,
   pickConnectionToPrune,
-} from '../../../network/peers/connection-pruning.ts'
-import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
+} from '../../../network/sockets/connection-pruning.ts'
 
 describe('room for newcomers', () => {
   const guest = (host: string, usedAt: number, isPersistent = false) => ({ host, usedAt, isPersistent })

@@ -1,10 +1,7 @@
 import assert from 'node:assert/strict'
 import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/index.ts'
-import {
-  createPeerScores,
-  type PeerScoreOptions,
-  type PeerScores,
-} from '../../../network/peers/peer-scoring.ts'
+import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
+import type { PeerScoreOptions } from '../../../network/tuning.ts'
 
 function aBook(options: PeerScoreOptions = {}): {
   readonly scores: PeerScores

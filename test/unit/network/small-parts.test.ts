@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { awaitUnlessAborted, createDeadline, iterateUntilAborted, sleep } from '../../../network/deadline.ts'
-import { computeGossipMessageId } from '../../../network/gossip/gossip.ts'
+import { computeGossipMessageId } from '../../../network/hosts/gossip.ts'
 import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
 import { isWebSocket, omitWebSocketsIfPossible } from '../../../network/multiaddrs.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'

@@ -8,7 +8,7 @@ import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { createNodeHost } from '../../../network/hosts/node-host.ts'
 import { createLibp2pTransport, derivePeerName, NetworkError } from '../../../network/index.ts'
 import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
-import { limitSocketsFairlyByHost } from '../../../network/peers/socket-limits.ts'
+import { limitSocketsFairlyByHost } from '../../../network/sockets/socket-limits.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 /** More than the buffers of the operating system take. */

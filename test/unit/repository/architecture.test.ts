@@ -118,10 +118,10 @@ describe('the architecture', () => {
     )
   })
 
-  for (const [top, ground] of [['node', []]] as const) {
+  for (const top of ['node', 'client', 'network'] as const) {
     it(`keeps the folders of ${top}/ on the floors that its README shows`, () => {
       const floors = parseFloors(readFileSync(join(ROOT, top, 'README.md'), 'utf8'))
-      assert.deepEqual(checkFloors(PRODUCT, top, floors, ground), [])
+      assert.deepEqual(checkFloors(PRODUCT, top, floors), [])
     })
   }
 
@@ -329,7 +329,9 @@ describe('the check of imports', () => {
   })
 
   it('rejects imports from a higher floor or from the top, and folders without a floor', () => {
-    const floors = parseFloors('## Floors\n\n| `high/` | b |\n| `low/` | a |\n\n## More\n\n| `new/` | c |\n')
+    const floors = parseFloors(
+      '## Floors\n\n| `high/` | b |\n| `low/`, `limits.ts` | a |\n\n## More\n\n| `new/` | c |\n',
+    )
     const files = [
       aSourceFile('node/low/a.ts', "import type { B } from '../high/deep/b.ts'"),
       aSourceFile('node/high/a.ts', "import '../low/a.ts'\nimport '../limits.ts'\nimport '../node.ts'"),
@@ -337,7 +339,7 @@ describe('the check of imports', () => {
       aSourceFile('node/node.ts', "import './high/a.ts'"),
       aSourceFile('node/new/a.ts', ''),
     ]
-    assert.deepEqual(checkFloors(files, 'node', floors, ['limits.ts']), [
+    assert.deepEqual(checkFloors(files, 'node', floors), [
       'node/low/a.ts:1: imports ../high/deep/b.ts from a higher floor',
       'node/high/a.ts:3: imports ../node.ts from a higher floor',
       'node/limits.ts:1: imports ./low/a.ts from a higher floor',

@@ -16,9 +16,10 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { type SignedHeader, type TrustedHead, toTrustedHead } from '../../../client/light/light-block.ts'
+import { type TrustedHead, toTrustedHead } from '../../../client/light/light-block.ts'
 import { verifyHeader } from '../../../client/light/verify-header.ts'
 import { MAX_DRIFT_MS } from '../../../client/limits.ts'
+import type { SignedHeader } from '../../../client/types.ts'
 import { quorum, statementBytes } from '../../../consensus/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'

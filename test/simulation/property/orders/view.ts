@@ -1,5 +1,5 @@
 /** Reads what the public sees of the poll: the two records, and the verdict that a client gives. */
-import { addFigures, recordFigures } from '../../../../client/records/figures.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import type { OrderWorld } from './network.ts'

@@ -2,10 +2,10 @@
 
 import { decodeSignedHead } from '../../../../client/light/light-block.ts'
 import { verifySequential } from '../../../../client/light/verify-sequential.ts'
+import { ballotName, parseBallotName } from '../../../../client/queries/ballot-name.ts'
 import { electionCheck } from '../../../../client/queries/certified-reads.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
 import { parseNetworkId } from '../../../../client/voter.ts'
-import { ballotName, parseBallotName } from '../../../../client/voting/ballot-name.ts'
 import { certifiedPart } from '../../../../client/voting/certified-part.ts'
 import { createChallenge, verifyChallenge } from '../../../../client/voting/challenge.ts'
 import { createReceipt, verifyReceipt } from '../../../../client/voting/receipt.ts'
@@ -397,7 +397,7 @@ export function responses(): readonly FuzzTarget[] {
     ofText(
       {
         name: 'name of a ballot',
-        covers: 'client/voting/ballot-name.ts parseBallotName',
+        covers: 'client/queries/ballot-name.ts parseBallotName',
         form: 'text',
         samples: [ballotName({ networkId: trust.networkId, uuid: 'aaaaaaaaaaaaaa', ballotId: hash(7) })],
       },

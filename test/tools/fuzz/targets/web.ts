@@ -6,8 +6,9 @@ import { openHandover, sealHandover } from '../../../../apps/office/signing/hand
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../../client/queries/translations.ts'
+import { parsePageAddress } from '../../../../client/rpc/page-address.ts'
 import { parseSite } from '../../../../client/site.ts'
-import { parseLetterLink, parsePageAddress } from '../../../../client/voting/letter-link.ts'
+import { parseLetterLink } from '../../../../client/voting/letter-link.ts'
 import { fromUtf8, ok, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { createCredential, createUuid } from '../../../../core/election/index.ts'
@@ -37,7 +38,7 @@ export function webInputs(): readonly FuzzTarget[] {
     ofText(
       {
         name: "address of a voters' page",
-        covers: 'client/voting/letter-link.ts parsePageAddress',
+        covers: 'client/rpc/page-address.ts parsePageAddress',
         form: 'text',
         samples: ['https://vote.example.org/', 'http://localhost:8080/vote'],
       },

@@ -4,7 +4,7 @@ import { orThrow } from '../../../../client/error.ts'
 import { AncestryVerifier } from '../../../../client/light/ancestry.ts'
 import { classifyCheckpointRelation, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
 import { encodeCheckpointFile, parseAndVerifyCheckpoint } from '../../../../client/light/checkpoint-file.ts'
-import { type Checkpoint, encodeSignedHead } from '../../../../client/light/light-block.ts'
+import { encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
@@ -13,7 +13,7 @@ import {
   checkpointOrGenesisValidators,
   interleaveValidatorAddresses,
 } from '../../../../client/rpc/validator-addresses.ts'
-import type { TrustRoot } from '../../../../client/types.ts'
+import type { Checkpoint, TrustRoot } from '../../../../client/types.ts'
 import { concat, unwrap } from '../../../../core/base/index.ts'
 import { createMemoryDatabase } from '../../../../storage/memory-database.ts'
 import { createClient } from '../../../support/client/client.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { fetchHeaderProofIfIncomplete } from '../../../../client/light/fetch-header-proof.ts'
-import { type LightBlock, toSentHeader } from '../../../../client/light/light-block.ts'
+import { toSentHeader } from '../../../../client/light/light-block.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import {
   buildStoredHeaderProof,
@@ -9,6 +9,7 @@ import {
   verifySequential,
 } from '../../../../client/light/verify-sequential.ts'
 import type { PeerSet } from '../../../../client/rpc/peer-set.ts'
+import type { LightBlock } from '../../../../client/types.ts'
 import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'

@@ -1,6 +1,6 @@
 /** More ballots than voters give no verdict. */
 import assert from 'node:assert/strict'
-import { addFigures } from '../../../../client/records/figures.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/index.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { decisionField } from '../../../../client/verdict/json.ts'

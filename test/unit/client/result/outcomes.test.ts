@@ -1,5 +1,6 @@
 /** Everything that screens and programs get for each outcome of each kind of rule. */
 import { strict as assert } from 'node:assert'
+import type { QuestionDecision } from '../../../../client/api/decision.ts'
 import type { ElectionFigures } from '../../../../client/result/index.ts'
 import {
   decide,
@@ -8,7 +9,6 @@ import {
   resultView,
   type VotesRow,
 } from '../../../../client/verdict/index.ts'
-import type { QuestionDecision } from '../../../../client/verdict/json-types.ts'
 import type {
   BudgetRule,
   ElectionRules,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { addFigures } from '../../../../client/records/figures.ts'
+import { addFigures } from '../../../../client/queries/record-figures.ts'
 import type { ElectionFigures } from '../../../../client/result/index.ts'
 import { decide, ENGLISH_VERDICTS, resultView, turnoutShare } from '../../../../client/verdict/index.ts'
 import type {

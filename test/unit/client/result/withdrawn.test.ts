@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { markArchived } from '../../../../client/archive/audit-figures.ts'
-import { addFigures, recordFigures } from '../../../../client/records/figures.ts'
+import { addFigures, recordFigures } from '../../../../client/queries/record-figures.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import type { Withdrawal } from '../../../../core/ledger/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'

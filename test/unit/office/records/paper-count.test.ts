@@ -9,7 +9,7 @@ import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { labelParts, rowsOf } from '../../../../apps/office/reading/ballots/paper-figures.ts'
 import { recordFigures } from '../../../../client/index.ts'
-import { ballotName } from '../../../../client/voting/ballot-name.ts'
+import { ballotName } from '../../../../client/queries/ballot-name.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import {
   agreedTotals,

@@ -17,6 +17,7 @@ import {
 import { assert, fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
 import { createFairCpuScheduler } from '../fair-scheduler.ts'
+import { createValidationQueue } from '../gossip/validation-queue.ts'
 import * as limits from '../limits.ts'
 import { enableOneHopValidatorGossip } from '../patches/direct-gossip.ts'
 import { enableDuplicateValidation } from '../patches/duplicate-validation.ts'
@@ -42,7 +43,6 @@ import {
   type Topic,
   type ValidationResult,
 } from '../types.ts'
-import { createValidationQueue } from './validation-queue.ts'
 
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function computeGossipMessageId(topic: string, payload: Uint8Array): Uint8Array {

@@ -1,5 +1,8 @@
 /** Declares the interface of a libp2p host and its options. */
-import type { ComponentLogger, Metrics } from '@libp2p/interface'
+import type { GossipSub } from '@chainsafe/libp2p-gossipsub'
+import type { Identify } from '@libp2p/identify'
+import type { ComponentLogger, Libp2p, Metrics } from '@libp2p/interface'
+import type { DirectDialer } from '../patches/direct-dials.ts'
 import type { TransportTuning } from '../tuning.ts'
 import type { GossipValidators, Topic, Transport } from '../types.ts'
 
@@ -37,4 +40,11 @@ export interface Libp2pOptions {
   /** Creates libp2p's metrics, which are off by default. */
   readonly metrics?: (components: { readonly logger: ComponentLogger }) => Metrics
   readonly tuning?: TransportTuning
+}
+
+export interface Libp2pNode {
+  readonly direct: DirectDialer
+  readonly libp2p: Libp2p
+  readonly identify: Identify
+  readonly pubsub?: GossipSub
 }

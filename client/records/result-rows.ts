@@ -4,14 +4,14 @@
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, lacksRequiredPaperTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
+import { pollFigures, publishedPollFigures, recordFigures } from '../queries/record-figures.ts'
 import type { CountedMember, GroupResult } from '../queries/results.ts'
-import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
 import { asStandalone, inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
-import { decide } from './decide.ts'
-import { ENGLISH_VERDICTS } from './texts.ts'
-import type { DecidedElection, DecidedNumbers } from './types.ts'
-import { resultView } from './view.ts'
-import type { QuestionView } from './view-types.ts'
+import { decide } from '../verdict/decide.ts'
+import { ENGLISH_VERDICTS } from '../verdict/texts.ts'
+import type { DecidedElection, DecidedNumbers } from '../verdict/types.ts'
+import { resultView } from '../verdict/view.ts'
+import type { QuestionView } from '../verdict/view-types.ts'
 
 /** The column headings of an election's result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']

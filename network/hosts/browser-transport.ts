@@ -4,10 +4,10 @@
  * (`connect-src`).
  */
 // Must be the first import, because libp2p uses functions that older browsers lack.
-import './hosts/polyfills.ts'
+import './polyfills.ts'
 import { webSockets } from '@libp2p/websockets'
-import { createLibp2pHost } from './hosts/libp2p-host.ts'
-import type { Transport } from './types.ts'
+import type { Transport } from '../types.ts'
+import { createLibp2pHost } from './libp2p-host.ts'
 
 /** Creates a host for a page, with a new peer id. It is not started yet. */
 export function createBrowserTransport(networkId: Uint8Array): Promise<Transport> {

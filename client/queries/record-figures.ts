@@ -27,10 +27,8 @@ import {
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
 import { hasElectorateUuidAndName } from '../../core/ledger/record/electorate.ts'
-import { splitVotes, statedRules } from '../archive/figures.ts'
-import type { GroupResult } from '../queries/results.ts'
-import { haveSameQuestions } from '../queries/same-questions.ts'
-import { readDescription } from '../queries/translations.ts'
+import type { VerdictGap } from '../api/verdict-gap.ts'
+import { splitVotes, statedRules } from '../result/archive-figures.ts'
 import {
   type ElectionFigures,
   lacksPaperDetails,
@@ -39,8 +37,10 @@ import {
   type ResultFinality,
 } from '../result/figures.ts'
 import { formerPaperGap } from '../result/former-rule.ts'
-import type { VerdictGap } from '../result/gap.ts'
 import { offRollOf, turnoutOf } from '../result/model.ts'
+import type { GroupResult } from './results.ts'
+import { haveSameQuestions } from './same-questions.ts'
+import { readDescription } from './translations.ts'
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): ElectionFigures {

@@ -1,11 +1,11 @@
 /** Decides a whole group, as data for programs. */
 import { present } from '../../core/base/index.ts'
 import { canElectionBeCopied, hasEndedWithoutResult, statusOf } from '../../core/ledger/index.ts'
-import { contestsIn, currentRecords } from '../queries/group.ts'
-import type { GroupResult } from '../queries/results.ts'
-import { pollFigures, recordFigures } from '../records/figures.ts'
-import { decide } from './decide.ts'
-import { type DecisionField, decisionField } from './json.ts'
+import { decide } from '../verdict/decide.ts'
+import { type DecisionField, decisionField } from '../verdict/json.ts'
+import { contestsIn, currentRecords } from './group.ts'
+import { pollFigures, recordFigures } from './record-figures.ts'
+import type { GroupResult } from './results.ts'
 
 /** Returns the field `decision` of an election, of a poll's sum, or of all papers or motions of a series. */
 export function groupDecision(group: GroupResult): DecisionField {

@@ -3,7 +3,7 @@
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type AnyQuestion, type AnyResult, isNumbers } from '../../core/election/internal.ts'
 import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
-import type { ElectionFigures } from '../result/figures.ts'
+import type { ElectionFigures } from './figures.ts'
 
 /**
  * Returns the rules that a companion states, and any reason why they give no verdict. Rankings and grades have

@@ -2,7 +2,7 @@
  * The types of a decision for programs: `--json` and the HTTP API share them. Releases may
  * add fields and values, but never remove one. docs/reference/http.md is generated from these comments.
  */
-import type { VerdictGap } from '../result/gap.ts'
+import type { VerdictGap } from './verdict-gap.ts'
 
 /**
  * The decision of a tallied election, or of all electorates of a poll together. With `--json`, the commands

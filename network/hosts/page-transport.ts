@@ -1,7 +1,8 @@
 /** The transport for web pages. A page that contacts only HTTP(S) addresses never loads libp2p. */
+
+import { createHttpAndLibp2pTransport } from '../http/hybrid-transport.ts'
+import type { Fetch } from '../http/requests.ts'
 import type { Transport } from '../types.ts'
-import { createHttpAndLibp2pTransport } from './hybrid-transport.ts'
-import type { Fetch } from './requests.ts'
 
 /**
  * Creates the transport for a web page. It reaches peers over HTTP or over WebSockets. For WebSockets it uses
@@ -9,7 +10,7 @@ import type { Fetch } from './requests.ts'
  */
 export async function createPageTransport(networkId: Uint8Array, send?: Fetch): Promise<Transport> {
   const load = async (): Promise<Transport> => {
-    const { createBrowserTransport } = await import('../browser-transport.ts')
+    const { createBrowserTransport } = await import('./browser-transport.ts')
     return createBrowserTransport(networkId)
   }
   return createHttpAndLibp2pTransport(networkId, load, send)

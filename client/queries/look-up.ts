@@ -19,7 +19,6 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
 import type { OwnPaper } from '../api.ts'
-import type { SignedHead } from '../light/light-block.ts'
 import {
   CACHED_LOOK_UPS_MAX,
   CLOSING_NEAR_MS,
@@ -27,8 +26,11 @@ import {
   READ_PEERS,
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
-import { correctionOf, toApiElection } from '../queries/api-election.ts'
-import { certifiedVoterIn, statusFrom } from '../queries/ballots.ts'
+import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
+import type { ChangeHint } from '../rpc/query.ts'
+import type { CertifiedElection, ElectionWithCeremony, SignedHead } from '../types.ts'
+import { correctionOf, toApiElection } from './api-election.ts'
+import { certifiedVoterIn, statusFrom } from './ballots.ts'
 import {
   ballotCheck,
   type ChainReader,
@@ -46,10 +48,7 @@ import {
   requireUuid,
   retryWhileBusy,
   withVotes,
-} from '../queries/certified-reads.ts'
-import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
-import type { ChangeHint } from '../rpc/query.ts'
-import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
+} from './certified-reads.ts'
 
 /** An election, and the status of a credential in it. */
 export interface VoterLookUp {

@@ -1,11 +1,10 @@
-/** Defines a client's options, and the dependencies that its caller provides. */
+/** Defines a client's options, and the dependencies of its light client. */
 import type { Random } from '../../core/crypto/index.ts'
 import type { DeadlineTimer, Transport } from '../../network/index.ts'
-import type { ReachedHeights } from '../light/reached-heights.ts'
-import type { LightStore } from '../light/trusted-store.ts'
-import type { TrustLevel } from '../light/verify-header.ts'
 import type { TrustRoot } from '../types.ts'
-import type { BallotStore } from '../voting/pending-ballots.ts'
+import type { ReachedHeights } from './reached-heights.ts'
+import type { LightStore } from './trusted-store.ts'
+import type { TrustLevel } from './verify-header.ts'
 
 /** How a client finds the network, and what it trusts. */
 export interface ClientOptions {
@@ -36,8 +35,8 @@ export interface ClientOptions {
   readonly overlap?: TrustLevel | undefined
 }
 
-/** The dependencies of a client. All but the transport have a default. */
-export interface ClientDependencies {
+/** The dependencies of a light client and its requests. All but the transport have a default. */
+export interface LightDependencies {
   /** The caller starts and stops the transport. */
   readonly transport: Transport
   /** Default: the system's random number generator. */
@@ -61,8 +60,6 @@ export interface ClientDependencies {
   readonly store?: LightStore | undefined
   /** The heights below which the client does not go. Default: those that it verifies itself. */
   readonly reached?: ReachedHeights | undefined
-  /** Stores signed ballots until they are final. Default: in memory. */
-  readonly shelf?: BallotStore | undefined
   /** Receives a warning message about each peer that lied, or that did not answer while others did. */
   readonly onWarning?: ((warning: string) => void) | undefined
   /** Called each time that a voter's read pauses because the peers are busy. */

@@ -1,5 +1,5 @@
 /** The public types of `psephos/client` for elections in which voters enrol by logging in. */
-import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './messages.ts'
+import type { DeskNotice, DeskRefusalCode, EntryReceipt } from './enrolment-messages.ts'
 
 /** A new credential, and the entry to hand in for it after a log-in. */
 export interface PreparedLogIn {

@@ -1,0 +1,8 @@
+/** Defines the dependencies that a client's caller provides. */
+import type { LightDependencies } from '../light/options.ts'
+import type { BallotStore } from '../voting/pending-ballots.ts'
+
+export interface ClientDependencies extends LightDependencies {
+  /** Stores signed ballots until they are final. Default: in memory. */
+  readonly shelf?: BallotStore | undefined
+}

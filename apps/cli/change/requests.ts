@@ -16,7 +16,12 @@ import { electionName } from '../../office/plans/changes/requests.ts'
 import { planRollRetraction, signRollRetraction } from '../../office/plans/changes/retract.ts'
 import { selectedRecords } from '../../office/plans/changes/subjects.ts'
 import { planNamedRetraction, planNamedSignature } from '../../office/plans/requests/by-name.ts'
-import { dormantRequests, outcomeOf, waitingActs } from '../../office/reading/chain/request-status.ts'
+import {
+  type AnyStatus,
+  dormantRequests,
+  outcomeOf,
+  waitingActs,
+} from '../../office/reading/chain/request-status.ts'
 import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
@@ -28,16 +33,15 @@ export function runList(id: string, options: ConnectionOptions, context: Command
   return withNetwork(options, context, async ({ client }) => {
     const records = selectedRecords(await client.group(id))
     const genesis = await client.genesis()
-    context.say(records.map((record) => listText(record, genesis, context)).join('\n\n'))
+    const asked = [...waitingActs(records), ...dormantRequests(records)]
+    context.say(records.map((record) => listText(record, asked, genesis, context)).join('\n\n'))
     const changes = records.flatMap((record) =>
       madeChanges(record).map(({ request, time }) => ({
         ...outcomeJson(outcomeOf({ record, request }), genesis),
         time: isoTime(time),
       })),
     )
-    const requests = [...waitingActs(records), ...dormantRequests(records)].map((one) =>
-      outcomeJson(one, genesis),
-    )
+    const requests = asked.map((one) => outcomeJson(one, genesis))
     const others = records
       .flatMap(halfSigned)
       .map((one) => ({ election: one.record.draft.uuid, ...requestJson(one, genesis) }))
@@ -53,17 +57,20 @@ function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   )
 }
 
-function listText(record: ElectionRecord, genesis: CertifiedGenesis, context: CommandContext): string {
+function listText(
+  record: ElectionRecord,
+  requests: readonly AnyStatus[],
+  genesis: CertifiedGenesis,
+  context: CommandContext,
+): string {
   const wording = wordingOf(context)
   const made = madeChanges(record).flatMap((one) => [
     oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
     ...outcomeLines(outcomeOf({ record, request: one.request }), genesis, wording).map(indent),
   ])
-  const asked = [...waitingActs([record]), ...dormantRequests([record])].flatMap((one) => [
-    '',
-    ...requestLines(one, genesis),
-    ...outcomeLines(one, genesis, wording).map(indent),
-  ])
+  const asked = requests
+    .filter((one) => one.record === record)
+    .flatMap((one) => ['', ...requestLines(one, genesis), ...outcomeLines(one, genesis, wording).map(indent)])
   const others = halfSigned(record).flatMap((one) => {
     const { uuid } = record.draft
     const command =

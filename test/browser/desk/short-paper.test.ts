@@ -68,7 +68,8 @@ describe('a ballot paper with too few ballots', () => {
 
         await handToSecondRegistrar(folder)
         const second = await open('election')
-        assert.equal(await second.locator('#due > li').count(), 1)
+        const choices = await second.locator('#due a').allInnerTexts()
+        assert.deepEqual(choices, ['Next: Count the other ballot papers', 'Reopen the voting'])
         await signAfter(second, 'Next: Count the other ballot papers')
         extend(chain, [])
         const statuses = vote.uuids.map((uuid) => statusOf(recordOf(chain, uuid)))

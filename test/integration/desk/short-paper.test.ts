@@ -10,7 +10,14 @@ import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { duePages } from '../../support/desk/ending.ts'
 import { aCouncilVote, type CouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
-import { CANCEL, RELEASE, requestedBy, statusTextOf } from '../../support/ledger/endings.ts'
+import {
+  agreeOn,
+  CANCEL,
+  castVotes,
+  RELEASE,
+  requestedBy,
+  statusTextOf,
+} from '../../support/ledger/endings.ts'
 import { aRequestSignature, extend, privateKeyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -80,7 +87,36 @@ describe('the page that counts the other ballot papers', () => {
 })
 
 describe('the reopening of a vote with too few ballots', () => {
-  it('proposes a possible end, takes back the cancellation, and is told only until the next closing', () =>
+  it('stays a choice beside a colleague’s cancellation, which is then no task and cannot be signed', () =>
+    atADesk(
+      async ({ chain, browser, restart }) => {
+        const vote = aCouncilVote(chain, 3)
+        const [, , library = ''] = vote.uuids
+        castCouncilBallots(chain, vote)
+        extend(chain, [], vote.closesAt)
+        extend(chain, [requestedBy(chain, 'registrar 2', library, CANCEL)])
+        const [cancellation = ''] = waitingActs([recordOf(chain, library)]).map(idOf)
+        assert.deepEqual(await duePages(browser, vote.id), ['count-others', 'change'])
+
+        const move = { kind: 'move', from: vote.closesAt, to: vote.closesAt + 3_600_000 } as const
+        agreeOn(chain, vote.uuids, move, ['registrar 2', 'registrar 3'])
+        castVotes(chain, library, 2)
+        const later = await restart()
+        assert.doesNotMatch(
+          (await later.open(`election?election=${vote.id}`)).text,
+          /Cancellation|Count the other/,
+        )
+
+        for (const page of ['changes?', `request?request=${cancellation}&does=sign&`]) {
+          const { text } = await later.open(`${page}election=${vote.id}`)
+          assert.match(text, /Cancellation of the election.*is out of date.*Closing on .* instead of/s)
+          assert.doesNotMatch(text, /Check and sign|name="plan"/)
+        }
+      },
+      { registrars: 3 },
+    ))
+
+  it('proposes a possible end, outdates the cancellation, and is told only until the next closing', () =>
     atADesk(async (scene) => {
       const { chain, browser, restart } = scene
       const vote = await askToCountOthers(scene)
@@ -88,7 +124,6 @@ describe('the reopening of a vote with too few ballots', () => {
 
       const form = formFields((await browser.open(`change?election=${vote.id}&act=reopen`)).text)
       const preview = await browser.post('change', { ...form, reason: 'Too few ballots', does: 'check' })
-      assert.match(preview.text, /You also take back your signature/)
       await browser.sign(preview)
       const move = records()[2]!.requests!.waiting.find(({ act }) => act.kind === 'move')!
       extend(chain, [aRequestSignature(chain, 'registrar 2', wholeRequest(records(), move.id)!)])

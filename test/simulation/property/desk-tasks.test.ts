@@ -14,6 +14,7 @@ import { paperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../../apps/desk/model/tasks/index.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../../apps/office/plans/ending/succession.ts'
+import { chooseExpiry } from '../../../apps/office/reading/chain/later-decisions.ts'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
@@ -55,6 +56,8 @@ import {
   aDraft,
   aGenesis,
   anOpenElection,
+  aRequestFor,
+  aRequestSignature,
   aStrike,
   closeElection,
   extend,
@@ -173,8 +176,9 @@ function* play(
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }
+  const expiresAt = chooseExpiry([recordOf(chain, uuid)], 'cancel', chain.state.head.time)
   for (const by of [1, 2]) {
-    extend(chain, [aSignature(chain, uuid, by, aRequest({ kind: 'cancel' }, { expiresAt: hour(2) }))])
+    extend(chain, [aSignature(chain, uuid, by, aRequest({ kind: 'cancel' }, { expiresAt }))])
     yield [uuid, by === 1 ? [...book(), 'change'] : ['message']]
   }
   const copy = aDraftWith({ corrects: uuid }, { ...terms, uuid: COPY, opensAt: hour(3), closesAt: hour(4) })
@@ -212,7 +216,10 @@ function* ending(
     [2, 0],
     [2, 1],
   ] as const) {
-    sign(by, { kind: 'totals', totals: paperTotals(yes, 1 - yes) })
+    const parts = [{ uuid, act: { kind: 'totals', totals: paperTotals(yes, 1 - yes) } }] as const
+    const name = `registrar ${by}`
+    const expiresAt = chooseExpiry([recordOf(chain, uuid)], 'totals', chain.state.head.time)
+    extend(chain, [aRequestSignature(chain, name, aRequestFor(chain, name, parts, { expiresAt }))])
     const isAgreed = by === 2 && yes === 1
     yield [uuid, isAgreed ? ['declaration'] : hasPaper ? ['totals'] : ['totals', 'declaration']]
   }

@@ -16,8 +16,8 @@ export interface CouncilVote {
 }
 
 /** Prepares the three papers. Each needs three ballots, and voting can reopen. */
-export function aCouncilVote(chain: TestChain): CouncilVote {
-  const terms = soon(chain)
+export function aCouncilVote(chain: TestChain, registrars = 2): CouncilVote {
+  const terms = { ...soon(chain), registrars: aDraft().registrars.slice(0, registrars) }
   const { closesAt = 0 } = terms
   const papers = Object.keys(BALLOTS)
   const series: ElectionSeries = { kind: 'papers', name: 'Elmford council', nonce: 'GnV4KBVfcnFcae', papers }

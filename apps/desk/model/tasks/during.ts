@@ -19,7 +19,17 @@ import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './return-codes.ts'
-import { blocked, done, isRegistrar, jointRecords, requestsIn, type TaskRule, todo, waiting } from './task.ts'
+import {
+  blocked,
+  done,
+  hasOwnKey,
+  isRegistrar,
+  jointRecords,
+  requestsIn,
+  type TaskRule,
+  todo,
+  waiting,
+} from './task.ts'
 
 const voting: TaskRule = (snapshot) => {
   const { slowest } = snapshot
@@ -30,13 +40,17 @@ const voting: TaskRule = (snapshot) => {
   return { ...todo('voting'), isOptional: true }
 }
 
-/** The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. */
+/**
+ * The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. A colleague's
+ * request is only a proposal, so the task stays beside it.
+ */
 const hold: TaskRule = (snapshot) => {
   const closed = recordsOf(snapshot).filter(awaitsCount)
   if (!isRegistrar(snapshot)) return undefined
-  // A second proposal would split the signatures, so a colleague's request is the next step.
-  const kinds = requestsIn(snapshot, 'change').map(({ asked }) => asked?.change.kind)
-  if (kinds.includes('move') || kinds.includes('cancel')) return undefined
+  const hasChosen = requestsIn(snapshot, 'change').some(
+    ({ asked, signed }) => ['move', 'cancel'].includes(asked!.change.kind) && hasOwnKey(snapshot, signed),
+  )
+  if (hasChosen) return undefined
   if (closed.some(hasTooFewBallots) || reopenableAmong(jointRecords(snapshot), snapshot.now).length > 0)
     return todo('too-few')
   return closed.some((one) => snapshot.now < reopeningUntil(one)) ? todo('hold') : undefined

@@ -185,7 +185,7 @@ export function requestsIn(
   kind?: SignatureRequestKind,
 ): readonly SignatureRequest[] {
   const motions = snapshot.kind === 'meeting' ? jointRecords(snapshot).slice(1) : []
-  const all = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now)
+  const all = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now, jointRecords(snapshot))
   return [...all, ...(snapshot.files.inherited ?? [])].filter(
     (one) => kind === undefined || (one.kind === kind && one.missing > 0),
   )

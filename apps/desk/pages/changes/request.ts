@@ -18,6 +18,7 @@ import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import { narrowToRequest } from '../../../office/plans/requests/cosign.ts'
+import { describeDecisions } from '../../../office/reading/chain/later-decisions.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -34,7 +35,7 @@ import { votersHomeOf } from '../../model/spares.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { details, linkButton, paragraph, remark, sheet, subheading } from '../frame/components.ts'
+import { details, linkButton, list, paragraph, remark, sheet, subheading } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -62,7 +63,7 @@ export function requestsIn(
   all: readonly ElectionRecord[],
   now: number,
 ): ReadonlyMap<string, readonly AnyStatus[]> {
-  return groupBy([...waitingActs(all, now), ...dormantRequests(all)], idOf)
+  return groupBy([...waitingActs(all, now), ...dormantRequests(all, now)], idOf)
 }
 
 /** Returns the elections in which this clerk can sign a request, or retract from it. */
@@ -86,7 +87,7 @@ export function requestHtml(
 ): Html {
   const t = texts.plans
   const { askThem, awaits } = texts.elections
-  const { record, request: asked, signers, missing } = outcomes[0]!
+  const { record, request: asked, signers, missing, outdatedBy } = outcomes[0]!
   const id = idOf(outcomes[0]!)
   const namesOf = (some: readonly number[]): string =>
     words.format.names(some.map((i) => snapshot.nameOf(registrarsOf(record)[i]!)))
@@ -99,10 +100,13 @@ export function requestHtml(
     asked.reason !== '' && paragraph(lineHtml(words.changes.reason({ reason: words.name(asked.reason) }))),
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
     paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
-    remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
+    outdatedBy
+      ? [paragraph(words.changes.outdated), list(describeDecisions(outdatedBy, words).map(lineHtml))]
+      : remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
     openTo('sign', outcomes, snapshot).length > 0 && paragraph(linkButton(to('sign'), t.check)),
     openTo('retract', outcomes, snapshot).length > 0 && [
-      details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
+      !outdatedBy &&
+        details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
       paragraph(linkButton(to('retract'), t.retract, 'secondary')),
     ],
   ])
@@ -119,8 +123,11 @@ async function answer(
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
   const group = await readGroupAt(request, election)
-  const signings = openTo(does, requestsIn(currentRecords(group), now).get(id) ?? [], snapshot)
+  const outcomes = requestsIn(currentRecords(group), now).get(id) ?? []
+  const signings = openTo(does, outcomes, snapshot)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
+  // The list of requests says what has outdated this one.
+  if (signings.length === 0 && outcomes[0]?.outdatedBy) return { goTo: linkTo('changes', { election: uuid }) }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
   const { change } = asked

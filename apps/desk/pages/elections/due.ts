@@ -60,7 +60,8 @@ export async function dueHtml(
     const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
     if (task.request?.missing === 0)
       return [title, deadline, await followUpHtml(request, election, task.request, kind)]
-    const choices = task.id === 'too-few' && vote.papers ? shortageChoices(texts, vote, vote.papers) : []
+    const choices =
+      task.id === 'too-few' && vote.papers ? shortageChoices(texts, vote, vote.papers, tasks) : []
     if (choices.length > 0)
       return [
         actions(choices.map(([to, text], i) => linkButton(to, text, i === 0 ? kind : 'secondary'))),

@@ -21,7 +21,7 @@ import { subjectsOf } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { lacksBallotsLate } from '../../model/tasks/mail.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
+import { type ClerkTask, isRegistrar } from '../../model/tasks/task.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
   block,
@@ -122,17 +122,22 @@ export async function waitHtml(
   })
 }
 
-/** Returns the address and name of each way to a result that this clerk has with too few ballots. */
+/**
+ * Returns the address and name of each way to a result that this clerk has with too few ballots. Leaves out a way
+ * to which one of `tasks` leads.
+ */
 export function shortageChoices(
   texts: LocalTexts,
   { uuid, snapshot }: DeskElection,
   group: ElectionGroup,
+  tasks: readonly ClerkTask[] = [],
 ): readonly (readonly [address: string, name: Html])[] {
   const held = isRegistrar(snapshot) && findHeldUpPapers(group)
   const choices: (readonly [string, string])[] = []
-  if (subjectsOf('reopen', group, snapshot).length > 0)
+  const isMoveAsked = tasks.some(({ request }) => request?.waiting?.request.change.kind === 'move')
+  if (!isMoveAsked && subjectsOf('reopen', group, snapshot).length > 0)
     choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])
-  if (held)
+  if (held && !tasks.some(({ id }) => id === 'count-others'))
     choices.push([
       linkTo('count-others', { election: uuid }),
       texts.shortage.countOthers({ names: namesOf(texts, held.short) }),

@@ -9,7 +9,6 @@ import {
   awaitsCount,
   type ElectionRecord,
   faultOfChange,
-  findBallotShortage,
   hasEndedWithoutResult,
   hasResult,
   isBeforeClosing,
@@ -28,7 +27,9 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { oneLine } from '../../format/text.ts'
+import { describeDecisions } from '../../reading/chain/later-decisions.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -39,7 +40,6 @@ import {
   outcomeOf,
   pendingIn,
   type RequestedChange,
-  waitingRequests,
 } from '../../reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -70,8 +70,6 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
   /** If no request is left to sign, the earlier changes that have done the work. */
   readonly fulfilled: readonly RequestedChange[]
-  /** The signer's requests that this act contradicts. Its signature under them is taken back first. */
-  readonly retracts?: readonly AnyRequested[]
   /** Set if the signature must fail once a corrected copy has taken a place in this group. */
   readonly group?: ElectionGroup
 }
@@ -154,31 +152,7 @@ export function planChange(
   })
   const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
   const requests = planRequests(possible.length > 0 ? possible : wanted, reason, signer)
-  return withLeftOut(withRetractions(changePlan(requests), signer), leftOut)
-}
-
-/**
- * Lets a reopening take back the signer's cancellation of papers with too few ballots. The ledger keeps that
- * request, so one more signature would cancel an open paper, and the next count would wait for it.
- */
-function withRetractions(plan: ChangePlan, signer: RequestSigner): ChangePlan {
-  const reopened = plan.requests.flatMap(({ record, request }) =>
-    request.change.kind === 'move' && awaitsCount(record) && findBallotShortage(record) ? [record] : [],
-  )
-  const cancellations = waitingRequests(reopened).filter(({ request }) => request.change.kind === 'cancel')
-  const retracts = [...groupBy(cancellations, ({ whole }) => whole && toHex(whole.id)).values()]
-    .filter((parts) => parts.length === parts[0]!.whole?.elections)
-    .filter((parts) => parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))))
-    .flat()
-  if (retracts.length === 0) return plan
-
-  const warning: Problem = { code: 'cancellation-retracted', message: (t) => t.ending.retractsCancellation }
-  return {
-    ...plan,
-    retracts,
-    content: [plan.content, retracts.map(idOf)],
-    warnings: [...(plan.warnings ?? []), warning],
-  }
+  return withLeftOut(changePlan(requests), leftOut)
 }
 
 /** Whether the other members of a poll or series can change although this one cannot. */
@@ -212,7 +186,7 @@ export function requestsCalled(id: string, records: Records, now: number = Date.
   const named = all.filter((one) => idOf(one) === id.toLowerCase())
   const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
   const found = all.filter((one) => named.includes(one) || (one.whole && wholes.has(toHex(one.whole.id))))
-  if (found.length > 0) return found.map((one) => outcomeOf(one, now))
+  if (found.length > 0) return found.map((one) => outcomeOf(one, now, records))
   const isOver = records.some((record) =>
     record.requests?.spent.some((one) => id.length > 8 && toHex(one.id).startsWith(id.toLowerCase())),
   )
@@ -270,7 +244,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
       (record) => !madeChanges(record).some(({ request }) => isSameRegistrarAct(request.change, change)),
     )
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
-  return withLeftOut(withRetractions(changePlan<PlanChange>(own), signer), leftOut)
+  return withLeftOut(changePlan<PlanChange>(own), leftOut)
 }
 
 /** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
@@ -278,7 +252,9 @@ export function signable<T extends AnyStatus>(found: readonly T[], signer: Reque
   const open = found.filter(({ state }) => state !== 'made')
   // Before protocol version 5, an election whose voting has ended can no longer follow the others.
   const lapsed = open.find(
-    (one) => one.state === 'lapsed' && (one.whole !== undefined || !isChange(one) || !canWaive(one)),
+    (one) =>
+      one.state === 'lapsed' &&
+      (one.whole !== undefined || one.outdatedBy !== undefined || !isChange(one) || !canWaive(one)),
   )
   if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
     throw new OfficeError('change-invalid', lapseLine(lapsed ?? found[0]!))
@@ -316,11 +292,10 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Re
 
 /** Signs a plan, and returns how the registrars' requests then stand. */
 export async function signChange<A extends WholeAct>(
-  { act, requests, retracts, group }: ApprovedPlan<ChangePlan<A>>,
+  { act, requests, group }: ApprovedPlan<ChangePlan<A>>,
   session: SigningSession,
 ): Promise<readonly ChangeStatus<A>[]> {
   if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
-  if (retracts) await signRequests(session, retracts, true)
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)
@@ -361,7 +336,12 @@ export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]):
   throw new OfficeError('change-invalid', `your signature came too late for ${name}; see psephos change list`)
 }
 
-export function lapseLine(asked: AnyRequested): string {
+export function lapseLine(asked: AnyStatus): string {
+  if (asked.outdatedBy !== undefined) {
+    const decisions = describeDecisions(asked.outdatedBy, ENGLISH_CHANGES).map(oneLine)
+    return [`Request ${idOf(asked)}: ${ENGLISH_CHANGES.changes.outdated}`, ...decisions].join('\n')
+  }
+
   const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
   return `Request ${idOf(asked)} has changed nothing: ${fault}.`
 }

@@ -17,7 +17,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
-import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../limits.ts'
+import { chooseExpiry } from '../../reading/chain/later-decisions.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -50,6 +50,7 @@ export function planRequests<A extends WholeAct>(
   now: number = Date.now(),
 ): readonly RequestedChange<A>[] {
   const stated = reason === undefined ? undefined : checkedReason(reason)
+  const records = wishes.map(({ record }) => record)
   const planned = jointGroups(wishes).flatMap((group) => {
     const { record, change } = group[0]!
     if (group.every((one) => registrarIndex(one.record, signer) < 0))
@@ -59,10 +60,7 @@ export function planRequests<A extends WholeAct>(
     if (joined !== undefined) return joined
     if (stated === undefined && doesActNeedPublicReason(change))
       throw usageError(`${electionName(record)}: no request for this change waits; give a --reason`)
-    const lifetime = change.kind === 'open' || change.kind === 'close' ? PROMPT_REQUEST_MS : REQUEST_MS
-    // The expiry is rounded, so that registrars who ask at the same moment make the same request.
-    const step = lifetime / 12
-    return newRequest(group, stated ?? '', Math.ceil((now + lifetime) / step) * step)
+    return newRequest(group, stated ?? '', chooseExpiry(records, change.kind, now))
   })
   return wishes.map(({ record }) => planned.find((one) => one.record === record)!)
 }

@@ -30,6 +30,7 @@ import {
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
 import { nameOf } from '../../network/party-names.ts'
+import { type Decision, findLaterDecisions } from './later-decisions.ts'
 
 /** A request in one election. */
 export interface RequestedChange<A extends WholeAct = PlanChange> {
@@ -42,12 +43,14 @@ export interface RequestedChange<A extends WholeAct = PlanChange> {
 }
 
 export interface ChangeStatus<A extends WholeAct = PlanChange> extends RequestedChange<A> {
-  /** A request has *lapsed* if it has expired, has no signature, or has become impossible. */
+  /** A request has *lapsed* if it has expired, has no signature, has become impossible, or is outdated. */
   readonly state: 'made' | 'waiting' | 'lapsed'
   /** The seats of the registrars whose signatures hold. */
   readonly signers: readonly number[]
   /** Number of signatures that the request lacks in this election. It may lack some in others. */
   readonly missing: number
+  /** Set if the request is outdated: the ledger would take a signature, but these decisions came later. */
+  readonly outdatedBy?: readonly Decision[]
 }
 
 /** A request for any act, and its status. */
@@ -134,9 +137,11 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
   }
 }
 
+/** Says how a request stands in one election. `group` may have the other elections that the request names. */
 export function outcomeOf<A extends WholeAct>(
   asked: RequestedChange<A>,
   now: number = Date.now(),
+  group: readonly ElectionRecord[] = [],
 ): ChangeStatus<A> {
   const { record, request, vacant } = asked
   const pending = now < request.expiresAt ? pendingOf(asked) : undefined
@@ -157,6 +162,8 @@ export function outcomeOf<A extends WholeAct>(
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
   const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
   const missing = countMissingSignatures(record, { ...pending, act: request.change }, vacant)
+  const outdatedBy = isOpen ? findLaterDecisions(common, group) : []
+  if (outdatedBy.length > 0) return { ...common, state: 'lapsed', signers, missing, outdatedBy }
   return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing }
 }
 
@@ -181,8 +188,9 @@ export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequeste
 export function waitingActs(
   records: readonly ElectionRecord[],
   now: number = Date.now(),
+  group: readonly ElectionRecord[] = records,
 ): readonly AnyStatus[] {
-  return statusesIn(records, now).filter(({ state }) => state === 'waiting')
+  return statusesIn(records, now, group).filter(({ state }) => state === 'waiting')
 }
 
 /** Returns the requests for changes of plans that can still be signed. */
@@ -193,18 +201,26 @@ export function waitingRequests(
   return waitingActs(records, now).filter(isChange)
 }
 
-/** Returns the signed requests for a closing that are impossible now. More ballots can make one possible. */
-export function dormantRequests(records: readonly ElectionRecord[]): readonly ChangeStatus[] {
-  return statusesIn(records.filter(isBeforeCount), Date.now())
-    .filter(isChange)
-    .filter(
-      ({ state, signers, request }) =>
-        state === 'lapsed' && signers.length > 0 && ['move', 'close'].includes(request.change.kind),
-    )
+/**
+ * Returns the lapsed requests whose signatures are worth taking back: outdated ones, for which a count waits, and
+ * closings that more ballots can make possible.
+ */
+export function dormantRequests(
+  records: readonly ElectionRecord[],
+  now: number = Date.now(),
+): readonly AnyStatus[] {
+  return statusesIn(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
+    const isClosing = isBeforeCount(record) && ['move', 'close'].includes(request.change.kind)
+    return outdatedBy !== undefined || (state === 'lapsed' && signers.length > 0 && isClosing)
+  })
 }
 
-function statusesIn(records: readonly ElectionRecord[], now: number): readonly AnyStatus[] {
-  return records.flatMap(pendingIn).map((one) => outcomeOf(one, now))
+function statusesIn(
+  records: readonly ElectionRecord[],
+  now: number,
+  group: readonly ElectionRecord[],
+): readonly AnyStatus[] {
+  return records.flatMap(pendingIn).map((one) => outcomeOf(one, now, group))
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */

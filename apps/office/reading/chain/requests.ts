@@ -46,7 +46,6 @@ import {
   lapsesAt,
   requestId,
   waitingActs,
-  waitingRequests,
 } from './request-status.ts'
 import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
 import { statedTotals, totalsOutcome, totalsStatus } from './totals-status.ts'
@@ -78,15 +77,22 @@ export interface SignatureRequest extends SignatureProgress {
   readonly follows?: 'spare-letter' | 'tell-voters' | undefined
 }
 
-/** Returns the requests that lack signatures, and the made ones whose follow-up still helps voters. */
-export function requestsOf(records: readonly ElectionRecord[], now: number): readonly SignatureRequest[] {
+/**
+ * Returns the requests that lack signatures, and the made ones whose follow-up still helps voters. `group` has the
+ * whole poll or series.
+ */
+export function requestsOf(
+  records: readonly ElectionRecord[],
+  now: number,
+  group: readonly ElectionRecord[] = records,
+): readonly SignatureRequest[] {
   return records
     .flatMap((record) => [
       roll(record),
       returnKey(record),
       strikes(record, now),
       statements(record, now),
-      ...changes(record, now),
+      ...changes(record, now, group),
       ...endingActs(record, records, now),
     ])
     .filter((request) => request !== undefined)
@@ -95,7 +101,7 @@ export function requestsOf(records: readonly ElectionRecord[], now: number): rea
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
 export function lastSpareLetters(record: ElectionRecord, now: number): readonly SignatureRequest[] {
-  return changes(record, now).filter(
+  return changes(record, now, []).filter(
     (one) => one.missing === 0 && one.follows === 'spare-letter' && !isRevoked(one),
   )
 }
@@ -196,7 +202,11 @@ function statements(record: ElectionRecord, now: number): SignatureRequest | und
   return { kind: 'totals', id: `totals-${record.draft.uuid}`, record, ...signatures, missing }
 }
 
-function changes(record: ElectionRecord, now: number): readonly SignatureRequest[] {
+function changes(
+  record: ElectionRecord,
+  now: number,
+  group: readonly ElectionRecord[],
+): readonly SignatureRequest[] {
   const requestOf = (asked: ChangeRequest, signers: readonly number[]): SignatureRequest => ({
     kind:
       isMeetingMotion(record) && ['open', 'close', 'cancel'].includes(asked.change.kind)
@@ -210,11 +220,13 @@ function changes(record: ElectionRecord, now: number): readonly SignatureRequest
   })
   return [
     ...madeChanges(record).map(({ request, signers }) => ({ ...requestOf(request, signers), missing: 0 })),
-    ...waitingRequests([record], now).map((waiting) => ({
-      ...requestOf(waiting.request, waiting.signers),
-      ...lackingIn(waiting, now),
-      waiting,
-    })),
+    ...waitingActs([record], now, group)
+      .filter(isChange)
+      .map((waiting) => ({
+        ...requestOf(waiting.request, waiting.signers),
+        ...lackingIn(waiting, now),
+        waiting,
+      })),
   ]
 }
 

@@ -18,14 +18,13 @@ import {
   type PaperTotals,
   registrarSeatOf,
   registrarsOf,
-  supportersOf,
   unbalancedQuestion,
   unspentStatements,
   votersOnPaper,
-  waitingRequestsOf,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
+import { waitingActs } from './request-status.ts'
 
 /** The latest totals of a registrar. */
 export interface StatedTotals {
@@ -43,8 +42,11 @@ export interface StatedTotals {
 export function statedTotals(record: ElectionRecord, time: number): readonly StatedTotals[] {
   if (!applies('requests', record)) return record.paper?.totals ?? []
   const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)!]))
-  for (const { act, ...signatures } of waitingRequestsOf(record, time))
-    if (act.kind === 'totals') for (const seat of supportersOf(signatures)) bySeat.set(seat, act.totals)
+  for (const {
+    request: { change },
+    signers,
+  } of waitingActs([record], time))
+    if (change.kind === 'totals') for (const seat of signers) bySeat.set(seat, change.totals)
   return [...bySeat]
     .map(([registrar, totals]) => ({ registrar, number: record.changes?.acts[registrar] ?? 0, totals }))
     .sort((one, other) => one.registrar - other.registrar)

@@ -1,5 +1,6 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
+import type { Result } from '../../core/base/index.ts'
 import type { PaperSeries } from '../../core/election/rules/index.ts'
 import { keepHeapSmall } from '../../node/system/index.ts'
 import { textOf, warn } from '../office/diagnostics/message.ts'
@@ -15,7 +16,12 @@ import type { MappingOptions } from '../office/reading/voters/mapping.ts'
 import { openColumns, openColumnWarning } from '../office/reading/voters/open-columns.ts'
 import type { MappingWarning } from '../office/reading/voters/proposal/mapping-warning.ts'
 import { listAtScale } from '../office/reading/voters/scale.ts'
-import { mapVoters } from '../office/reading/voters/voter-list.ts'
+import {
+  mapVoters,
+  type VoterList,
+  type VoterListRejection,
+  type VoterOptions,
+} from '../office/reading/voters/voter-list.ts'
 import { type VoterFileOptions, type VotersFile, withMapping } from '../office/reading/voters/voters-file.ts'
 import { cellWarnings, listWarnings, postalWarnings } from '../office/reading/voters/warnings.ts'
 import { type CredentialsOptions, tableOf, type VoterTable } from '../office/register/codes/credentials.ts'
@@ -29,7 +35,6 @@ import {
 import { readForRegisters } from '../office/register/turnout/registered-list.ts'
 import type { CommandContext } from './context.ts'
 import type { Prompter } from './prompter.ts'
-import { settleRows } from './roll/marked-list.ts'
 
 /** The options of a command that can take a list of voters. */
 export interface VoterListOption extends VoterFileOptions {
@@ -70,18 +75,39 @@ function doubtsAbout(
   )
 }
 
+/** A list's file, and the options for reading it. */
+export interface ListSource {
+  readonly path: string
+  readonly bytes: Uint8Array
+  readonly options: VoterOptions
+}
+
+/** Reads a list's file, and its mapping. */
+export async function loadListSource(path: string, given: VoterListOption): Promise<ListSource> {
+  keepHeapSmall()
+  return { path, bytes: await readInput(path, VOTERS_BYTES_MAX), options: await withMapping(path, given) }
+}
+
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
 export async function confirmVoters(
   path: string,
   given: VoterListOption,
   prompter: ListPrompter,
+): Promise<VotersFile> {
+  const source = await loadListSource(path, given)
+  const read = await readForRegisters(source.bytes, source.options, given.register ?? [])
+  return confirmReading(source, read, given, prompter)
+}
+
+/** Like {@link confirmVoters}, for a list that has been read. */
+export async function confirmReading(
+  { path, bytes, options }: ListSource,
+  read: Result<VoterList, VoterListRejection>,
+  given: VoterListOption,
+  prompter: ListPrompter,
   kind: 'voters' | 'paper' = 'voters',
 ): Promise<VotersFile> {
-  keepHeapSmall()
-  const [bytes, stated] = [await readInput(path, VOTERS_BYTES_MAX), await withMapping(path, given)]
   const isPaper = kind === 'paper'
-  const options = { ...stated, ...(isPaper && (await settleRows(path, bytes, stated, prompter))) }
-  const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], layout: VoterListLayout): void => {
     const doubts = doubtsAbout(layout, { ...options, series: given.series }, isPaper)
     // A terminal lays out a table only if it gets all lines together.

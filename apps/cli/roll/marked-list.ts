@@ -1,8 +1,13 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
 
+import { ok } from '../../../core/base/index.ts'
 import { textOf } from '../../office/diagnostics/message.ts'
 import { oneLine, table } from '../../office/format/text.ts'
-import { requireNoOpenMarks, unclearRowsError } from '../../office/plans/voters/marked-list.ts'
+import {
+  type MarkedList,
+  requireNoOpenMarks,
+  unclearRowsError,
+} from '../../office/plans/voters/marked-list.ts'
 import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
 import {
@@ -13,40 +18,50 @@ import {
 } from '../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../office/reading/voters/proposal/mapping-warning.ts'
 import { valueKey } from '../../office/reading/voters/values.ts'
-import { mapVoters } from '../../office/reading/voters/voter-list.ts'
+import { mapVoters, type VoterList } from '../../office/reading/voters/voter-list.ts'
+import type { VotersFile } from '../../office/reading/voters/voters-file.ts'
+import { readForRegisters } from '../../office/register/turnout/registered-list.ts'
 import type { CommandContext } from '../context.ts'
+import { confirmReading, type ListPrompter, type ListSource, type VoterListOption } from '../voters.ts'
 
 type Asker = Pick<CommandContext, 'ask' | 'show' | 'confirms'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
-/** Returns the user's answers as options. Fails if the user stops, or if a column of marks stays open. */
-export async function settleRows(
-  path: string,
-  bytes: Uint8Array,
-  options: MappingOptions,
-  prompter: Asker,
-): Promise<Answer | undefined> {
-  const mapped = mapVoters(bytes, options)
-  // The caller reports why the list cannot be read.
-  if (!mapped.ok) return undefined
-  const layout = mapped.value
+/**
+ * Returns the meant rows of a station's list, as the user has confirmed them. `compare` matches its columns with
+ * the registers. Fails if the user stops, or if a column of marks stays open.
+ */
+export async function confirmStationList(
+  source: ListSource,
+  given: VoterListOption,
+  prompter: ListPrompter,
+  compare: (list: VoterList) => VoterListLayout,
+): Promise<VotersFile> {
+  const { path, bytes, options } = source
+  const plain = await readForRegisters(bytes, options, given.register ?? [])
+  const read = plain.ok ? ok({ ...plain.value, layout: compare(plain.value) }) : plain
+  // A list can be unreadable because of rows that are not meant.
+  const mapped = read.ok ? ok(read.value.layout) : mapVoters(bytes, options)
+  const answer = mapped.ok && (await settleRows({ path, layout: mapped.value }, prompter))
+  if (!answer) return confirmReading(source, read, given, prompter, 'paper')
+
+  // The choice in one column leaves the other columns open.
+  return confirmStationList({ ...source, options: { ...options, ...answer } }, given, prompter, compare)
+}
+
+/** Returns the user's answer as options; undefined if nothing was asked. */
+async function settleRows(list: MarkedList, prompter: Asker): Promise<Answer | undefined> {
+  const { path, layout } = list
   // A mapping without `allRows` settles nothing here. It can be that of the list of all voters.
   const open = openColumns(layout)
   if (open.length === 0) return undefined
+  if (!prompter.ask) return void requireNoOpenMarks(list)
+  if (layout.selection === undefined) return askForRows(path, layout, open, prompter)
 
-  if (prompter.ask && layout.selection === undefined) {
-    const answer = await askForRows(path, layout, open, prompter)
-    // The choice in one column leaves the other columns open.
-    return { ...answer, ...(await settleRows(path, bytes, { ...options, ...answer }, prompter)) }
-  }
-  if (prompter.ask && layout.selection) {
-    for (const column of open) prompter.show(oneLine(textOf(openColumnWarning(column, layout).message)))
-    if (await prompter.confirms([], 'Are all the selected lines meant?'))
-      return { only: layout.selection.only, allRows: true }
-    throw unclearRowsError({ path, layout }, open[0]!, 'nothing was signed')
-  }
-  requireNoOpenMarks({ path, layout })
-  return undefined
+  for (const column of open) prompter.show(oneLine(textOf(openColumnWarning(column, layout).message)))
+  if (await prompter.confirms([], 'Are all the selected lines meant?'))
+    return { only: layout.selection.only, allRows: true }
+  throw unclearRowsError(list, open[0]!, 'nothing was signed')
 }
 
 function isAll(typed: string): boolean {

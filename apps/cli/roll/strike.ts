@@ -2,7 +2,7 @@
 
 import { votesText } from '../../../client/format/index.ts'
 import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
+import { OfficeError, ofFile } from '../../office/error.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/output/text/paper-text.ts'
@@ -23,12 +23,15 @@ import {
 } from '../../office/plans/voters/strike.ts'
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
+import { mapVoters } from '../../office/reading/voters/voter-list.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
 import { canStrikesLapse } from '../../office/register/codes/older-elections.ts'
+import { matchColumns } from '../../office/register/turnout/matched-columns.ts'
 import {
+  findPaperVoters,
+  loadKnownVoters,
   type PaperOptions,
   type PaperVoter,
-  readPaperVoters,
   scannedVoters,
 } from '../../office/register/turnout/paper-voters.ts'
 import { readScans } from '../../office/register/turnout/scans.ts'
@@ -37,8 +40,9 @@ import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { confirmPlan, yesAdvice } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { confirmVoters, type ListPrompter } from '../voters.ts'
+import { type ListPrompter, loadListSource } from '../voters.ts'
 import { type Wording, wordingOf } from '../wording.ts'
+import { confirmStationList } from './marked-list.ts'
 
 interface StrikeOptions extends OfficeKeyOptions, RegisterOptions, ListOptions {
   readonly retract?: boolean
@@ -53,7 +57,7 @@ export async function runStrike(
   options: StrikeOptions,
   context: CommandContext,
 ): Promise<void> {
-  const paperFile = await confirmPaperList(id, file, options, context)
+  const paperFile = await openPaperFile(id, file, options, context)
   await withOffice('registrar', options, context, async (session) => {
     const listed = await findListedVoters(session, id, paperFile, options)
     if (options.retract) return retract(session, id, listed, context)
@@ -102,7 +106,7 @@ export async function runUnstrike(
   options: StrikeOptions & { readonly reason?: string },
   context: CommandContext,
 ): Promise<void> {
-  const paperFile = await confirmPaperList(id, file, options, context)
+  const paperFile = await openPaperFile(id, file, options, context)
   await withOffice('registrar', options, context, async (session) => {
     const { boxes, voters, doubts } = await findListedVoters(session, id, paperFile, options)
     for (const voter of voters) requireNameless(options.reason, voter)
@@ -146,8 +150,8 @@ async function retract(
   context.end({ ok: true, done: true, retracted: true, election: id, voters: voters.length, ...counts })
 }
 
-/** Reads a polling station's file without the network. Throws if the user says that it was misread. */
-export async function confirmPaperList(
+/** Reads a polling station's file without the network. Only the registers show which of its columns are open. */
+export async function openPaperFile(
   uuid: string,
   file: string,
   { station, ...options }: ListOptions,
@@ -157,16 +161,25 @@ export async function confirmPaperList(
     const scans = await readScans(file, { uuid, station })
     return {
       path: file,
-      findVoters: (registers, known) => scannedVoters(uuid, scans, registers, known),
+      findVoters: async (registers, known) => ({
+        voters: await scannedVoters(uuid, scans, registers, known),
+      }),
     }
   }
-  const list = await confirmVoters(file, options, prompter, 'paper')
+
+  const source = await loadListSource(file, options)
+  ofFile(file, mapVoters(source.bytes, source.options))
   // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
   const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)
   return {
     path: file,
-    list,
-    findVoters: (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter),
+    async findVoters(registers, paper) {
+      const known = { ...(await loadKnownVoters(uuid, registers, paper)), stated }
+      const list = await confirmStationList(source, options, prompter, (read) =>
+        matchColumns(read, known, known),
+      )
+      return { list, voters: findPaperVoters(uuid, list, known, paper, prompter) }
+    },
   }
 }
 

@@ -47,6 +47,8 @@ interface MarkedList {
   readonly mark: (n: string) => string
   /** The cell of the other voters. Default: empty. */
   readonly otherwise?: string
+  /** Whether the cells are words that psephos does not know. Default: if the other voters have a cell. */
+  readonly hasWords?: boolean
 }
 
 /** Each list has all voters. The first, the third and so on have voted on paper. */
@@ -56,6 +58,9 @@ const LISTS: readonly MarkedList[] = [
   { heading: 'Checked in at', mark: (n) => `09:${n}` },
   { heading: 'Ballot paper', mark: (n) => `B-00${n}` },
   { heading: 'Ballot status', mark: () => 'Returned', otherwise: 'Not returned' },
+  { heading: 'State', mark: () => 'returned', otherwise: 'sent' },
+  { heading: 'Mail', mark: () => 'received', hasWords: true },
+  { heading: 'Number', mark: (n) => n },
 ]
 
 function listText({ heading, mark, otherwise = '' }: MarkedList): string {
@@ -68,13 +73,13 @@ describe("a station's list of all voters", () => {
     it(`strikes off only the voters who are marked under "${list.heading}"`, () =>
       withScene(async (scene) => {
         const { uuid: election, browser, as, save, chain } = scene
-        const { heading, mark, otherwise } = list
+        const { heading, mark, otherwise, hasWords = otherwise !== undefined } = list
         const file = await save('station.csv', listText(list))
         const strike = (...options: readonly string[]) =>
           as('registrar 2', 'roll', 'strike', election, file, ...registerOf(scene, election), ...options)
         // Unknown words stop a script only if an online ballot is at stake. Marks always stop it.
         const [, code = ''] = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))
-        if (otherwise) scene.vote(code)
+        if (hasWords) scene.vote(code)
         const { height } = chain.state.head
 
         const stopped = await strike('--yes')
@@ -92,6 +97,34 @@ describe("a station's list of all voters", () => {
           assert.doesNotMatch(text, /Ada Moe/)
         }
       }))
+
+  it('discards no online ballot before anybody is marked, but needs no question without that column', () =>
+    withScene(async (scene) => {
+      const { uuid: election, browser, as, save } = scene
+      const bring = async (text: string) => {
+        const file = await save('station.csv', text)
+        const command = await as(
+          'registrar 2',
+          'roll',
+          'strike',
+          election,
+          file,
+          ...registerOf(scene, election),
+        )
+        const desk = await browser.send('paper', { election, does: 'bring', list: utf8(text) })
+        return { stderr: command.stderr, page: desk.text }
+      }
+      const [code = ''] = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))
+      scene.vote(code)
+
+      const unmarked = await bring(listText({ heading: 'Voted on paper', mark: () => '' }))
+      assert.match(unmarked.stderr, /^error: voters-invalid: .*would discard .*"Voted on paper"/m)
+      assert.match(plainText(unmarked.page), /Which lines are meant.*Voted on paper/)
+
+      const plain = await bring('Name\nAda Lind\n')
+      assert.doesNotMatch(plain.stderr, /^error/m)
+      assert.match(plain.page, /value="take"/)
+    }))
 })
 
 describe('the removal of a voter', () => {

@@ -62,6 +62,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/status.ts readElectionStatus': 'decodeElectionProof',
   'client/verdict/lots.ts openTieOf': 'nothing: it finds a tie that is open',
   'client/verdict/lots.ts openTies': 'nothing: it finds the ties that are open',
+  'apps/cli/roll/strike.ts openPaperFile': 'readVoterList, readEnrolments, readHolders',
   'apps/office/reading/voters/open-columns.ts openColumns':
     'nothing: it finds the columns whose meaning is open',
   'apps/office/reading/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
@@ -117,8 +118,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/records/struck-off.ts readStruckOff': 'readActs',
   'client/records/opened-tickets.ts readOpened': 'readTransaction, readBallot',
   'client/records/days.ts readDays': 'readBallot, readOldBlocks, decodeTransaction',
-  'apps/office/register/turnout/paper-voters.ts readPaperVoters':
-    'readVoterList, readEnrolments, readHolders',
   'apps/office/register/turnout/scans.ts readScans': 'readWorkbook, parsePaperCode',
   'apps/office/register/turnout/paper-codes.ts readPaperCode': 'parsePaperCode',
   'apps/office/register/codes/register.ts readRegister': 'readEnrolments, readHolders',

@@ -7,7 +7,9 @@ import { type TranslatableMessage, textOf } from '../../../office/diagnostics/me
 import { type Html, type HtmlPart, userText } from '../../../office/format/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
+import { matchColumns } from '../../../office/register/turnout/matched-columns.ts'
 import {
+  type MatchOptions,
   matchPaperList,
   readingWarnings,
   type UnmatchedReason,
@@ -20,6 +22,7 @@ import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/pape
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
+import type { OfferedList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -39,6 +42,7 @@ import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 import { rowsTexts } from '../voters/mapping/rows.ts'
 import {
   importOf,
+  type ListImport,
   listFields,
   mappingScreen,
   submitMapping,
@@ -55,12 +59,27 @@ interface Matches {
   readonly warnings: readonly TranslatableMessage[]
 }
 
+function matchOptionsOf({ layout }: VoterList): MatchOptions {
+  // Only a clerk gives one column both meanings, and so says that its numbers identify the voters.
+  const { name, id = -1 } = layout.columns
+  return { stated: name.includes(id) ? ['id'] : [] }
+}
+
+function readStationList(
+  request: DeskPageRequest,
+  election: DeskElection,
+  electorate: DeskElectorate,
+  offered: OfferedList,
+): Promise<ListImport> {
+  return importOf(request, election, 'paper', offered, (list) =>
+    matchColumns(list, electorate, matchOptionsOf(list)),
+  )
+}
+
 function matchesOf(electorate: DeskElectorate, list: VoterList): Matches {
   const voters = new Set<RegisteredVoter>()
   const unclear: Matches['unclear'][number][] = []
-  // Only a clerk gives one column both meanings, and so says that its numbers identify the voters.
-  const { name, id = -1 } = list.layout.columns
-  const rows = matchPaperList(list, electorate, { stated: name.includes(id) ? ['id'] : [] })
+  const rows = matchPaperList(list, electorate, matchOptionsOf(list))
   for (const row of rows) {
     if ('voter' in row) voters.add(row.voter)
     else unclear.push({ name: labelOf(row.written), doubt: row.doubt })
@@ -128,7 +147,7 @@ export async function previewScreen(
   const { uuid, snapshot } = election
   const { offered } = paper
   const t = texts.paper
-  const current = await importOf(request, election, 'paper', offered!)
+  const current = await readStationList(request, election, electorate, offered!)
   if (current.ready === undefined) return mappingScreen(current)
   const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
   const starts = await startsIn(request, election, paper)
@@ -161,12 +180,13 @@ export async function previewScreen(
 export async function mapList(
   request: DeskPageRequest,
   election: DeskElection,
+  electorate: DeskElectorate,
   form: SubmittedForm,
 ): Promise<DeskScreen | undefined> {
   const paper = paperFileOf(election.folder)
   const { offered } = await paper.read()
   if (offered === undefined) return undefined
-  return submitMapping(await importOf(request, election, 'paper', offered), form, (next) =>
+  return submitMapping(await readStationList(request, election, electorate, offered), form, (next) =>
     paper.change((before) => ({ ...before, offered: next })),
   )
 }
@@ -208,7 +228,7 @@ export async function takeList(
         }
       }
       const since = periods.at(-1) === 0 ? 0 : periods.find((start) => `${start}` === form.text('since'))
-      const { ready: list } = await importOf(request, election, 'paper', offered)
+      const { ready: list } = await readStationList(request, election, electorate, offered)
       if (list === undefined || since === undefined) break
       if (offered.step !== undefined && offered.options.mapping)
         await rememberColumns(request.folder, 'paper', list.layout)

@@ -361,7 +361,7 @@ async function submit(
     if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, does)
     return { goTo: linkTo('strike', { election: uuid }) }
   } else {
-    const question = await mapList(request, election, form)
+    const question = await mapList(request, election, electorate, form)
     if (question !== undefined) return question
     const errors = await takeList(request, election, electorate, form)
     if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, 'tick')

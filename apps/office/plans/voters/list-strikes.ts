@@ -20,12 +20,17 @@ import type { SigningSession } from '../../signing/session.ts'
 import { type MarkedList, requireNoLostBallots } from './marked-list.ts'
 import { checkRegisters, isPaperBallotFor, planStrikes, type StrikePlan } from './strike.ts'
 
-/** A polling station's file, as the registrar has confirmed it. */
+/** A polling station's file. */
 export interface PaperFile {
   readonly path: string
+  /** May ask the registrar which lines are meant. */
+  findVoters(registers: readonly string[], known: PaperOptions): Promise<FoundVoters>
+}
+
+export interface FoundVoters {
+  readonly voters: readonly PaperVoter[]
   /** Absent if the file has scanned codes. */
   readonly list?: MarkedList
-  findVoters(registers: readonly string[], known: PaperOptions): Promise<readonly PaperVoter[]>
 }
 
 export interface RegisterOptions extends PaperOptions {
@@ -36,10 +41,9 @@ export interface RegisterOptions extends PaperOptions {
 }
 
 /** The voters of a file, and the elections in which they may have voted. */
-export interface ListedVoters {
+export interface ListedVoters extends FoundVoters {
   readonly file: PaperFile
   readonly boxes: readonly RegisterElection[]
-  readonly voters: readonly PaperVoter[]
   /** The warnings about registers that could not be checked. */
   readonly doubts: readonly string[]
 }
@@ -74,8 +78,9 @@ export async function findListedVoters(
       const corrected = group.members.flatMap((member) => member.corrected)
       const papers = corrected.filter(({ record }) => record.paper).map(registered)
       const originals = (await loadVoterRegister({ ...files, papers })).boxes()
-      const voters = await markEarlier(session, await findIn([files.all], register.added), originals)
-      return { file, boxes, voters, doubts: [...new Set(doubts.flat())] }
+      const found = await findIn([files.all], register.added)
+      const voters = await markEarlier(session, found.voters, originals)
+      return { ...found, file, boxes, voters, doubts: [...new Set(doubts.flat())] }
     })
 
   // The register of a single election can be in parts, one for each exchange.
@@ -85,7 +90,7 @@ export async function findListedVoters(
   const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
   const added = loaded.find((one) => one.added.length > 0)?.added ?? []
   const doubts = await check(read, registers)
-  return { file, boxes: [{ read }], voters: await findIn(registers, added), doubts }
+  return { ...(await findIn(registers, added)), file, boxes: [{ read }], doubts }
 }
 
 /** Marks the voters who were named before a correction. A longer list repeats them, but they may have to vote again. */
@@ -108,9 +113,9 @@ async function markEarlier(
 
 /** Plans the strikes. Fails if the file is ambiguous, and the strikes would discard an electronic ballot. */
 export async function planListStrikes(session: SigningSession, listed: ListedVoters): Promise<StrikePlan> {
-  const { file, boxes, voters } = listed
+  const { list, boxes, voters } = listed
   const plan = await planStrikes(session, boxes, voters, session.reporter)
-  if (file.list) await requireNoLostBallots(session, file.list, plan)
+  if (list) await requireNoLostBallots(session, list, plan)
   return { ...plan, warnings: listedWarnings(listed) }
 }
 

@@ -32,6 +32,14 @@ import { proposeRows, type RowProposal } from './proposal/rows.ts'
 import { profileOf } from './proposal/shapes.ts'
 import { type AppliedSelection, selectionOf, selectionWarnings, unselectedLines } from './selection.ts'
 
+/**
+ * How a column of a station's list compares with what is known of its voters:
+ * - `identifies`: it has their names, numbers or addresses.
+ * - `repeats`: it has another column of the list of voters, such as the ward.
+ * - `differs`: it has anything else, or nothing.
+ */
+export type ColumnMatch = 'identifies' | 'repeats' | 'differs'
+
 export interface VoterListLayout {
   readonly sheet: TableSheet
   /** Undefined if the list has no heading. */
@@ -51,6 +59,8 @@ export interface VoterListLayout {
   /** The complete mapping. It gives the same layout again, without any proposal. */
   readonly mapping: VoterMapping
   readonly doubts: readonly MappingWarning[]
+  /** By column. Only a station's list has it (`register/turnout/matched-columns.ts`). */
+  readonly matches?: readonly ColumnMatch[]
 }
 
 /** The cells of a file, and the SHA-256 of its bytes. */

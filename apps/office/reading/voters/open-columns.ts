@@ -2,9 +2,11 @@
  * Finds the columns that may be meant to select rows (`selection.ts`). psephos never proposes a selection,
  * because "yes" can also stand under "Moved away".
  *
- * A column without a role is open if it has few values, or if it is filled in only some rows. Dates, times and
- * numbers count as one value beside words. Desk and terminal ask about an open column of a station's list. For
+ * In a station's list, every column is open unless it matches the register. Desk and terminal ask about it. For
  * scripts, see `plans/voters/marked-list.ts`.
+ *
+ * A list of voters has nothing to be compared with. There, a column without a role is open if it has few values,
+ * or if it is filled in only some rows. Dates, times and numbers count as one value beside words.
  */
 import { shell } from '../../../../core/base/index.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../limits.ts'
@@ -14,7 +16,7 @@ import type { VoterListLayout } from './layout.ts'
 import type { RowSelection } from './mapping.ts'
 import { freeColumns } from './proposal/columns.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
-import { areMarks, areMixed, isNumeral, isTick } from './proposal/marks.ts'
+import { areMarks, areMixed, isNumeral } from './proposal/marks.ts'
 import { sampleOf } from './proposal/shapes.ts'
 import {
   type AppliedSelection,
@@ -24,7 +26,7 @@ import {
   selectionMessage,
   valuesBesideNumerals,
 } from './selection.ts'
-import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'
+import { groupValues, isFilled, type RowChoice, valueKey, valuesMessage } from './values.ts'
 
 /** A column that could select rows. */
 export interface ValueColumn {
@@ -40,36 +42,43 @@ export interface ValueColumn {
 /** Stands for the value of every filled cell. */
 const FILLED = 'filled'
 
-/** Whether a value is a tick that no address has, unlike a number or the code of a state. */
-function isPlainTick({ value }: ValueGroup): boolean {
-  return isTick(value) && !['1', 'ok', 'si'].includes(valueKey(value))
-}
-
 /** Returns the selecting column, and the other columns that could select. Marks come first. */
 export function valueColumns(
   layout: VoterListLayout,
   rows: readonly TableRow[] = layout.selection?.among ?? layout.rows,
 ): readonly ValueColumn[] {
-  // A desk's file has only paper voters, and its other columns are for psephos.
-  if (['about', 'credential'].every((heading) => layout.headings.includes(heading))) return []
+  const { headings, selection } = layout
   const free = freeColumns(layout, layout.roles)
-  const { name = [], weight = [], papers = [] } = layout.roles
-  return freeColumns(layout, { name, weight, papers })
-    .flatMap((column) => {
-      // "Mail" can also head the days on which postal ballots came.
-      const isMisread =
-        column === layout.columns.email &&
-        (areNumerals(rows, column) || placeholderIn(rows, column) !== undefined)
-      if (free.includes(column) || isMisread) return describeColumn(rows, column, layout) ?? []
-      // A heading such as "State" or "Mail" gives a column a role, even if it has marks.
-      const choices = groupsIn(rows, column, OFFERED_VALUES_MAX)
-      const isMark = choices.length <= OFFERED_VALUES_MAX && areMarks(choices) && choices.some(isPlainTick)
-      return isMark ? { column, choices, isMark } : []
+  const matches = layout.matches ?? headings.map((_, i) => (free.includes(i) ? 'repeats' : 'identifies'))
+  return matches
+    .flatMap((match, column) => {
+      if (match === 'identifies' && column !== selection?.column) return []
+      const described = describeColumn(rows, column, layout)
+      return (
+        described ??
+        (match === 'differs' ? describeUniform(rows, column, headings[column]!) : undefined) ??
+        []
+      )
     })
     .sort((a, b) => Number(b.isMark) - Number(a.isMark))
 }
 
-/** Describes a column without a role; undefined if it tells no rows apart. */
+/** Describes a column that tells no rows apart; undefined if it has neither a heading nor a cell. */
+function describeUniform(
+  rows: readonly TableRow[],
+  column: number,
+  heading: string,
+): ValueColumn | undefined {
+  const groups = groupsIn(rows, column, FEW_VALUES_MAX)
+  if (heading === '' && groups.every(({ value }) => value === '')) return undefined
+  return {
+    column,
+    isMark: false,
+    choices: groups.length > FEW_VALUES_MAX ? [{ places: [...rows.keys()] }] : groups,
+  }
+}
+
+/** Describes a column by its cells; undefined if it tells no rows apart. */
 function describeColumn(
   rows: readonly TableRow[],
   column: number,

@@ -120,7 +120,7 @@ export function matchPaperList<T extends RegisteredPerson>(
   electorate: PaperElectorate<T>,
   options: MatchOptions = {},
 ): readonly PaperRow<T>[] {
-  const index = indexOf(electorate)
+  const index = cachedIndexOf(electorate) as Index<T>
   let left = LOOKS_MAX
   const mayLook = (people: number): boolean => {
     if (people > FEW_PEOPLE) left -= people
@@ -165,6 +165,11 @@ export function matchPaperList<T extends RegisteredPerson>(
       return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
     })
   return [...rows, ...notes].sort((a, b) => a.line - b.line)
+}
+
+/** Whether another voter has this voter's name. */
+export function hasNamesake({ name }: ListedPerson, electorate: PaperElectorate<RegisteredPerson>): boolean {
+  return cachedIndexOf(electorate).byName(name).length > 1
 }
 
 /** Returns a list's rows. If a guessed column of names has no voter's name, the numbers take its place. */
@@ -308,6 +313,9 @@ interface Index<T> {
   /** Looks people up by their voter number without its format. */
   readonly byNumber: Lookup<T>
 }
+
+/** A list is matched again after each answer about its columns. */
+const cachedIndexOf = memoize(indexOf<RegisteredPerson>)
 
 function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate<T>): Index<T> {
   const candidateOf = (person: ListedPerson, listed: ListedVoter | undefined, voter?: T): Candidate<T> => ({

@@ -26,13 +26,14 @@ import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { cellsOf, labelOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES, type RegisterEntry, readRegister } from '../codes/register.ts'
+import type { ColumnOptions } from './matched-columns.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
   electorateOf,
   electorateWithMissing,
-  type MatchOptions,
   matchPaperList,
+  type PaperElectorate,
   type PaperRow,
   type RegisteredPerson,
   readingWarnings,
@@ -121,29 +122,46 @@ export async function scannedVoters(
   )
 }
 
-/**
- * Reads the voters in a polling station's list, and looks them up in the registers by voter number, e-mail
- * address or name. Returns each voter once.
- */
-export async function readPaperVoters(
+/** The people in the registers and in the list of voters, as a station's list is compared with them. */
+export interface KnownVoters extends PaperElectorate<Found & RegisteredPerson>, ColumnOptions {
+  readonly registers: readonly string[]
+}
+
+/** Reads the registers, and the list of voters. */
+export async function loadKnownVoters(
   uuid: string,
-  list: VotersFile,
   registers: readonly string[],
-  { stated = [], ...options }: PaperOptions & Pick<MatchOptions, 'stated'>,
-  reporter: Pick<Reporter, 'warn'>,
-): Promise<readonly PaperVoter[]> {
-  const { path: file } = list
+  options: PaperOptions,
+): Promise<KnownVoters> {
   const people = await readRegisters(uuid, registers, options)
-  const holderOf = holdersAmong(people)
-  const all = await listedVoters(registers, options)
+  const own =
+    options.voters === undefined
+      ? undefined
+      : await readPeople(options.voters, registers, options.votersMapping)
+  const all = own?.voters ?? (await missingBeside(registers))
   // If the registers hold private credentials, they contain every voter. A name then cannot also belong to
   // someone outside the registers, so no list of voters is needed to rule that out.
   const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
-  const electorate =
-    options.voters === undefined
-      ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
-      : electorateOf(people, all)
-  const rows = matchPaperList(list, electorate, { isWhole, stated })
+  const electorate = own
+    ? electorateOf(people, all)
+    : electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
+  return { ...electorate, registers, isWhole, votersHash: own?.layout.mapping.fileHash }
+}
+
+/**
+ * Looks up the voters of a polling station's list by voter number, e-mail address or name. Returns each voter
+ * once.
+ */
+export function findPaperVoters(
+  uuid: string,
+  list: VotersFile,
+  known: KnownVoters,
+  options: PaperOptions,
+  reporter: Pick<Reporter, 'warn'>,
+): readonly PaperVoter[] {
+  const { path: file } = list
+  const holderOf = holdersAmong(known.people)
+  const rows = matchPaperList(list, known, known)
   for (const doubt of readingWarnings(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
@@ -178,7 +196,7 @@ export async function readPaperVoters(
   if (faults.length === 0) return eachOnce(voters)
   throw new OfficeError(
     'voters-unknown',
-    registers.length === 0
+    known.registers.length === 0
       ? `${file} has names of voters; ` +
           'also give the register that says who has which credential, with --register FILE'
       : `${file}: no register has a credential for ${joinErrors(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
@@ -225,15 +243,6 @@ function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]
     groups.get(key)!.lines.push(line)
   }
   return [...groups.values()].map(({ voter, lines }) => (lines.length > 1 ? { ...voter, lines } : voter))
-}
-
-async function listedVoters(
-  registers: readonly string[],
-  { voters, votersMapping }: PaperOptions,
-): Promise<readonly ListedVoter[]> {
-  return voters === undefined
-    ? missingBeside(registers)
-    : (await readPeople(voters, registers, votersMapping)).voters
 }
 
 /**

@@ -260,11 +260,10 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await upload('Xa;Xb;Xc\nRook;Pia;7\n', 'paper'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
       assert.match(await upload('Name;Votes;Xz\nSala;paper;Quin\n', 'paper'), /What does each column mean/)
       await press('columns', { 'column-0-0': 'family', 'column-2-0': 'given' })
+      await press('all-rows')
       assert.match(await press('take'), /1 voter is ticked off/)
-      assert.match(
-        await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'),
-        /voters<\/dt><dd>1<br><bdi>Pia Rook/,
-      )
+      assert.match(await upload('Name;Votes;Xz\nRook;paper;Pia\n', 'paper'), /Which lines are meant/)
+      assert.match(await press('all-rows'), /voters<\/dt><dd>1<br><bdi>Pia Rook/)
     }))
 
   it('takes the lines that a column selects, and asks about such a column before it ticks voters off', () =>

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Prompter } from '../../../../apps/cli/prompter.ts'
-import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
+import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { confirmVoters } from '../../../../apps/cli/voters.ts'
 import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
@@ -305,8 +305,8 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
           confirms: async () => true,
           warn: (text: string) => warnings.push(text),
         }
-        const { findVoters } = await confirmPaperList('', file, {}, prompter)
-        assert.equal((await findVoters([], { added })).length, 1)
+        const { findVoters } = await openPaperFile('', file, {}, prompter)
+        assert.equal((await findVoters([], { added })).voters.length, 1)
         assert.match(warnings.join(), warning)
         const { body } = await previewScreen(
           { texts: await textsFor('en') } as never,

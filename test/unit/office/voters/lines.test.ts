@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
+import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { readRegister } from '../../../../apps/office/register/codes/register.ts'
@@ -102,8 +102,8 @@ async function registered(bytes: Buffer, file: string): Promise<readonly string[
 
 async function scanned(bytes: Buffer, file: string): Promise<readonly string[]> {
   await writeFile(file, bytes)
-  const { findVoters } = await confirmPaperList(UUID, file, { station: '1' }, DESK)
-  const voters = await findVoters([], {})
+  const { findVoters } = await openPaperFile(UUID, file, { station: '1' }, DESK)
+  const { voters } = await findVoters([], {})
   return voters.map(({ credential }) => toHex(credential))
 }
 

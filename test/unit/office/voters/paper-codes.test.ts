@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
+import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
@@ -27,13 +27,13 @@ const read = (lines: readonly string[], station?: string): Promise<readonly Pape
   inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'codes.txt')
     await writeFile(file, lines.map((line) => `${line}\n`).join(''))
-    const { findVoters } = await confirmPaperList(
+    const { findVoters } = await openPaperFile(
       UUID,
       file,
       { station },
       { show() {}, include() {}, confirms: async () => true, warn: assert.fail },
     )
-    return findVoters([], {})
+    return (await findVoters([], {})).voters
   })
 
 describe('a list of voters on paper with codes of telephones', () => {

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
+import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { orFail } from '../../../../apps/office/error.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
@@ -61,8 +61,8 @@ function read(list: string, files: Files, columns = {}, user = {}): Promise<read
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { show() {}, include() {}, confirms: async () => true, warn() {}, ...user }
-    const { findVoters } = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
-    return findVoters([path('register.csv')], options)
+    const { findVoters } = await openPaperFile(UUID, path('../list.csv'), columns, prompter)
+    return (await findVoters([path('register.csv')], options)).voters
   })
 }
 
@@ -221,13 +221,21 @@ describe('a marked list of a polling station', () => {
       )
     for (const heading of ['State', 'Mail'])
       await assert.rejects(owners(`Name,${heading}\nAda,yes\nBen,no`), /--all-rows/)
-    assert.equal(await owners('Name,State,Country\nAda,OK,NO\nBen,,NO'), 'Ada,Ben')
     const mapping = { columns: { name: ['Name'] } }
     await assert.rejects(owners(marked('yes', 'no'), { mapping }), /--all-rows/)
   })
 
   it('lets a script go on with a warning if the values are no marks', async () => {
-    for (const marks of ['N,S,N', '1,2,1', 'post,,post', 'Marie,,', 'called 3 times,-,']) {
+    for (const marks of [
+      'N,S,N',
+      '1,2,1',
+      'post,,post',
+      'Marie,,',
+      'called 3 times,-,',
+      'x,x,x',
+      ',-,',
+      '9:41,9:52,9:53',
+    ]) {
       const warnings: string[] = []
       assert.equal(
         await owners(marked(...marks.split(',')), {}, { warn: (line: string) => warnings.push(line) }),
@@ -235,10 +243,21 @@ describe('a marked list of a polling station', () => {
       )
       assert.match(warnings.join(), /Column B "Voted" is not used/)
     }
-    for (const marks of ['x,x', '9:41,9:52', '-,'])
-      assert.equal(await owners(marked(...marks.split(',')), {}, { warn: assert.fail }), 'Ada,Ben')
-    assert.equal(await owners(marked('9:41'), {}, { warn: assert.fail }), 'Ada')
-    assert.equal(await owners('Name,Email\nAda,v0@town.example\nBen,', {}, { warn: assert.fail }), 'Ada,Ben')
+  })
+
+  it('warns of no column that matches the register, or that has an address from the list of voters', async () => {
+    const files = { 'voters.csv': 'Name,State,Country\nAda,OK,NO\nBen,,NO\nJina,KS,US\n' }
+    for (const list of [
+      'Name,State,Country\nAda,OK,NO\nBen,,NO',
+      'Name,Xa,Xb,\nAda,011,v0@town.example,\nBen,12,v1@town.example,',
+    ])
+      assert.equal((await read(list, files, {}, { warn: assert.fail })).map(ownerOf).join(), 'Ada,Ben')
+  })
+
+  it('takes the numbers of only some voters for marks, unless they tell namesakes apart', async () => {
+    const list = 'Name,Number\nAda,\nBen,12'
+    await assert.rejects(owners(list), /Column B "Number".*--all-rows/)
+    assert.equal((await read(list, { 'missing.csv': MISSING }, {}, { warn: assert.fail })).length, 2)
   })
 
   it('strikes off only the selected rows', async () => {

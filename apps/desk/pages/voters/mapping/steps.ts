@@ -5,10 +5,11 @@
  * a column may say which lines are meant, a station's list always passes that question.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { utf8 } from '../../../../../core/base/index.ts'
+import { ok, utf8 } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { optionOf } from '../../../../office/encodings/ambiguous-list.ts'
 import type { Html } from '../../../../office/format/html.ts'
+import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import { openColumns, valueColumns } from '../../../../office/reading/voters/open-columns.ts'
 import type { VoterList } from '../../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
@@ -42,13 +43,20 @@ export interface ListImport {
   readonly ready: VoterList | undefined
 }
 
+/** Reads an uploaded list. `compare` matches the columns of a station's list with the register. */
 export async function importOf(
   request: DeskPageRequest,
   election: DeskElection,
   kind: ListKind,
   offered: OfferedList,
+  compare?: (list: VoterList) => VoterListLayout,
 ): Promise<ListImport> {
-  const view = await viewList(election.folder, offered)
+  let view = await viewList(election.folder, offered)
+  if (compare && view.list.ok) {
+    const layout = compare(view.list.value)
+    view = { list: ok({ ...view.list.value, layout }), layout }
+  }
+
   const reached = offered.step ?? firstStep(kind, view)
   const asksRows =
     kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0

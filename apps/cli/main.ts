@@ -4,6 +4,7 @@
  * loading any commands.
  */
 import { readFileSync, writeSync } from 'node:fs'
+import { closeUnwantedDebugger, ignoreUserSignals } from './user-signals.ts'
 
 /**
  * Reads the version from package.json, which is two folders above this file, both in the source and in the
@@ -23,9 +24,13 @@ if ((first === '--version' || first === '-V') && others.length === 0) print(`${v
 else void run()
 
 async function run(): Promise<void> {
+  ignoreUserSignals()
   const { enableCompileCache } = await import('./compile-cache.ts')
   enableCompileCache()
   const { runProcess } = await import('./process.ts')
+
+  // Node.js opens its debugger a moment after the signal, so this comes last.
+  closeUnwantedDebugger()
   await runProcess(version())
 }
 

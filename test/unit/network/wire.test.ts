@@ -124,8 +124,9 @@ describe('a peer that sends small or empty frames', () => {
     const stream = await theirs.newStream('/test', { negotiateFully: false })
     let replies = 0
     stream.addEventListener('message', () => replies++)
+    stream.send(encode.single(Buffer.from('/multistream/1.0.0\n')))
     stream.send(repeated(encode.single(Buffer.from('ls\n')).subarray(), 100))
-    await eventually('the end of the replies', () => stream.status !== 'open' || replies === 100)
+    await eventually('the end of the replies', () => stream.status !== 'open' || replies >= 100)
     assert.ok(replies <= 8, `${replies} replies`)
   })
 })

@@ -28,7 +28,7 @@ import { attachCompanion } from '../../office/reading/drafts/translations.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
 import { loadPartyKey } from '../../office/signing/session.ts'
-import { measureBallot, planTimes } from './plan.ts'
+import { type BallotCost, type DemoTimes, measureBallot, planTimes } from './plan.ts'
 import { type DemoStage, isTransient, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
 
 /**
@@ -37,59 +37,53 @@ import { type DemoStage, isTransient, STEP_TIMEOUT_S, seconds, withRetries } fro
  */
 const PATIENCE_MAX = 64
 
-/** The extra time that an election gets. The planned time is multiplied by `slowness` and by `patience`. */
 export interface TimeAllowance {
   /** Greater than 1 if the idle network takes longer than its heartbeat interval to make a block. */
   readonly slowness: number
-  /** Greater than 1 if an earlier election of this demo ran out of time. */
-  readonly patience: number
-  /**
-   * How long the election is open; `slowness` and `patience` do not apply to this time. Default: the
-   * estimated time for casting the ballots.
-   */
+  /** How long each election is open, even on a slow machine. Default: the estimated time for casting the ballots. */
   readonly openForMs?: number
 }
 
 /**
- * Drafts an election and calls `hold` with the draft. If this machine is too slow to meet the draft's times,
- * drafts another election with twice the time.
+ * Drafts an election and calls `hold` with the draft. The times are planned from the cost of a ballot on this
+ * machine. If the machine is too slow to meet them, drafts another election with twice the time.
  */
 export async function holdInTime<T>(
   stage: DemoStage,
-  allowance: Omit<TimeAllowance, 'patience'>,
+  allowance: TimeAllowance,
   hold: (draft: ElectionDraft) => Promise<T>,
 ): Promise<T> {
-  const { client } = stage.connection
-  for (let patience = 1; ; patience *= 2) {
-    const draft = await draftElection(stage, { ...allowance, patience })
-    try {
-      return await hold(draft)
-    } catch (error) {
-      const { record } = await withRetries(stage.context, async () => await client.election(draft.uuid))
-      const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
-      if (!wasLate || patience >= PATIENCE_MAX) throw error
-      const what = hasEndedWithoutResult(record) ? 'its key and roll were ready' : 'all ballots were final'
-      stage.context.warn(`the time ran out before ${what}; starting another election with twice the time`)
-    }
-  }
-}
-
-/**
- * Drafts the election. Its times are planned from the cost of a ballot on this machine, and multiplied by the
- * factors in `allowance`.
- */
-async function draftElection(stage: DemoStage, allowance: TimeAllowance): Promise<ElectionDraft> {
-  const { slowness, patience } = allowance
   const { context, connection, testnet, election, voters } = stage
   const cost = measureBallot(election.questions, voters[0]?.choices[0] ?? [], systemRandom)
   const ballots = voters.reduce((sum, { choices }) => sum + choices.length, 0)
   const cores = availableParallelism()
-  const times = planTimes({ validators: testnet.nodes.length, voters: voters.length, ballots, cores }, cost)
+  const planned = planTimes({ validators: testnet.nodes.length, voters: voters.length, ballots, cores }, cost)
+  const slowness = Math.max(allowance.slowness, cost.slowness)
+
+  for (let patience = 1; ; patience *= 2) {
+    const opensInMs = patience * Math.ceil(slowness * planned.opensInMs)
+    const openForMs = allowance.openForMs ?? patience * Math.ceil(slowness * planned.openForMs)
+    const draft = await draftElection(stage, { opensInMs, openForMs }, cost)
+    try {
+      return await hold(draft)
+    } catch (error) {
+      const { record } = await withRetries(context, async () => await connection.client.election(draft.uuid))
+      const wasLate = !isBeforeClosing(record) || Date.now() >= draft.closesAt || isTransient(error)
+      if (!wasLate || patience >= PATIENCE_MAX) throw error
+      const what = hasEndedWithoutResult(record) ? 'its key and roll were ready' : 'all ballots were final'
+      context.warn(`the time ran out before ${what}; starting another election with twice the time`)
+    }
+  }
+}
+
+async function draftElection(
+  { context, connection, testnet, election }: DemoStage,
+  { opensInMs, openForMs }: DemoTimes,
+  cost: BallotCost,
+): Promise<ElectionDraft> {
   const { genesis, administratorKey } = testnet
   const { party, privateKey } = await loadPartyKey(administratorKey, genesis.administrators, 'administrator')
-  const factor = patience * Math.max(slowness, cost.slowness)
-  const opensAt = Math.ceil(Date.now() + factor * times.opensInMs)
-  const openForMs = allowance.openForMs ?? Math.ceil(factor * times.openForMs)
+  const opensAt = Date.now() + opensInMs
   const plain: ElectionDraft = {
     uuid: createUuid(systemRandom),
     name: election.name,

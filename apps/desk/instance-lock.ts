@@ -2,24 +2,33 @@
  * The lock file of a desk's folder. The file exists while a desk is running. It stops a second desk from
  * using the same folder, because two desks would undo each other's changes.
  *
+ * The folder may be on a network drive. A desk answers only on its own computer, so the file names that
+ * computer, and only a desk there can find the lock stale.
+ *
  * The lock file is also an HTML page that redirects to the desk, and only the clerk can read it. The desk
  * launches the browser with this file instead of the desk's URL. That URL contains a secret, and other users
  * of the machine can see a program's arguments.
  *
  * The file's name does not begin with a dot, because sandboxed browsers (snap packages) cannot read hidden
  * files.
+ *
+ * Remaining risks: a second desk opens if two computers have one name, or if one of the desks is of release
+ * 0.8 or earlier. Two copies that a cloud service synchronises are two folders.
  */
 import { readFile, rm } from 'node:fs/promises'
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 import type { Texts } from '../locales/compiled/desk.ts'
+import { OfficeError } from '../office/error.ts'
 import { changeFile } from '../office/files/change-file.ts'
-import { unwritable } from '../office/files/read-write.ts'
-import { html } from '../office/format/html.ts'
+import { unreadable, unwritable } from '../office/files/read-write.ts'
+import { html, visible } from '../office/format/html.ts'
 import { languageOf } from './languages.ts'
 import { OTHER_DESK_WAIT_MS } from './limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
 const PROCESS_ID = /<meta name="pid" content="([1-9]\d{0,9})">/
+const COMPUTER = /<meta name="computer" content="([^"]*)">/
 
 /** Returns the path of the lock file in a desk's folder. */
 export function lockFileOf(folder: string): string {
@@ -27,22 +36,39 @@ export function lockFileOf(folder: string): string {
 }
 
 /**
- * Locks the folder for the desk at `url`, and returns `url`. If another desk holds the lock, returns that
- * desk's URL instead. `waitMs` is how long to wait for its answer.
+ * Locks the folder for the desk that `listen` opens, and returns its URL. If another desk on this computer
+ * holds the lock, returns that desk's URL instead. `waitMs` is how long to wait for its answer. Fails with
+ * `desk-in-use` if another computer holds the lock. `listen` can be called again, as any `FileChange`.
  */
 export async function takeLock(
   folder: string,
-  url: string,
+  listen: () => Promise<string>,
   texts: Texts,
   waitMs: number = OTHER_DESK_WAIT_MS,
 ): Promise<string> {
   const lockFile = lockFileOf(folder)
-  let holder = url
+  let holder = ''
   await changeFile(lockFile, async () => {
-    holder = (await findRunningDesk(await readPage(lockFile), waitMs)) ?? url
-    return holder === url ? pageTo(url, texts) : undefined
+    const page = await readPage(lockFile)
+    // The desk is asked first, because a laptop's name can change with its network.
+    const running = await findRunningDesk(page, waitMs)
+    if (running === undefined) requireThisComputer(page, lockFile)
+
+    holder = running ?? (await listen())
+    return running === undefined ? pageTo(holder, texts) : undefined
   })
   return holder
+}
+
+/** Refuses the lock file of another computer. The files of earlier releases name none. */
+function requireThisComputer(page: string, lockFile: string): void {
+  const computer = COMPUTER.exec(page)?.[1]
+  if (computer === undefined || computer === html`${hostname()}`.text) return
+  throw new OfficeError(
+    'desk-in-use',
+    `this desk is open on the computer "${visible(computer)}": close it there first. ` +
+      `If you are sure that it is closed, or if this folder is a copy, delete the file ${lockFile}`,
+  )
 }
 
 /** Removes the lock file if it belongs to the desk at `url`. */
@@ -57,14 +83,18 @@ export async function releaseLock(folder: string, url: string): Promise<void> {
 function pageTo(url: string, texts: Texts): string {
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}><head><meta charset="utf-8"><meta name="referrer" content="no-referrer">
-<meta name="pid" content="${String(process.pid)}">
+<meta name="pid" content="${String(process.pid)}"><meta name="computer" content="${hostname()}">
 <meta http-equiv="refresh" content="0; url=${url}"><title>${texts.desk}</title></head>
 <body><p><a href="${url}">${texts.continue}</a></p></body></html>
 `.text
 }
 
 function readPage(path: string): Promise<string> {
-  return readFile(path, 'utf8').catch(() => '')
+  return readFile(path, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    // On a network drive, an unreadable file can be the lock of another user.
+    if (error.code !== 'ENOENT') throw unreadable(path, error)
+    return ''
+  })
 }
 
 /**

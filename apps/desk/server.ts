@@ -7,7 +7,7 @@
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
-import fastify, { type FastifyReply, type FastifyRequest } from 'fastify'
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
 import { limitHttpSocketsAndRequests, ServerCloser } from '../../node/web/index.ts'
@@ -120,25 +120,18 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   server.post('/*', handler)
   for (const path of ['compare', 'restore', 'recover'])
     server.post(`/:place/${path}`, { bodyLimit: HANDOVER_BYTES_MAX }, handler)
-  try {
-    await server.listen({ host: '127.0.0.1', port })
-  } catch (error) {
-    await closer.close()
-    throw new OfficeError(
-      'address-in-use',
-      `port ${port} of this machine cannot be used; leave out --port, or name another one`,
-      error,
-    )
+  let own = ''
+  const listen = async (): Promise<string> => {
+    host ||= await listenOnLoopback(server, port)
+    own = `http://${host}/?key=${session.secret}`
+    return own
   }
-  const address = server.server.address()
-  host = `127.0.0.1:${typeof address === 'object' ? address?.port : port}`
   const release = encryptBelow(
     join(folder.path, 'elections'),
     (kind) => keyring.fileKey(kind),
     ([_uuid, ...segments]) => keyKindOf(segments),
   )
-  const own = `http://${host}/?key=${session.secret}`
-  const url = await takeLock(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
+  const url = await takeLock(folder.path, listen, await textsOf(folder)).catch(async (error: unknown) => {
     release()
     await closer.close()
     throw error
@@ -167,6 +160,19 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await closer.close()
   }
   return { url, isOther, closed, stop, folder: folder.path, isWorking: () => work.isRunning }
+}
+
+/** Returns the address and the port at which the server listens. */
+async function listenOnLoopback(server: FastifyInstance, port: number): Promise<string> {
+  try {
+    return new URL(await server.listen({ host: '127.0.0.1', port })).host
+  } catch (error) {
+    throw new OfficeError(
+      'address-in-use',
+      `port ${port} of this machine cannot be used; leave out --port, or name another one`,
+      error,
+    )
+  }
 }
 
 /** Opens a desk's folder. Refuses that of a practice, whose keys the real desk's pages would give out. */

@@ -1,8 +1,9 @@
 /** One desk for a folder, and its end by a button. */
 import { strict as assert } from 'node:assert'
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { hostname } from 'node:os'
 import { join } from 'node:path'
 import { lockFileOf, startDesk } from '../../../apps/desk/index.ts'
 import { takeLock } from '../../../apps/desk/instance-lock.ts'
@@ -13,6 +14,7 @@ import type { DeskPageRequest, PageResponse } from '../../../apps/desk/pages/pag
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aBrowser, requestPage } from '../../support/desk/desk.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
 
 describe('a desk', () => {
   it('is open once for a folder, however many are started at the same moment', () =>
@@ -28,6 +30,49 @@ describe('a desk', () => {
       if (process.platform !== 'win32') assert.equal(statSync(lockFileOf(folder)).mode & 0o077, 0)
       await own!.stop()
       assert.ok(!existsSync(lockFileOf(folder)))
+    }))
+
+  it('leads to the open desk if both are given one port, and refuses that port for another folder', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [folder, port] = [join(directory, 'desk'), await reservePorts(1)]
+      const desks = await Promise.all([startDesk({ folder, port }), startDesk({ folder, port })])
+      try {
+        assert.equal(desks[0].url, desks[1].url)
+        assert.deepEqual(desks.map(({ isOther }) => isOther).sort(), [false, true])
+
+        const other = join(directory, 'other')
+        await assert.rejects(startDesk({ folder: other, port }), { code: 'address-in-use' })
+        assert.ok(!existsSync(lockFileOf(other)))
+      } finally {
+        for (const desk of desks) await desk.stop()
+      }
+    }))
+
+  it('leaves the folder to another computer, whose desk it cannot ask, until the named file is deleted', () =>
+    inTemporaryDirectory(async (folder) => {
+      const [first, file] = [await startDesk({ folder }), lockFileOf(folder)]
+      const page = readFileSync(file, 'utf8').replace(
+        `"computer" content="${hostname()}"`,
+        '"computer" content="room-12"',
+      )
+      writeFileSync(file, page)
+      const renamed = await startDesk({ folder })
+      await first.stop()
+      assert.equal(renamed.url, first.url, 'a desk that answers is on this computer, whatever its name was')
+
+      writeFileSync(file, page)
+      const refusal = await startDesk({ folder }).then(
+        (desk) => desk.stop(),
+        (error) => error,
+      )
+      assert.equal(refusal?.code, 'desk-in-use')
+      assert.ok(refusal.message.includes('"room-12"') && refusal.message.endsWith(file), refusal.message)
+      assert.equal(readFileSync(file, 'utf8'), page)
+
+      rmSync(file)
+      const second = await startDesk({ folder })
+      await second.stop()
+      assert.equal(second.isOther, false)
     }))
 
   it('opens although a killed one has left its page, and another program has the port now', () =>
@@ -53,13 +98,13 @@ describe('a desk', () => {
       await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve))
       const address = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`
       const [busy, own] = [`${address}/?key=busy`, `${address}/?key=own`]
-      await takeLock(folder, busy, TEXTS)
-      assert.equal(await takeLock(folder, own, TEXTS, 10), busy)
+      await takeLock(folder, async () => busy, TEXTS)
+      assert.equal(await takeLock(folder, async () => own, TEXTS, 10), busy)
 
       // No system gives a process this id.
       const page = readFileSync(lockFileOf(folder), 'utf8').replace(`"${process.pid}"`, `"${2 ** 31 - 1}"`)
       writeFileSync(lockFileOf(folder), page)
-      assert.equal(await takeLock(folder, own, TEXTS, 10), own)
+      assert.equal(await takeLock(folder, async () => own, TEXTS, 10), own)
       silent.closeAllConnections()
       silent.close()
     }))

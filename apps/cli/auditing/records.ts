@@ -59,7 +59,7 @@ export async function runExport(
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
   const views = archives.map(
-    ({ electorate, archive, proofs, companion, files, pollSize, bytes, record, isUpdate }, i) => {
+    ({ electorate, archive, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }, i) => {
       const { draft, phase, board } = record
       const ballots = ballotsOnBoard(record)
       const hasPaper = hasPaperBallots(recordFigures(record))
@@ -78,6 +78,9 @@ export async function runExport(
           ? []
           : [`${companion}: any rules and translations. Keep it beside the archive.`]),
         ...(files === undefined ? [] : [`${files}: the statements, pictures and documents.`]),
+        ...(statusFile === undefined
+          ? []
+          : [`${statusFile}: why these ballots alone elect nobody. Keep it beside the archive.`]),
         ...(pollSize === undefined
           ? []
           : [`${pollSize}: the number of electorates. Keep it beside the archive.`]),
@@ -103,6 +106,7 @@ export async function runExport(
         ...(companion && { companion }),
         ...(files && { files }),
         ...(pollSize && { pollSize }),
+        ...(statusFile && { statusFile }),
         ...(hasPaper && { lacksPaperBallots: true }),
       }
     },

@@ -6,6 +6,7 @@ import type { Command } from '../command.ts'
 import { mappingOptions } from '../mapping-options.ts'
 
 const SEATS_MAX = 256
+const ELECTORATES_MAX = 256
 const POINTS_MAX = 1_000_000
 const VOTES_MAX = 999_999_999
 
@@ -20,7 +21,7 @@ function defineCount(program: Command): void {
     .summary('count rankings, grades or points by the method that you choose')
     .description('count ballots that rank or grade answers, and explain the result')
     .argument('<file...>', 'spreadsheets, CSV, BLT, PrefLib, JSON or .bel archives; or one Pabulib .pb file')
-    .choice('--method <name>', 'how to count; an archive can name its method itself', METHODS)
+    .choice('--method <name>', 'how to count; the files of psephos name their method themselves', METHODS)
     .number('--seats <n>', 'how many answers win (default: 1, or what the file says)', {
       min: 1,
       max: SEATS_MAX,
@@ -49,6 +50,10 @@ function defineCount(program: Command): void {
     .option('--withdraw <names>', 'answers that are left out of the count', moreNames)
     .option('--none-withdrawn', 'no candidate withdrew, although the draft allowed it')
     .option('--no-paper', 'there are no paper ballots, although the draft allowed them')
+    .number('--electorates <n>', 'how many electorates the poll has, if no NAME.poll says so', {
+      min: 2,
+      max: ELECTORATES_MAX,
+    })
     .choice('--mistakes <rule>', 'in methods with rounds, what an empty or shared place does', MISTAKES)
     .number('--skip-at-most <n>', 'a ballot ends at more than n empty places in a row', {
       min: 0,

@@ -93,9 +93,7 @@ async function writeBallots(out: string, counted: FileCount): Promise<string> {
     `Wrote ${count(written, 'ballot')} to ${out}.`,
     ...(lacking === 0 ? [] : [`It leaves out ${count(lacking, 'invalid ballot')}.`]),
     ...(counted.grades.length === 0 ? [] : [`In it, 1 stands for the best grade, "${counted.grades[0]}".`]),
-    isBlt
-      ? 'A recount needs the same method and rule for ties.'
-      : 'A recount needs the same method, seats, withdrawals and rules for mistakes and ties.',
+    'Another program needs the rules of this count, which the file has only as a note.',
   ].join(' ')
 }
 

@@ -104,7 +104,10 @@ describe('psephos count with several files and options', () => {
     const files = { 'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR) }
     assert.deepEqual((await count({ ...files, 'a.companion': companion }, 'a.bel')).winners, ['Cy'])
     assert.match((await count(files, 'a.bel')).error.detail, /is missing.*--mistakes/)
-    assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
+    const { error } = await count(files, 'a.bel --method schulze')
+    assert.match(error.detail, /is missing.*--none-withdrawn.*--no-paper/)
+    const stated = await count(files, 'a.bel --mistakes invalid --none-withdrawn --no-paper')
+    assert.deepEqual(stated.winners, ['Ann'])
   })
 
   it('names no winner of an archive until a file has the paper ballots that it lacks', async () => {
@@ -113,7 +116,10 @@ describe('psephos count with several files and options', () => {
     const files = { ...FILES, 'a.bel': archive, 'a.companion': companion }
     const { winners, withheld, written } = await count(files, 'a.bel --out all.blt')
     assert.deepEqual([winners, withheld], [[], 'paper'])
-    assert.equal(written, (await count(FILES, 'a.bel --out all.blt')).written)
+    const saved = { ...FILES, 'all.blt': written }
+    assert.equal((await count(saved, 'all.blt')).withheld, 'paper')
+    assert.deepEqual((await count(saved, 'all.blt paper.csv')).winners, ['Bob'])
+    assert.match((await count(saved, 'a.bel all.blt')).error.detail, /ballots of the same election/)
     assert.deepEqual((await count(files, 'a.bel paper.csv')).winners, ['Bob'])
     assert.deepEqual((await count(files, 'a.bel --no-paper')).winners, ['Ann'])
     assert.match((await count(files, 'town.pb --no-paper')).error.detail, /^--no-paper is not for a budget/)
@@ -136,16 +142,23 @@ describe('psephos count with several files and options', () => {
       '0.bel 2.bel',
       '1.bel 2.bel',
       '1.bel copy.bel',
+      '0.bel 1.bel',
+      '0.bel 1.bel --electorates 3',
+      '0.bel 2.bel --electorates 2',
     ]) {
       const { winners, withheld } = await count(files, line)
       assert.deepEqual([winners, withheld], [[], 'part-of-poll'], line)
     }
-    for (const line of ['2.bel 0.bel 1.bel', '0.bel copy.bel 2.bel', 'plain.bel']) {
+    for (const line of [
+      '2.bel 0.bel 1.bel --electorates 3',
+      '0.bel copy.bel 2.bel --electorates 3',
+      'plain.bel',
+    ]) {
       const counted = await count(files, line)
       assert.deepEqual(counted.winners, ['Ann'], line)
       assert.doesNotMatch(JSON.stringify(counted), /only one electorate/, line)
     }
-    const corrected = await count(files, '0.bel 1.bel copy.bel 2.bel')
+    const corrected = await count(files, '0.bel 1.bel copy.bel 2.bel --electorates 3')
     assert.deepEqual([corrected.winners, corrected.ballots.all], [['Ann'], 9])
     assert.match(corrected.files[1].understood.join(), /it corrects .*1\.bel, which is not counted/)
 
@@ -157,10 +170,15 @@ describe('psephos count with several files and options', () => {
     const { winners, withheld } = await count(sized, '0.bel 1.bel')
     assert.deepEqual([winners, withheld], [[], 'part-of-poll'], 'the last electorate is missing')
     assert.deepEqual((await count(sized, '0.bel 1.bel 2.bel')).winners, ['Ann'])
-    assert.match(
-      JSON.stringify(await count(files, '0.bel 1.bel')),
-      /only if poll a+ has exactly 2 electorates/,
-    )
+    assert.equal((await count(sized, '0.bel 1.bel --electorates 2')).withheld, 'part-of-poll')
+
+    const saved = {
+      'two.blt': (await count(files, '0.bel 1.bel --out out.blt')).written,
+      'last.csv': (await count(files, '2.bel --out out.csv')).written,
+    }
+    for (const line of ['two.blt', 'two.blt last.csv', 'two.blt --electorates 3'])
+      assert.equal((await count(saved, line)).withheld, 'part-of-poll', line)
+    assert.deepEqual((await count(saved, 'two.blt last.csv --electorates 3')).winners, ['Ann'])
     assert.match((await count({ ...files, '1.poll': '{}' }, '0.bel 1.bel')).error.detail, /1.poll is damaged/)
   })
 
@@ -173,15 +191,16 @@ describe('psephos count with several files and options', () => {
         rules: { questions, quorum: { counts: 'people', needs } },
       })
       const archive = anArchiveOf({ description: withCompanionLine('', companion), voters }, CHAIR)
-      const { winners, withheld, error } = await count(
-        { ...FILES, 'a.bel': archive, 'a.companion': companion },
-        line,
-      )
+      const first = await count({ ...FILES, 'a.bel': archive, 'a.companion': companion }, line)
+      const { winners, withheld, error } = first.out
+        ? await count({ 'out.blt': first.written }, 'out.blt')
+        : first
       return error ?? withheld ?? winners.join()
     }
 
     assert.equal(await countWith(3, 9), 'Ann')
     assert.equal(await countWith(4, 9), 'no-quorum')
+    assert.equal(await countWith(4, 9, 'a.bel --out out.blt'), 'changes', 'nor does a recount of its file')
     assert.equal(await countWith(6, 9, 'a.bel paper.csv'), 'Bob')
     assert.equal(await countWith(half, 6), 'Ann')
     assert.equal(await countWith(half, 7), 'changes', 'the registrars may have removed a voter')
@@ -193,8 +212,9 @@ describe('psephos count with several files and options', () => {
       [0, 1, 0],
     ]
     const files = { 'a.bel': aRankedArchive({ ...CHAIR, extra: { ...CHAIR.extra, lot: true }, rows }) }
-    const { winners, tied } = await count(files, 'a.bel')
+    const { winners, tied, written } = await count(files, 'a.bel --out out.blt')
     assert.deepEqual([winners, tied], [[], ['Cy', 'Ann']])
+    assert.deepEqual((await count({ 'out.blt': written }, 'out.blt')).tied, tied)
     assert.deepEqual((await count(files, 'a.bel --tie-order Ann,Cy,Bob')).winners, ['Ann'])
   })
 
@@ -224,10 +244,56 @@ describe('psephos count with several files and options', () => {
 
   it('writes the ballots for a recount', async () => {
     const blt = await count(FILES, 'a.bel --mistakes skip-empty --withdraw Bob --out all.blt')
-    assert.equal(blt.written, '3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n')
+    const note = 'psephos ballot: method=instant-runoff answers=3 seats=1 elections=aaaaaaaaaaaaaa'
+    assert.equal(blt.written, `3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n# ${note}\n`)
     const csv = await count(FILES, 'a.bel --out all.csv')
-    assert.equal(csv.written, '"psephos ballot",Cy,Ann,Bob\r\n1,,1,2\r\n2,1,3,\r\n3,1,3,\r\n')
+    assert.equal(csv.written, `"${note}",Cy,Ann,Bob\r\n1,,1,2\r\n2,1,3,\r\n3,1,3,\r\n`)
     assert.match((await count(FILES, 'town.pb --out all.pb')).written, /^META.*selected/s)
+  })
+
+  it('repeats a count from the file that it wrote, without any option', async () => {
+    const files = {
+      ...FILES,
+      'tie.csv': 'Ann,Bob,Cy\n1,2,\n2,1,\n',
+      'earlier.blt': '4 1\n5 1 0\n3 2 3 0\n4 3 0\n1 4 2 3 0\n0\nAnn\nBob\nCy\nDi\nChair',
+      'points.csv': 'Ann,Bob,Cy\n1,2,\n1,2,\n9,,\n',
+      'grades.csv': 'Ann,Bob\n50%,A/B=1\n50%,A/B=1\n',
+    }
+    for (const line of [
+      'tie.csv --method instant-runoff --tie-order Bob,Cy,Ann --out out.blt',
+      'tie.csv --method schulze --tie-order Bob,Cy,Ann --out out.csv',
+      'earlier.blt --method stv --ties earlier-rounds --out out.blt',
+      'earlier.blt --method borda --seats 2 --withdraw Cy --out out.csv',
+      'a.bel --mistakes count-until --out out.csv',
+      'points.csv --method score --points 2 --out out.csv',
+      'grades.csv --method majority-judgment --grades A/B=1,50% --out out.csv',
+    ]) {
+      const { written, out, files: _, title, ...first } = await count(files, line)
+      assert.ok(first.winners.length > 0, line)
+      const again = await count({ 'saved.txt': written }, 'saved.txt')
+      assert.deepEqual(again, { ...again, ...first }, line)
+    }
+  })
+
+  it('refuses a saved file whose note no longer fits, and files with different orders for ties', async () => {
+    const saved = (order: string) =>
+      `"psephos ballot: method=stv answers=2 tie-order=${order}",Ann,Bob\n1,1,2\n`
+    for (const order of ['2/2', '3/1', '2', 'x', '2/1 colour=red'])
+      assert.match((await count({ 'a.csv': saved(order) }, 'a.csv')).error.detail, /is damaged/, order)
+    const files = { 'a.csv': saved('1/2'), 'b.csv': saved('2/1') }
+    assert.match((await count(files, 'a.csv b.csv')).error.detail, /different orders for ties/)
+  })
+
+  it('repeats the count of a budget from the file that it wrote', async () => {
+    const files = { 'town.pb': `${FILES['town.pb']}3;1\n` }
+    for (const [option, funded] of [
+      ['--withdraw 1', '2'],
+      ['--tie-order 2,1', '2'],
+      ['--tie-order 1,2', '1'],
+    ]) {
+      const { written } = await count(files, `town.pb ${option} --out out.pb`)
+      assert.deepEqual((await count({ 'out.pb': written }, 'out.pb')).funded, [funded], option)
+    }
   })
 
   it('names each option that it does not use', async () => {

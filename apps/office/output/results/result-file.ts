@@ -5,21 +5,17 @@ import type { ElectionFigures } from '../../../../client/index.ts'
 import { asStandalone } from '../../../../client/result/index.ts'
 import {
   type DecidedElection,
-  type DecidedNumbers,
   type DecidedQuestion,
   decide,
-  publishedCount,
   resultView,
 } from '../../../../client/verdict/index.ts'
-import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { requireFree, writeNewFile } from '../../files/read-write.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { count } from '../../format/text.ts'
-import { KINDS } from '../../reading/ballots/kinds.ts'
-import { ballotsBlt, ballotsCsv } from '../../reading/ballots/write.ts'
+import { ballotWriters } from './ballots-file.ts'
 import { budgetFile, isBudget } from './budget-file.ts'
 import { resultSheet } from './result-sheet.ts'
 
@@ -76,7 +72,7 @@ export async function saveResult(file: ResultFile, figures: ElectionFigures, tab
 
 async function saveBallots(
   file: ResultFile,
-  { name }: ElectionFigures,
+  figures: ElectionFigures,
   decision: DecidedElection,
 ): Promise<string> {
   const ranked = decision.questions.map((one) =>
@@ -89,30 +85,18 @@ async function saveBallots(
       `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
         'A table in .csv or .xlsx has the figures, and psephos export writes all ballots',
     )
-  const { ballots } = one
-  const counted = publishedCount(one)
-  const text =
-    file.format === 'blt'
-      ? counted && ballotsBlt({ ...counted, ballots, title: name })
-      : standingCsv(one, counted?.method)
-  if (text === undefined)
-    throw usageError('a BLT file needs a method that counts rankings; use --save NAME.csv --ballots')
-  await writeNewFile(file.path, text, 0o644)
+
+  const write = ballotWriters(one, figures, figures.name)[file.format === 'blt' ? 'blt' : 'csv']
+  if (write === undefined)
+    throw usageError(
+      file.format === 'blt'
+        ? 'a BLT file needs a method that counts rankings; use --save NAME.csv --ballots'
+        : 'a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt',
+    )
+  await writeNewFile(file.path, write(), 0o644)
   return file.format === 'blt'
     ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
-    : `${file.path} has the rankings or grades of ${count(ballots.length, 'ballot')}.`
-}
-
-/** Writes the ballots without withdrawn answers. Refuses such rankings, which would have empty places. */
-function standingCsv(
-  { question, ballots, withdrawn }: DecidedNumbers,
-  method: CountingMethod | undefined,
-): string {
-  if (withdrawn.length > 0 && method !== undefined && KINDS[method] === 'places')
-    throw usageError('a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt')
-  const standing = <T>(all: readonly T[]): readonly T[] =>
-    all.filter((_, i) => !withdrawn.some(({ answer }) => answer === i))
-  return ballotsCsv({ answers: standing(question.answers), ballots: ballots.map(standing) })
+    : `${file.path} has the rankings or grades of ${count(one.ballots.length, 'ballot')}.`
 }
 
 async function saveBudget(

@@ -29,6 +29,7 @@ import { oneLine } from '../../format/text.ts'
 import type { ConnectionOptions } from '../../network/connection.ts'
 import { statusText } from '../chain/request-status.ts'
 import { fetchPublished, savePublished } from '../drafts/appearance/published.ts'
+import { writeArchiveStatus } from './archive-status.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
 import { writePollSize } from './poll-size.ts'
@@ -54,6 +55,8 @@ export interface ExportedArchive {
   readonly files: string | undefined
   /** The file with the number of electorates. Undefined unless a poll has ranked or graded questions. */
   readonly pollSize: string | undefined
+  /** The file that says that the result was cancelled, or that the archive lacks ranked or graded paper ballots. */
+  readonly statusFile: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
   /** Whether the file already held an archive of this election, which the new archive extends. */
@@ -126,7 +129,8 @@ async function exportTo(
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, poll)
-  return { archive: out, proofs, companion, files, pollSize, bytes, record, isUpdate }
+  const statusFile = await writeArchiveStatus(out, record)
+  return { archive: out, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }
 }
 
 /** Writes the number of electorates beside an archive of a poll whose ballots `psephos count` can read. */

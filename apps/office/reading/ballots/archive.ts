@@ -76,6 +76,7 @@ export function readArchivedRankings(
     }),
     ...(stated?.hasLot && { hasLot: true }),
     archived: { ...question.election, index: question.number - 1 },
+    elections: [question.election.uuid],
     voters: question.voters,
     account: [
       'the electronic ballots that the archive states; psephos audit proves them',

@@ -63,6 +63,7 @@ export function bltRankings(text: string): FileRankings {
     isUnnamed: names.length === 0,
     seats,
     withdrawn,
+    lastComment: /^# ([^,;\t]*)/.exec(text.trimEnd().split('\n').at(-1) ?? '')?.[1] ?? '',
     account: [`a BLT file with the answers ${listText(answers)}`],
     leftOut: names.slice(size + 1).map(lineText),
     warnings: [

@@ -5,6 +5,7 @@ import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, rankIn, wordKey } from './cells.ts'
+import { isOwnHeading } from './count-note.ts'
 import {
   type BallotColumn,
   type BallotTable,
@@ -24,7 +25,6 @@ import {
   rejectFile,
   someOf,
 } from './rankings.ts'
-import { OWN_HEADING } from './write.ts'
 
 /** Reads the columns of the answers. */
 export function byAnswer(
@@ -84,7 +84,7 @@ function refuseOtherGrades(
   used: readonly BallotColumn[],
   { grades = [] }: RankingOptions,
 ): void {
-  if (headingRow?.cells[0] === OWN_HEADING) return
+  if (isOwnHeading(headingRow?.cells[0])) return
   const own = grades.map((name) => numberInName(name) ?? name)
   // A number that several grades have, as in "B1" and "C1", names none of them.
   const labels = own.map((label, i) => (own.indexOf(label) === own.lastIndexOf(label) ? label : grades[i]!))
@@ -118,7 +118,7 @@ function numberedGrades(
   used: readonly BallotColumn[],
   { grades }: RankingOptions,
 ): readonly string[] {
-  if (grades === undefined || headingRow?.cells[0] === OWN_HEADING) return []
+  if (grades === undefined || isOwnHeading(headingRow?.cells[0])) return []
   const [best = 0, worst = 0] = [grades[0], grades.at(-1)].map((name = '') =>
     rankIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
   )

@@ -1,16 +1,16 @@
 /** Counts the rankings, grades or points in one or more files. */
-import type { MissingVotes } from '../../../../client/archive/index.ts'
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { untilTie, withoutWinners } from '../../../../client/verdict/index.ts'
 import { countBallots, decisiveTie, type NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
+import type { CountNote } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
 import { type UnreachedQuorum, unreachedQuorum } from './quorum.ts'
-import { catchRejection, checkSize } from './rankings.ts'
+import { catchRejection, checkSize, type Lack } from './rankings.ts'
 import { type CountOptions, type CountPlan, planOf } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
@@ -18,11 +18,11 @@ export interface CountedFile extends KnownBallots {
 }
 
 /** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
-export interface FileCount extends CountedNumbers {
+export interface FileCount extends CountedNumbers, Pick<CountNote, 'hasLot' | 'elections'> {
   readonly title?: string
-  /** The votes that the files are known to lack. The count then has no winners. */
-  readonly lacks?: MissingVotes
-  /** Set if the ballots do not reach the quorum of their archives. The count then has no winners either. */
+  /** What the files are known to lack. The count has winners only if this is empty. */
+  readonly lacks: readonly Lack[]
+  /** Set if all ballots are there, but do not reach the quorum of their archives. */
   readonly quorum?: UnreachedQuorum
   readonly files: readonly CountedFile[]
   /** The ballots of all files, in the order of `files`. */
@@ -44,8 +44,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     ...(mistakes !== undefined && { mistakes }),
     ...(max !== undefined && { points: max }),
   }
-  const lacks = lackingVotes(read)
-  const general = [...unusedOptions(read, plan, options), ...(lacks ? [] : unknownSizes(read))]
+  const general = unusedOptions(read, plan, options)
   const files = read.map((one, i) => {
     const { seats = settings.seats } = one
     const note =
@@ -60,16 +59,24 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
   const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
   const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
-  const quorum = lacks ? undefined : unreachedQuorum(read, ballots.length + spoiled.length)
-  const isDecided = lacks === undefined && quorum === undefined
-  const lacksLot = isDecided && options.tieOrder === undefined && read.some(({ hasLot }) => hasLot)
-  const tie = lacksLot ? decisiveTie(plain, ballots) : undefined
+
+  const missing = lackingVotes(read, options)
+  const quorum = missing.length > 0 ? undefined : unreachedQuorum(read, ballots.length + spoiled.length)
+  const isQuorumOpen = read.some(
+    ({ lacks, companion }) => lacks?.includes('quorum') || (missing.length > 0 && companion?.rules?.quorum),
+  )
+  const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
+  const isDecided = lacks.length === 0
+  const hasLot = settings.tieOrder === undefined && read.some((one) => one.hasLot)
+  const tie = isDecided && hasLot ? decisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : untilTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
   const { title } = files[0]!
   return {
     ...counted,
-    ...(lacks && { lacks }),
+    lacks,
+    elections: read.flatMap(({ elections = [] }) => elections),
+    ...(hasLot && { hasLot }),
     ...(quorum && { quorum }),
     ...(title !== undefined && { title }),
     files,
@@ -78,41 +85,39 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   }
 }
 
-/** Names the votes that an archive lacks, unless the other files can have them. */
-function lackingVotes(files: readonly LoadedFile[]): MissingVotes | undefined {
-  if (lacksElectorate(files)) return 'part-of-poll'
-  return files.every(({ archived }) => archived) && files.some(({ lacks }) => lacks?.includes('paper'))
-    ? 'paper'
-    : undefined
+/** Names the votes that a file lacks, unless the other files can have them. */
+function lackingVotes(files: readonly LoadedFile[], options: CountOptions): readonly Lack[] {
+  const lacksPaper =
+    !options.noPaper &&
+    files.every(({ elections = [] }) => elections.length > 0) &&
+    files.some(({ lacks }) => lacks?.includes('paper'))
+  const missing: Lack[] = []
+  if (lacksElectorate(files, options.electorates)) missing.push('part-of-poll')
+  if (lacksPaper) missing.push('paper')
+  return missing
 }
 
-/** Whether the files lack an electorate of a poll, which has at least two and numbers them from 0. */
-function lacksElectorate(files: readonly LoadedFile[]): boolean {
-  return [...groupByPoll(files)].some(([id, parts]) => {
-    const length = Math.max(2, parts.length, ...parts.map(({ pollSize = 0 }) => pollSize))
-    const uuids = Array.from({ length }, (_, number) => electorateUuid(id, number))
+/**
+ * Whether the files can lack an electorate of a poll. They can if nothing states the number of its electorates,
+ * because the last ones leave no hole. A saved file does not say which electorates it has, but only how many.
+ */
+function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
+  const polls = new Map<string | undefined, readonly LoadedFile[]>()
+  for (const file of files.filter(isPartOfPoll)) {
+    const id = pollIdIn(file.electorate ?? '')
+    polls.set(id, [...(polls.get(id) ?? []), file])
+  }
+
+  return [...polls].some(([id, parts]) => {
+    const length = Math.max(stated, ...parts.map(({ pollSize = 0 }) => pollSize))
+    if (length !== parts.flatMap(({ elections = [] }) => elections).length) return true
+    const uuids = id === undefined ? [] : Array.from({ length }, (_, number) => electorateUuid(id, number))
     return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
   })
 }
 
-function groupByPoll(files: readonly LoadedFile[]): ReadonlyMap<string, readonly LoadedFile[]> {
-  const polls = new Map<string, readonly LoadedFile[]>()
-  for (const file of files) {
-    const id = pollIdIn(file.electorate ?? '')
-    if (id !== undefined) polls.set(id, [...(polls.get(id) ?? []), file])
-  }
-  return polls
-}
-
-/** Warns of each poll whose last electorates could be missing. Older exports and downloads lack its size. */
-function unknownSizes(files: readonly LoadedFile[]): readonly string[] {
-  return [...groupByPoll(files)]
-    .filter(([, parts]) => parts.every(({ pollSize }) => pollSize === undefined))
-    .map(
-      ([id, parts]) =>
-        `the result holds only if poll ${id} has exactly ${parts.length} electorates, which archives do not ` +
-        'show. psephos export writes their number as NAME.poll beside NAME.bel',
-    )
+function isPartOfPoll({ electorate, lacks = [] }: LoadedFile): boolean {
+  return electorate !== undefined || lacks.includes('part-of-poll')
 }
 
 /** Returns the number of ballots in a file, valid or not. */
@@ -147,7 +152,8 @@ function unusedOptions(
     '--sheet': sheet && none(({ isWorkbook }) => isWorkbook) && 'no file is a workbook',
     '--encoding':
       encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
-    '--no-paper': noPaper && none(({ archived }) => archived) && 'no file is an archive',
+    '--no-paper': noPaper && none(({ elections }) => elections?.length) && 'no file is from an election',
+    '--electorates': options.electorates && none(isPartOfPoll) && 'no file is a part of a poll',
     '--none-withdrawn':
       noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',
   }

@@ -14,10 +14,14 @@ import { LISTED_MAX } from './rankings.ts'
 
 const NO_WINNER = {
   'part-of-poll':
-    'No winner is named, because an electorate of the poll is missing. Count the archives of all ' +
-    'electorates together, or see psephos election result.',
+    'No winner is named, because an electorate of the poll is missing, or their number is unknown. Count the ' +
+    'files of all electorates together, each NAME.bel with the NAME.poll that psephos export writes. Without ' +
+    'those, give the number that psephos election show lists with --electorates.',
+  quorum:
+    'No winner is named, because the file comes from a count that did not show that the quorum is reached. ' +
+    'Count the archives, or see psephos election result.',
   paper:
-    'No winner is named, because the election allows paper ballots, and an archive lacks them. Add their ' +
+    'No winner is named, because the election allows paper ballots, and a file lacks them. Add their ' +
     'file to this count, give --no-paper if there are no paper ballots, or see psephos election result.',
 } as const
 
@@ -34,9 +38,10 @@ export function countText(counted: FileCount): string {
 }
 
 function outcomeText(counted: FileCount): string {
-  const { lacks, quorum } = counted
-  if (lacks !== undefined) return NO_WINNER[lacks]
-  if (quorum === undefined) return partsText(explainCount(counted, PLAIN_ENGLISH))
+  const { quorum } = counted
+  const [lack] = counted.lacks
+  if (lack === undefined) return partsText(explainCount(counted, PLAIN_ENGLISH))
+  if (quorum === undefined) return NO_WINNER[lack]
 
   const figures = `${count(quorum.needed, 'ballot')}, and this count has ${quorum.reached}`
   if (quorum.isCertain) return `Nothing is decided: the quorum was not reached. It needs ${figures}.`
@@ -48,7 +53,9 @@ function outcomeText(counted: FileCount): string {
 
 /** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
 export function fileCountView(counted: FileCount): object {
-  const { title, lacks, quorum, openTie, answers } = counted
+  const { title, quorum, openTie, answers } = counted
+  const [lack] = counted.lacks
+  const withheld = lack !== 'quorum' ? lack : quorum?.isCertain ? 'no-quorum' : 'changes'
   const files = counted.files.map((one) => {
     const { file, account, leftOut, warnings, table } = one
     return {
@@ -63,8 +70,7 @@ export function fileCountView(counted: FileCount): object {
   return {
     ...(title !== undefined && { title }),
     ...countView(counted),
-    ...(lacks && { withheld: lacks }),
-    ...(quorum && { withheld: quorum.isCertain ? 'no-quorum' : 'changes' }),
+    ...(withheld && { withheld }),
     ...(openTie && { tied: openTie.answers.map((answer) => answers[answer]) }),
     files,
   }

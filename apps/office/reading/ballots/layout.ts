@@ -5,9 +5,9 @@ import { plainSigns, wholeNumberIn, withoutExponent } from '../tables/numbers.ts
 import type { TableRow } from '../tables/table.ts'
 import { columnsOption } from './advice.ts'
 import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
+import { isOwnHeading } from './count-note.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
 import { lineText, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
-import { OWN_HEADING } from './write.ts'
 
 export interface BallotColumn {
   readonly at: number
@@ -41,7 +41,7 @@ export type RowMapping = Pick<BallotMapping, 'headingRow' | 'skippedRows' | 'hid
 /** Returns the function that reads the numbers in the cells of a sheet. */
 export function numbersOf(all: readonly TableRow[], options: RankingOptions): BallotTable['number'] {
   // A list that psephos wrote has the position of each grade, whatever the grades are called.
-  const grades = all[0]?.cells[0] === OWN_HEADING ? [] : options.grades
+  const grades = isOwnHeading(all[0]?.cells[0]) ? [] : options.grades
   return memoizeCells((cell: string) => numberIn(cell, grades))
 }
 

@@ -5,18 +5,21 @@ import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
 import type { MistakeRule } from '../../../../core/election/counting/index.ts'
+import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { listText } from '../../terminal/figures.ts'
+import { loadArchiveStatus } from '../archives/archive-status.ts'
 import { companionNote, readCompanion } from '../archives/companion.ts'
 import { requireUnpacked } from '../archives/file-source.ts'
 import { loadPollSize } from '../archives/poll-size.ts'
 import { isZip } from '../tables/workbook.ts'
 import { archivedElection, isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
+import { applyNote } from './count-note.ts'
 import { columnIndex } from './layout.ts'
-import type { FileRankings } from './rankings.ts'
+import { catchRejection, type FileRankings } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 
 export interface BallotLoadOptions extends ReadRankingsOptions {
@@ -27,6 +30,8 @@ export interface BallotLoadOptions extends ReadRankingsOptions {
   readonly noneWithdrawn?: boolean
   /** States that there are no paper ballots, which an archive cannot show. */
   readonly noPaper?: boolean
+  /** States the number of a poll's electorates, which its archives cannot show. */
+  readonly electorates?: number
 }
 
 export interface LoadedFile extends FileRankings {
@@ -63,6 +68,7 @@ export async function loadFiles(
     (one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)),
   )
   const all: LoadedFile[] = []
+  const hasOnlyArchives = inputs.every(({ bytes }) => isArchive(bytes))
   let known: BallotLoadOptions = {
     ...options,
     isInherited: !options.answers,
@@ -70,14 +76,14 @@ export async function loadFiles(
   }
   for (const input of inputs) {
     const { file, bytes } = input
-    const read = await withRules(input, ofFile(file, readRankings(bytes, known)), options)
-    const { method, grades, isUnnamed, archived, warnings = [] } = read
-    const twin = all.find(
-      (one, i) =>
-        Buffer.compare(inputs[i]!.bytes, bytes) === 0 || (archived && one.archived?.uuid === archived.uuid),
-    )
-    if (twin !== undefined && archived !== undefined)
-      throw usageError(`${twin.file} and ${file} are archives of the same election; give only one`)
+    const bare = ofFile(file, readRankings(bytes, known))
+    const read = bare.archived
+      ? await withRules(input, bare, options, options.noPaper === true || !hasOnlyArchives)
+      : withNote(file, bare, all[0]?.archived !== undefined)
+    refuseSameBallots(file, read, all)
+
+    const { method, grades, isUnnamed, warnings = [] } = read
+    const twin = all.find((_, i) => Buffer.compare(inputs[i]!.bytes, bytes) === 0)
     const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
     if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
       throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
@@ -96,6 +102,29 @@ export async function loadFiles(
   checkSheetOptions(all.filter(({ table }) => table).length, options)
   for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, all)
   return all
+}
+
+/** Adds what a file's note states. Beside an archive, the archive's rules apply instead. */
+function withNote(file: string, read: FileRankings, hasArchive: boolean): FileRankings {
+  const noted = ofFile(
+    file,
+    catchRejection(() => applyNote(read)),
+  )
+  const { elections = [], lacks = [] } = noted
+  return hasArchive ? { ...read, elections, lacks } : noted
+}
+
+/** Refuses a file with the ballots of an election that an earlier file has. A poll's id begins its electorates'. */
+function refuseSameBallots(
+  file: string,
+  { elections = [] }: FileRankings,
+  earlier: readonly LoadedFile[],
+): void {
+  const isShared = (id: string): boolean =>
+    elections.some((own) => own === id || pollIdIn(own) === id || own === pollIdIn(id))
+  const twin = earlier.find((one) => one.elections?.some(isShared))
+  if (twin !== undefined)
+    throw usageError(`${twin.file} and ${file} have the ballots of the same election; give only one`)
 }
 
 /** Leaves out each archive that a copy among the others corrects. An export of a poll writes both. */
@@ -170,19 +199,36 @@ async function withRules(
   { file, replaces = [] }: Input,
   read: FileRankings,
   options: BallotLoadOptions,
+  isPaperStated: boolean,
 ): Promise<FileRankings> {
   const { archived, method, settings } = read
   if (archived === undefined) return read
+  const { isCancelled, hasPaper } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
+  if (isCancelled)
+    throw new OfficeError(
+      'rankings-invalid',
+      `${file}: this election's result was cancelled; if a copy corrects it, give the archive of the copy`,
+    )
+
   const { status, companion } = checkCompanion(archived, await readCompanion(file))
   const note = companionNote(status)
   const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
+  const counting = options.method ?? method
+  const unstated = [
+    ...(counting && mistakesOf(counting) && options.mistakes === undefined ? ['--mistakes RULE'] : []),
+    ...(isStated ? [] : ['--withdraw NAMES or --none-withdrawn']),
+    ...(isPaperStated ? [] : ['the file of the paper ballots or --no-paper']),
+  ]
+  if (note !== undefined && unstated.length > 0)
+    throw new OfficeError('rankings-invalid', `${file}: ${note} Or give ${unstated.join(', and ')}.`)
   if (companion?.provisions?.withdrawals && !isStated)
     throw usageError(
       `${file}: candidates could withdraw from this election, and an archive does not show if any did. ` +
         'Give --withdraw NAMES or --none-withdrawn. To find out which: ' +
         shell`psephos election show ${archived.uuid} --home DIR`,
     )
-  const lacks = missingVotes(archived, companion).filter((votes) => votes !== 'paper' || !options.noPaper)
+
+  const lacks = [...missingVotes(archived, companion), ...(hasPaper ? (['paper'] as const) : [])]
   // A copy of a copy does not name its poll.
   const named = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
   const { electorate = named, electorates: pollSize } = (await loadPollSize(file, named)) ?? {}
@@ -195,21 +241,16 @@ async function withRules(
     account: [
       ...read.account,
       ...replaces.map((original) => `it corrects ${original.file}, which is not counted`),
-      ...(lacks.includes('paper') ? ['it lacks the paper ballots; a count needs them, too'] : []),
+      ...(isPaperStated || companion?.provisions?.paper === false
+        ? []
+        : ['it has no paper ballots. If there are any, a count needs their file, too']),
     ],
   }
   if (method === undefined || settings === undefined) return part
-  if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
-    throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
   const rule = companion?.rules?.questions[archived.index]
   return {
     ...part,
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
-    warnings: [
-      ...(note !== undefined ? ['this count checks no quorum; psephos election result does'] : []),
-      ...(note !== undefined && !isStated
-        ? ['without its companion, it is unknown if candidates could withdraw']
-        : []),
-    ],
+    warnings: note === undefined ? [] : ['this count checks no quorum; psephos election result does'],
   }
 }

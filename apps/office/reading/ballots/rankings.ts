@@ -1,6 +1,5 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import type { MissingVotes } from '../../../../client/archive/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
@@ -13,6 +12,10 @@ import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import type { ReadOptions } from '../tables/read.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
 import type { BallotMapping, MappedSheet } from './mapping.ts'
+
+/** What ballots can lack for a verdict: other electorates, paper ballots, or a quorum that is known to be reached. */
+export const LACKS = ['part-of-poll', 'paper', 'quorum'] as const
+export type Lack = (typeof LACKS)[number]
 
 export interface FileRankings {
   readonly title?: string
@@ -36,7 +39,7 @@ export interface FileRankings {
   readonly withdrawn?: readonly number[]
   /** Names of the grades, best first, if the file has them. */
   readonly grades?: readonly string[]
-  /** The counting method and its settings, if the file is an archive whose question states them. */
+  /** The counting method and its settings, if an archive's question or the file's note states them. */
   readonly method?: CountingMethod
   readonly settings?: CountSettings
   /** The election and the index of the question, if the file is an archive. */
@@ -45,13 +48,16 @@ export interface FileRankings {
   readonly voters?: number
   /** An archive's companion, if it is at hand and belongs to the archive. */
   readonly companion?: Companion
-  /** The votes that an archive is known to lack. */
-  readonly lacks?: readonly MissingVotes[]
+  /** The ids of the elections or the poll whose electronic ballots the file has. */
+  readonly elections?: readonly string[]
+  readonly lacks?: readonly Lack[]
+  /** The comment in the last line of a BLT file. */
+  readonly lastComment?: string
   /** The uuid of the electorate, if an archive has a part of a poll. */
   readonly electorate?: string
   /** The number of that poll's electorates, if a file beside the archive states it. */
   readonly pollSize?: number
-  /** Set if a lot decides the ties of an archive's question. The archive lacks that lot. */
+  /** Set if a lot decides ties, and the file lacks that lot. */
   readonly hasLot?: true
   /** How the file was read, if it is a spreadsheet or CSV. */
   readonly table?: MappedSheet

@@ -11,12 +11,12 @@ import { readList } from '../tables/read.ts'
 import { isZip } from '../tables/workbook.ts'
 import { isArchive, readArchivedRankings } from './archive.ts'
 import { bltRankings, isBlt } from './blt.ts'
+import { OWN_HEADING } from './count-note.ts'
 import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
 import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
 import { isPrefLib, prefLibRankings } from './preflib.ts'
 import { catchRejection, type FileRankings, type RankingOptions, type RankingsRejection } from './rankings.ts'
 import { sheetRankings } from './sheet.ts'
-import { OWN_HEADING } from './write.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
   /** Selects a question in an archive by its number, counting from 1. */
@@ -37,7 +37,7 @@ export function readRankings(
   const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
   if (!decoded.ok) return decoded
   const { text, encoding } = decoded.value
-  const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}"`)
+  const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}`)
   const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
   if (format !== undefined) return catchRejection(() => format.read(text, options))
   const separator = mapping?.separator ?? separatorOf(text)

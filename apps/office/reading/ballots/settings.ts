@@ -51,19 +51,25 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
     throw usageError(`--seats: there are only ${answers.length} answers: ${answers.join(', ')}`)
   if (method === 'instant-runoff' && seats > 1)
     throw usageError(`instant-runoff fills one seat, not ${seats}; give --method stv, or --seats 1`)
-  const stated = method === first.method ? first.settings : undefined
+  const stated = files.find((file) => file.method === method)?.settings
   const mistakes =
     options.mistakes ??
     agreed(files, '--mistakes', (file) => (file.method === method ? file.settings?.mistakes : undefined))
   refuseUnused(method, mistakes, options)
   const named = numbersOf('--withdraw', options.withdraw ?? [], answers)
-  const withdrawn = [...new Set([...files.flatMap((file) => withdrawnIn(file, answers)), ...named])]
+  const withdrawn = [
+    ...new Set([...files.flatMap((file) => indexesIn(file, file.withdrawn ?? [], answers)), ...named]),
+  ]
+  const tieOrder =
+    options.tieOrder === undefined
+      ? statedOrder(files, answers)
+      : orderOf(options.tieOrder, answers, withdrawn)
   const settings = {
     ...stated,
     answers: answers.length,
     seats,
     looksBack: options.ties === undefined ? stated?.looksBack === true : options.ties === 'earlier-rounds',
-    ...(options.tieOrder !== undefined && { tieOrder: orderOf(options.tieOrder, answers, withdrawn) }),
+    ...(tieOrder !== undefined && { tieOrder }),
     grades: grades.length,
     ...(options.points !== undefined && { most: options.points }),
     ...(mistakes !== undefined && { mistakes }),
@@ -72,11 +78,25 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
   return { method, answers, grades, settings }
 }
 
-/** Returns the indexes in `answers` of those that a file withdraws. Their positions tell namesakes apart. */
-function withdrawnIn(file: LoadedFile, answers: readonly string[]): readonly number[] {
-  return (file.withdrawn ?? []).flatMap((at) =>
+/** Converts a file's indexes of answers into those of the count. Their positions tell namesakes apart. */
+function indexesIn(file: LoadedFile, own: readonly number[], answers: readonly string[]): readonly number[] {
+  return own.flatMap((at) =>
     file.answers[at] === answers[at] ? at : numbersOf(file.file, [file.answers[at]!], answers),
   )
+}
+
+/** Returns the order for ties that the files state, if any does. Answers that they lack come last. */
+function statedOrder(
+  files: readonly LoadedFile[],
+  answers: readonly string[],
+): readonly number[] | undefined {
+  const [first, ...others] = files.flatMap((file) => {
+    const order = file.settings?.tieOrder
+    return order === undefined ? [] : [[...new Set([...indexesIn(file, order, answers), ...answers.keys()])]]
+  })
+  if (others.some((order) => order.join() !== first?.join()))
+    throw usageError('the files state different orders for ties; choose with --tie-order')
+  return first
 }
 
 /** Returns the one value that the files state, if any does. */

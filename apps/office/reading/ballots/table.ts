@@ -13,6 +13,7 @@ import { commentedRows, extraCells, type TableRow, type TableSheet, unclearText 
 import { byAnswer } from './by-answer.ts'
 import { byRank } from './by-rank.ts'
 import { isEmptyRank, rankIn, wordKey } from './cells.ts'
+import { isOwnHeading } from './count-note.ts'
 import { subjectOf } from './headings.ts'
 import {
   type BallotColumn,
@@ -26,7 +27,6 @@ import {
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import { type FileRankings, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
-import { OWN_HEADING } from './write.ts'
 
 /** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
 export function mappedRankings(
@@ -47,7 +47,7 @@ export function mappedRankings(
   )
   if (lost !== undefined) rejectFile(unclearText(lost))
   const read = (role === 'place' ? byRank : byAnswer)(table, parts, mapping, options)
-  const isOwn = table.columns[0]?.heading === OWN_HEADING
+  const isOwn = isOwnHeading(table.columns[0]?.heading)
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
   const cast = rows.filter((row) => copiesIn(row, parts, table) > 0)
   const hidden = rows.filter(({ isHidden }) => isHidden).length

@@ -2,32 +2,28 @@
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { csvLine } from '../../../../core/base/index.ts'
-import {
-  type CountingMethod,
-  type CountSettings,
-  type NumbersBallot,
-  preferencesOf,
-} from '../../../../core/election/counting/index.ts'
+import { type NumbersBallot, preferencesOf } from '../../../../core/election/counting/index.ts'
+import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 
-export interface BallotsToWrite {
-  readonly title?: string
+interface NamedBallots {
   readonly answers: readonly string[]
   readonly ballots: readonly NumbersBallot[]
-  readonly method: CountingMethod
-  readonly settings: Pick<CountSettings, 'seats' | 'mistakes' | 'withdrawn'>
 }
 
-/** The heading of the column that numbers the ballots. It tells the reader that all others are answers. */
-export const OWN_HEADING = 'psephos ballot'
+export interface BallotsToWrite extends NamedBallots, CountNote {
+  readonly title?: string
+}
 
 /**
  * Writes a row for each ballot, valid or not, and a column for each answer. This is the layout that RCTab
  * calls generic CSV.
  */
-export function ballotsCsv({ answers, ballots }: Pick<BallotsToWrite, 'answers' | 'ballots'>): string {
+export function ballotsCsv(content: NamedBallots | BallotsToWrite): string {
+  const { answers, ballots } = content
+  const heading = 'method' in content ? formatNote(content) : OWN_HEADING
   const rows = ballots.map((ballot, i) => [i + 1, ...ballot.map((number) => number || '')].join(','))
-  return `${[csvLine([OWN_HEADING, ...answers]), ...rows].join('\r\n')}\r\n`
+  return `${[csvLine([heading, ...answers]), ...rows].join('\r\n')}\r\n`
 }
 
 /**
@@ -37,7 +33,7 @@ export function ballotsCsv({ answers, ballots }: Pick<BallotsToWrite, 'answers' 
 export function ballotsBlt(content: BallotsToWrite): string | undefined {
   const { title, answers, ballots, method, settings } = content
   if (KINDS[method] !== 'places') return undefined
-  const { seats = 1, withdrawn = [] } = settings
+  const { mistakes: _, withdrawn = [], ...rules } = settings
   const counts = new Map<string, number>()
   for (const ballot of ballots) {
     const places = countingPlaces(ballot, content)
@@ -46,11 +42,12 @@ export function ballotsBlt(content: BallotsToWrite): string | undefined {
     counts.set(line, (counts.get(line) ?? 0) + 1)
   }
   return [
-    `${answers.length} ${seats}`,
+    `${answers.length} ${settings.seats ?? 1}`,
     ...(withdrawn.length === 0 ? [] : [withdrawn.map((answer) => -answer - 1).join(' ')]),
     ...[...counts.keys()].sort().map((line) => `${counts.get(line)} ${line}`),
     '0',
     ...[...answers, title || 'Ballots'].map(quoted),
+    `# ${formatNote({ ...content, settings: rules })}`,
     '',
   ].join('\n')
 }

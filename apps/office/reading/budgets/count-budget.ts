@@ -16,7 +16,7 @@ import { oneLine } from '../../format/text.ts'
 import { hasPoints } from './ballots.ts'
 import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
-import { MINIMUM_KEY, type PabulibBudget, readPabulib } from './read.ts'
+import { COMMENTS, MINIMUM_KEY, type PabulibBudget, readPabulib } from './read.ts'
 import { CENTS } from './sections.ts'
 
 /** The options of a count. They replace what the file says. */
@@ -65,7 +65,11 @@ export async function countBudgetFile(
 /** Counts a budget. Throws an `OfficeError` if the rule is unknown or does not fit the ballots. */
 export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}): BudgetCount {
   const funding = options.funding ?? statedFunding(budget, options)
-  const withdrawn = projectsOf(budget, options.withdraw ?? [], '--withdraw')
+  const named = projectsOf(budget, options.withdraw ?? [], '--withdraw')
+  const withdrawn = [
+    ...new Set([...projectsOf(budget, commentedIds(budget, 'withdrawn') ?? [], 'comment'), ...named]),
+  ]
+  const tieOrder = options.tieOrder ?? commentedIds(budget, 'tieOrder')
   const rule: BudgetCount['rule'] = {
     kind: 'budget',
     amount: budget.amount,
@@ -73,7 +77,7 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
     costs: budget.costs,
     tooCostly: funding === 'greedy-no-skip' ? 'stop' : 'skip',
     minimumVotes: Math.max(1, options.minimumVotes ?? budget.minimumVotes),
-    ...(options.tieOrder !== undefined && { tieOrder: orderOf(budget, options.tieOrder, withdrawn) }),
+    ...(tieOrder !== undefined && { tieOrder: orderOf(budget, tieOrder, withdrawn) }),
   }
   const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
   const count = { budget, funding, rule, withdrawn }
@@ -119,6 +123,8 @@ function verdictOf({ amount, costs }: BudgetRule, funded: readonly number[]): Bu
 
 function statedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions): FundingRule {
   const remedy = `say how to count with --funding: ${FUNDINGS.join(', ')}`
+  if (meta.get('comment')?.text.includes(COMMENTS.undecided))
+    throw usageError(`the file says that its election has funded no project; to count it anyway, ${remedy}`)
   const division = [...meta.keys()].find((key) => key.startsWith('budget_per_'))
   if (division !== undefined) throw usageError(`psephos cannot apply ${division}; to ignore it, ${remedy}`)
   const stated = meta.get('rule')?.text
@@ -130,6 +136,18 @@ function statedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions)
   const funding = FUNDINGS.find((name) => name === stated)
   if (funding === undefined) throw usageError(`psephos does not know the file's rule "${stated}"; ${remedy}`)
   return funding
+}
+
+/** Returns the projects that the last comment of a kind lists, as far as the file has them. */
+function commentedIds(
+  { meta, ids }: PabulibBudget,
+  kind: keyof typeof COMMENTS,
+): readonly string[] | undefined {
+  const comments = (meta.get('comment')?.text ?? '').split(/#\d+:/).map((comment) => comment.trim())
+  const list = comments
+    .findLast((comment) => comment.startsWith(COMMENTS[kind]))
+    ?.slice(COMMENTS[kind].length, -1)
+  return list?.split(', ').filter((id) => ids.includes(id))
 }
 
 function projectsOf({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {

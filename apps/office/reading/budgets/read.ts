@@ -52,6 +52,13 @@ export interface PabulibBudget extends BallotForm {
 /** The key of META for the fewest votes with which a project can be funded. */
 export const MINIMUM_KEY = 'min_project_score_threshold'
 
+/** How the comments begin with which psephos states what Pabulib has no keys for. A count obeys them. */
+export const COMMENTS = {
+  withdrawn: 'These projects were withdrawn: ',
+  tieOrder: 'Projects win ties in this order: ',
+  undecided: 'The election has not decided which projects are funded.',
+} as const
+
 const USED_KEYS = [
   'description',
   'comment',

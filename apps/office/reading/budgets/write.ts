@@ -7,7 +7,7 @@ import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, compareVotes } from '../../../../core/election/verdict/index.ts'
 import type { BudgetCount } from './count-budget.ts'
 import { type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
-import { MINIMUM_KEY } from './read.ts'
+import { COMMENTS, MINIMUM_KEY } from './read.ts'
 import { cellOf, type PabulibSection, sectionsText } from './sections.ts'
 
 /** The result of an election's budget question. */
@@ -69,7 +69,7 @@ export function countedPabulib({ budget, funding, rule, withdrawn, verdict }: Bu
   setRule(meta, funding, rule)
   addComments(meta, [
     'The rule and the column selected are those of a count by psephos.',
-    ...(withdrawn.length === 0 ? [] : [`These projects were withdrawn: ${withdrawnIds}.`]),
+    ...(withdrawn.length === 0 ? [] : [`${COMMENTS.withdrawn}${withdrawnIds}.`]),
     ...verdictComments(rule, verdict, ids),
   ])
   return sectionsText({
@@ -97,13 +97,13 @@ function verdictComments(
   verdict: BudgetVerdict | undefined,
   ids: readonly string[],
 ): readonly string[] {
-  if (verdict === undefined) return ['The election has not decided which projects are funded.']
+  if (verdict === undefined) return [COMMENTS.undecided]
   if (verdict.status === 'tied') return ['A tie is open, so the file does not say which projects are funded.']
   const order = tieOrder
     ?.filter((one) => !cannotWin.includes(one))
     .map((project) => ids[project])
     .join(', ')
-  return order === undefined ? [] : [`Projects win ties in this order: ${order}.`]
+  return order === undefined ? [] : [`${COMMENTS.tieOrder}${order}.`]
 }
 
 /** Sets the column `selected`, or removes it if the result is open. `order` has the project of each row. */

@@ -7,7 +7,11 @@ import {
   type SaveOptions,
   saveResult,
 } from '../../../../apps/office/output/results/result-file.ts'
+import { countFiles } from '../../../../apps/office/reading/ballots/count-file.ts'
+import { countBudget } from '../../../../apps/office/reading/budgets/count-budget.ts'
+import { readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
 import { readList } from '../../../../apps/office/reading/tables/read.ts'
+import type { ElectionFigures } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'
@@ -21,6 +25,60 @@ function saved(name: string, options: SaveOptions = {}, figures = ruledFigures()
     return readFileSync(save)
   })
 }
+
+/** The figures of a tie between Voss and Haddad. `extra` completes the question's method. */
+function aTie(extra: object, more: Partial<ElectionFigures> = {}): ElectionFigures {
+  const stated = JSON.stringify({ type: 'PreferentialVoting', method: 'InstantRunoff', ...extra })
+  return {
+    uuid: 'aaaaaaaaaaaaaa',
+    name: 'Town',
+    description: '',
+    questions: [{ type: 'NonHomomorphic', question: 'Mayor?', answers: ['Voss', 'Haddad'], extra: stated }],
+    result: [[]],
+    numbers: [
+      [
+        [1, 2],
+        [2, 1],
+      ],
+    ],
+    ballots: 2,
+    voted: 2,
+    ...more,
+  }
+}
+
+/** Saves the ballots as BLT and as CSV, and returns the winners of the count of each file. */
+function recount(figures: ElectionFigures): Promise<readonly string[]> {
+  return inTemporaryDirectory((directory) =>
+    Promise.all(
+      ['a.blt', 'a.csv'].map(async (name) => {
+        const save = join(directory, name)
+        await saveResult((await resultFileOf({ save, ballots: true }))!, figures, TABLE)
+        const { answers, outcome } = await countFiles([save], {})
+        return outcome.winners.map((winner) => answers[winner]).join()
+      }),
+    ),
+  )
+}
+
+describe('the count of a saved result', () => {
+  it('follows the order for ties, and a declared lot', async () => {
+    assert.deepEqual(await recount(aTie({})), ['Voss', 'Voss'])
+    assert.deepEqual(await recount(aTie({ tieOrder: [1, 0] })), ['Haddad', 'Haddad'])
+    const lots = [{ question: 0, order: [1, 0] }]
+    assert.deepEqual(await recount(aTie({ lot: true }, { lots })), ['Haddad', 'Haddad'])
+  })
+
+  it('elects nobody before the lot is drawn, or from one electorate of a poll', async () => {
+    assert.deepEqual(await recount(aTie({ lot: true })), ['', ''])
+    assert.deepEqual(await recount(aTie({}, { gap: 'part-of-poll' })), ['', ''])
+  })
+
+  it('funds no project after a missed quorum', async () => {
+    const budget = unwrap(readPabulib(String(await saved('a.pb', {}, ruledFigures(8)))))
+    assert.throws(() => countBudget(budget), /has funded no project/)
+  })
+})
 
 describe('a saved result', () => {
   it('begins a workbook with the verdict, keeps names as text, and has the table in a second sheet', async () => {

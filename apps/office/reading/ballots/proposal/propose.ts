@@ -8,6 +8,7 @@ import { namedColumns } from '../../tables/mapping.ts'
 import { columnsOption, optionText, withSentence } from '../advice.ts'
 import { byRank } from '../by-rank.ts'
 import { isEmptyRank, rankIn } from '../cells.ts'
+import { isOwnHeading } from '../count-note.ts'
 import { isCopiesHeading, isLabel, isRankingHeading } from '../headings.ts'
 import {
   type BallotColumn,
@@ -21,7 +22,6 @@ import {
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
 import { catchRejection, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
-import { OWN_HEADING } from '../write.ts'
 import { asCopies, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
 import { fitOf } from './roles.ts'
@@ -40,7 +40,7 @@ export function proposeColumns(
   isOtherFile: boolean,
 ): BallotMappingProposal {
   const { mapping } = given
-  const isOwn = mapping === undefined && whole.columns[0]?.heading === OWN_HEADING
+  const isOwn = mapping === undefined && isOwnHeading(whole.columns[0]?.heading)
   const unwanted = optionColumns(whole, given.leaveOut, given)
   const columns = whole.columns.slice(isOwn ? 1 : 0)
   const table = { ...whole, columns: columns.filter((column) => !unwanted.includes(column)) }

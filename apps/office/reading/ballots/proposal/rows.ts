@@ -4,11 +4,11 @@ import { COLUMNS_MAX } from '../../../limits.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { optionText } from '../advice.ts'
 import { areSameNames, isAmong, isEmptyRank, isStamp, memoizeCells, rankIn, wordKey } from '../cells.ts'
+import { isOwnHeading } from '../count-note.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
 import { type BallotTable, filled, isLetter, numbersOf, type RowMapping, rowText } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
 import { quote, type RankingOptions, rejectFile, someOf } from '../rankings.ts'
-import { OWN_HEADING } from '../write.ts'
 
 /** Maximum number of rows of a title. */
 const TITLE_ROWS_MAX = 20
@@ -113,7 +113,7 @@ function isHeading(
   options: RankingOptions,
 ): boolean {
   const cells = filled(row.cells)
-  if (cells.some((cell) => cell === OWN_HEADING || rankIn(cell) !== undefined)) return true
+  if (cells.some((cell) => isOwnHeading(cell) || rankIn(cell) !== undefined)) return true
   if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
   const { places = [] } = options
   if (places.every(isLetter) && wordKey(places.join()) === wordKey(cells.join()))

@@ -2,7 +2,13 @@
  * Defines the `Command` class, which extends Commander's class with the options and help texts that several
  * `psephos` commands share.
  */
-import { Command as Base, type HelpContext, InvalidArgumentError, Option } from 'commander'
+import {
+  Command as Base,
+  type HelpContext,
+  InvalidArgumentError,
+  Option,
+  type ParseOptionsResult,
+} from 'commander'
 import type { CommandContext } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
@@ -49,6 +55,15 @@ export class Command extends Base {
     if (typeof context === 'function') super.outputHelp(context)
     else if (this.printHelp === undefined || context?.error) super.outputHelp(context)
     else this.printHelp()
+  }
+
+  /** Lets `commander` name an unknown option first, because it is often the missing required one, mistyped. */
+  override parseOptions(args: string[]): ParseOptionsResult {
+    const parsed = super.parseOptions(args)
+    const { unknown } = parsed
+    if (unknown.length > 0 && !unknown.includes('--help') && !unknown.includes('-h'))
+      for (const option of this.options) option.makeOptionMandatory(false)
+    return parsed
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Assembles the command line: all commands and their help. Each folder defines its own commands. */
 import { defineAuditing } from './auditing/commands.ts'
 import { defineChange } from './change/commands.ts'
-import { Command, type Invoke } from './command.ts'
+import { Command, fullName, type Invoke, withInner } from './command.ts'
 import { defineCompletion } from './completion/commands.ts'
 import { defineCounting } from './counting/commands.ts'
 import { defineCredentials } from './credentials/commands.ts'
@@ -89,8 +89,18 @@ export function createProgram(version: string, invoke: Invoke, wanted?: string):
     program.commandsGroup(heading)
     for (const definition of definitions) if (!isKnown || isWanted(definition)) definition[0](program)
   }
+  for (const command of withInner(program).slice(1)) lendExample(command)
   program.commandsGroup('Learn more:').helpCommand('help [command]', 'what a command does, with examples')
   return program
+}
+
+/** Ends the help of a group of commands that has no example with that of its first command. */
+function lendExample(group: Command): void {
+  const first = withInner(group)
+    .flatMap(({ exampleLines }) => exampleLines)
+    .find((line) => line.includes(`${fullName(group)} `))
+  if (group.exampleLines.length === 0 && first !== undefined)
+    group.addHelpText('after', `\nExamples:\n  $ ${first}`)
 }
 
 /** Returns the program with all commands, for readers of their definitions. Its commands cannot run. */

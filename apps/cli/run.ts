@@ -16,7 +16,7 @@ import { atTerminal, COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 import { createQuestions } from './prompter.ts'
-import { commandOf, describeMistake, nestHelp } from './usage.ts'
+import { commandOf, describeMistake, nestHelp, refuseTilde } from './usage.ts'
 
 export interface ProcessEnvironment extends CommandEnvironment {
   readonly stdout: OutputSink
@@ -101,6 +101,7 @@ export async function runCommandLine(
       `${fullName(command)}${command.opts().start === true ? ' --start' : ''}`,
       process.platform,
     )
+    refuseTilde(command)
     isDaemon = DAEMONS.has(fullName(command))
   })
   let crash: unknown

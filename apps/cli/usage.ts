@@ -1,6 +1,43 @@
 /** Finds the command that a user means, and describes mistakes in a command line. */
 import type { CommanderError } from 'commander'
+import { usageError } from '../office/error.ts'
 import { type Command, fullName, withInner } from './command.ts'
+
+/** What to do instead of the commands that people know from other programs. */
+const INSTEAD: ReadonlyMap<string, string> = new Map([
+  ['psephos version', 'type psephos --version'],
+  [
+    'psephos stop',
+    'stop a node with Ctrl+C, with systemctl stop psephos@NAME, or in the background with kill $(cat HOME/node.pid)',
+  ],
+  [
+    'psephos logs',
+    'a node logs to its terminal, to journalctl -u psephos@NAME, or in the background to HOME/node.log',
+  ],
+  [
+    'psephos election close',
+    'an election closes at its time. To close it sooner, see psephos change closing --help',
+  ],
+])
+
+/**
+ * Refuses a value that begins with `~/`, which would name a folder `~`. A shell leaves it so after `=` and in
+ * quotation marks. It is not expanded here, because `sudo` changes whose home it would mean.
+ */
+export function refuseTilde(command: Pick<Command, 'args' | 'options' | 'getOptionValue'>): void {
+  const values = command.options.flatMap((option) => {
+    const given = [command.getOptionValue(option.attributeName())].flat()
+    // Alone, the sign can also separate names.
+    return option.flags.endsWith('<sign>') ? [] : given
+  })
+  const path = [...command.args, ...values].find(
+    (value) => typeof value === 'string' && /^~(?:[/\\]|$)/.test(value),
+  )
+  if (path !== undefined)
+    throw usageError(
+      `the shell has not replaced the ~ in "${path}"; write the whole path, or $HOME instead of ~`,
+    )
+}
 
 /** Returns the innermost command that the arguments name. */
 export function commandOf(args: readonly string[], program: Command): Command {
@@ -35,6 +72,9 @@ export function describeMistake(
 
   if (isMissing || error.code === 'commander.unknownCommand') {
     const word = command.args.find((arg) => arg !== 'help')
+    const instead = INSTEAD.get(`${fullName(command)} ${word}`)
+    if (instead !== undefined) return `unknown command '${word}'; ${instead}`
+
     const meant = withInner(command).filter((one) => one !== command && one.name() === word)
     if (meant.length > 0) return `unknown command '${word}'; type ${meant.map(fullName).join(', or ')}`
     if (isMissing && word !== undefined) return `unknown command '${word}'; ${seeHelp}`

@@ -9,12 +9,14 @@ export {
   type PendingFile,
   renameWithRetries,
   replaceFileAtomically,
+  requireNoEmptyDisk,
   syncDirectory,
   TEMPORARY_NAME,
   writeAtomically,
   writeNewFileInPlace,
 } from './files/durable-writes.ts'
 export { JobLanes } from './job-lanes.ts'
+export { parseListenAddress } from './listen-address.ts'
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
 export {
   createLogger,

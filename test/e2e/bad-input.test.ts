@@ -135,7 +135,7 @@ describe('bad input', () => {
     await expectFailure(
       drafting('stranger.json', DRAFT, town.registrarKeys[0]),
       'unknown-administrator',
-      /belongs to no administrator/,
+      /belongs to no administrator.*it is the key of the registrar "registrar-1"/,
     )
     const taken = { ...DRAFT, uuid: election.uuid }
     await expectFailure(drafting('taken.json', taken), 'election-exists', /./)

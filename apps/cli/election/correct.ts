@@ -13,10 +13,12 @@ import {
   votersOnPaper,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
+import { offersOf } from '../../office/plans/changes/older-acts.ts'
 import { planDraftWithdrawal, signChange } from '../../office/plans/changes/plan.ts'
 import { checkedReason, electionName } from '../../office/plans/changes/requests.ts'
 import { isPollWithoutCopies, selectedRecords } from '../../office/plans/changes/subjects.ts'
@@ -139,7 +141,8 @@ export async function runCopy(
     const check = isElectorate
       ? 'Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
       : 'Correct the file, and check its times. Keep its registrars.'
-    const trustees = 'From protocol version 6 on, you can name other trustees.'
+    const { letsCopiesChangeTrustees } = offersOf(versionIn(await client.governance()))
+    const trustees = `You can name other trustees${letsCopiesChangeTrustees ? '' : ' only from protocol version 6 on'}.`
     const keepsCodes = poll === undefined && !hasExchange
     const tell = 'Tell the voters. Those who have voted must vote again.'
     context.say(

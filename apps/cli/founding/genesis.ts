@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { type Card, decodeCard, MAX_CARD_BYTES, OTHER_LINE_ENDS } from '../../../node/home/index.ts'
-import { NodeError } from '../../../node/system/index.ts'
+import { NodeError, requireNoEmptyDisk } from '../../../node/system/index.ts'
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
@@ -35,6 +35,7 @@ export interface NodeInitOptions extends ProtectionOptions {
 export async function runInit(options: NodeInitOptions, context: CommandContext): Promise<void> {
   const { home, name, listen, address: addresses = listen, httpListen } = options
   requireReachable(addresses, context)
+  await requireNoEmptyDisk(home, 'home-exists')
   const protection = await chosenProtection(options, context, home)
   const http = httpListen === undefined ? {} : { httpListen }
   const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }

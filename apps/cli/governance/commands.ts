@@ -43,6 +43,7 @@ export function defineGovernance(program: Command): void {
       '<id>',
       'the id from `governance list`; with fewer than 40 of its digits, you are asked to confirm',
     )
+    .yes()
     .timeout()
     .examples('psephos governance approve ID --home ./node')
     .runs(async () => (await import('./governance.ts')).runGovernanceApprove)
@@ -56,6 +57,7 @@ function defineJoin(propose: Command): void {
     .argument('<card>', 'the card from `psephos init` or `psephos keys create`')
     .option('--in-place-of <name>', 'the name of the party that it replaces; for new keys, its own name')
     .number(...HEIGHT)
+    .yes()
     .timeout()
     .examples(
       'psephos governance propose join theatre.card.json --home ./city',
@@ -73,6 +75,7 @@ function defineLeave(propose: Command): void {
     .argument('<name>', 'the name, as `governance show` lists it')
     .choice('--office <office...>', 'the offices to give up (default: validator and trustee)', offices)
     .number(...HEIGHT)
+    .yes()
     .timeout()
     .examples('psephos governance propose leave "The theatre" --home ./city')
     .runs(async () => (await import('./propose.ts')).runProposeLeave)
@@ -103,6 +106,7 @@ function defineParameter(propose: Command): void {
     .argument('<name>', 'the name in the genesis file, such as heartbeatMs')
     .addArgument(value.argParser(wholeNumber(0, HEIGHT_MAX)))
     .number(...HEIGHT)
+    .yes()
     .timeout()
     .examples('psephos governance propose parameter roundTimeoutCapMs 20000 --home ./city')
     .runs(async () => (await import('./propose.ts')).runProposeParameter)
@@ -115,6 +119,7 @@ function defineUpgrade(propose: Command): void {
     .description('change to another version of the protocol')
     .requiredNumber('--protocol <version>', 'the new version: one above the present', { min: 2, max: 65_535 })
     .number(...HEIGHT)
+    .yes()
     .timeout()
     .explain(UPGRADE_HELP)
     .runs(async () => (await import('./propose.ts')).runProposeUpgrade)

@@ -18,7 +18,7 @@ import {
   settingsPath,
   systemdUnitNameOf,
 } from '../../../node/home/index.ts'
-import { hasSystemd } from '../../../node/system/index.ts'
+import { hasSystemd, requireNoEmptyDisk } from '../../../node/system/index.ts'
 import {
   acmeListenAddressOf,
   type PagesSettings,
@@ -97,6 +97,7 @@ export async function promptPlan(
 ): Promise<SetupPlan> {
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
+  await requireNoEmptyDisk(home, 'home-exists')
   const found = (await pathExists(settingsPath(home))) ? await readHomeWithOptionalGenesis(home) : undefined
   if (found === undefined && (await readdir(home).catch(() => [])).length > 0)
     throw new OfficeError('home-exists', `${home} has other files; name a new directory with --home`)

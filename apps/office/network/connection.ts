@@ -28,6 +28,7 @@ import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
+import { createNodeFetch } from './node-fetch.ts'
 
 export interface ConnectionOptions {
   readonly home?: string
@@ -105,6 +106,7 @@ export async function openClient(
     {
       ...dependencies,
       createTransport: createClientTransport,
+      send: createNodeFetch(),
       sleep: (ms) => wait(ms, undefined, { signal }).catch(interrupted),
       onWarning: reporter.warn,
     },

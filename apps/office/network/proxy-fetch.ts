@@ -6,8 +6,7 @@
  * If the proxy gives no connection, the request is sent directly. Releases up to 0.5 ignored `HTTPS_PROXY`,
  * so a working desk can have a proxy there that does not reach its provider.
  *
- * If the proxy drops requests without an answer, the provider's domain belongs in `NO_PROXY`. Nodes are
- * always reached directly.
+ * If the proxy drops requests without an answer, the provider's domain belongs in `NO_PROXY`.
  */
 import querystring from 'node:querystring'
 import type * as Undici from 'undici'
@@ -34,10 +33,16 @@ function proxyAddress(text: string): string {
   throw new OfficeError('settings-invalid', 'HTTPS_PROXY: expected an address like http://proxy.example:3128')
 }
 
-/** Fetches like `fetch`. Only HTTPS goes through the proxy, which could read the secrets of other requests. */
-export async function fetchThroughProxy(address: string | URL, init: RequestInit = {}): Promise<Response> {
+/** Returns the text of `HTTPS_PROXY`. Only HTTPS goes through the proxy, which could read other requests. */
+export function proxyFor({ protocol }: URL): string | undefined {
   const proxy = (process.env.https_proxy || process.env.HTTPS_PROXY)?.trim()
-  if (!proxy || new URL(address).protocol !== 'https:') return fetch(address, init)
+  return proxy && protocol === 'https:' ? proxy : undefined
+}
+
+/** Fetches like `fetch`. */
+export async function fetchThroughProxy(address: string | URL, init: RequestInit = {}): Promise<Response> {
+  const proxy = proxyFor(new URL(address))
+  if (proxy === undefined) return fetch(address, init)
   try {
     return await fetchThrough(proxyAddress(proxy), address, init)
   } catch (error) {

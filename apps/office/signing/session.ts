@@ -44,6 +44,7 @@ export async function openSession(
 ): Promise<SigningSession> {
   if (!connection.trust.genesis.practice) requireNonPracticeKey(privateKey)
   const genesis = await connection.client.genesis()
+  refuseOtherOffice({ office, privateKey, path }, genesis)
   const { name, publicKey } = holderOf(privateKey, path, genesis.everyone(office), office)
   if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
     throw new OfficeError(
@@ -52,6 +53,20 @@ export async function openSession(
         'Its seats can get a successor (psephos change successor --help)',
     )
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }
+}
+
+/** Fails with its holder's name if a key belongs only to the other office. */
+function refuseOtherOffice({ office, privateKey, path }: OfficeKey, genesis: CertifiedGenesis): void {
+  const publicKey = publicKeyOf(privateKey)
+  const holderIn = (held: SigningOffice): Party | undefined =>
+    genesis.everyone(held).find((party) => equalBytes(party.publicKey, publicKey))
+  const other = office === 'registrar' ? 'administrator' : 'registrar'
+  const holder = holderIn(other)
+  if (holder !== undefined && holderIn(office) === undefined)
+    throw new OfficeError(
+      `unknown-${office}`,
+      `the key in ${path} belongs to no ${office} of this network: it is the key of the ${other} "${holder.name}"`,
+    )
 }
 
 /** Loads an unencrypted private key and finds the party that it belongs to. */

@@ -20,6 +20,7 @@ import {
   rename,
   rm,
   rmdir,
+  stat,
   unlink,
 } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
@@ -236,9 +237,27 @@ export async function renameOverEmptyDirectory(
   }
 }
 
+/** Fails with `code` if a directory is the top of an empty disk, because no directory can take its place. */
+export async function requireNoEmptyDisk(path: string, code: 'home-exists' | 'file-exists'): Promise<void> {
+  const directory = resolve(path)
+  const names = await readdir(directory).catch(() => undefined)
+  if (names === undefined || names.some((name) => name !== 'lost+found')) return
+
+  const [own, parent] = await Promise.all([stat(directory), stat(dirname(directory))])
+  if (names.length > 0 || own.dev !== parent.dev) throw mountPointError(directory, code)
+}
+
+function mountPointError(directory: string, code: 'home-exists' | 'file-exists'): NodeError {
+  const inside = join(directory, 'psephos')
+  return new NodeError(
+    code,
+    `${directory} is a mount point: name a new directory inside it, such as ${inside}`,
+  )
+}
+
 /**
  * Creates and fills a directory atomically. Only the current user may read the directory. Fails with `code`
- * if the directory exists and is not empty.
+ * if the directory exists and is not empty, or is a mount point.
  */
 export async function createDirectoryAtomically<T>(
   path: string,
@@ -252,6 +271,7 @@ export async function createDirectoryAtomically<T>(
       `${directory} exists and is not empty: name another directory, or move its files away`,
       cause,
     )
+  await requireNoEmptyDisk(directory, code)
   if ((await readdir(directory).catch(() => [])).length > 0) throw notEmptyError()
 
   await createDirectoryDurably(dirname(directory), syncDirectory)
@@ -259,7 +279,12 @@ export async function createDirectoryAtomically<T>(
   const draft = await mkdtemp(`${directory}.new-`)
   try {
     const value = await fill(draft)
-    await renameOverEmptyDirectory(draft, directory)
+    await renameOverEmptyDirectory(draft, directory).catch((error: unknown) => {
+      // A bind mount can have the device of its parent, so it shows only here. Windows means an open file.
+      throw hasErrorCode(error, 'EBUSY') && process.platform !== 'win32'
+        ? mountPointError(directory, code)
+        : error
+    })
     await syncDirectory(dirname(directory))
     return value
   } catch (error) {

@@ -223,7 +223,7 @@ function notesOn(questions: readonly AnyQuestion[]): readonly string[] {
         'After the election, everybody can see each ranking and each grade, without the voter. ' +
           'So a voter can be asked for an unusual one as a proof.',
         'If people also vote on paper, psephos names winners only after the registrars have entered ' +
-          'their rankings and grades, which needs protocol version 4.',
+          'their rankings and grades.',
       ]
     : []
 }

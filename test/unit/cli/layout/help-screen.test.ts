@@ -52,6 +52,7 @@ describe('help at a terminal', () => {
       const piped = (await runCommand([...words, '--help'])).stdout
       for (const text of [whole, piped]) {
         assert.ok(text.startsWith(`Usage: ${fullName(command)} `), text)
+        assert.match(text, new RegExp(`^ +\\$ .*${fullName(command)}\\b`, 'm'), `add an example:\n${text}`)
         for (const { flags, hidden } of command.options) assert.ok(hidden || text.includes(flags), flags)
       }
     }

@@ -21,6 +21,15 @@ describe('a directory that is made whole or not at all', () => {
       assert.deepEqual(readdirSync(directory), ['new'])
     }))
 
+  it('is not begun at the top of an empty disk', () =>
+    inTemporaryDirectory(async (directory) => {
+      mkdirSync(join(directory, 'lost+found'))
+      await assert.rejects(
+        createDirectoryAtomically(directory, 'home-exists', () => assert.fail('it is filled')),
+        { code: 'home-exists', message: /is a mount point: name a new directory inside it/ },
+      )
+    }))
+
   it('is not begun where the disk has no room for it', () =>
     inTemporaryDirectory(async (directory) => {
       await requireDiskSpace(directory, 1)

@@ -9,6 +9,7 @@ export const OPERATIONS: Readonly<Record<string, readonly [id: string, summary: 
   '/api/elections/{uuid}/result.csv': ['getResultCsv', 'Read a result as a table'],
   '/api/elections/{uuid}/proofs.json': ['getFactorProofs', 'Read the proofs of the decryption factors'],
   '/api/elections/{uuid}/companion.json': ['getCompanion', "Read an election's companion"],
+  '/api/elections/{uuid}/status.json': ['getArchiveStatus', "Read what an election's archive lacks"],
   '/api/elections/{uuid}/archive.bel.gz': ['downloadArchive', "Download an election's archive"],
   '/api/elections/{uuid}/ballots/{tracker}.json': ['getBallot', 'Look up a ballot'],
   '/api/polls/{id}.json': ['getPoll', 'Read a poll'],

@@ -80,7 +80,7 @@ export async function runExport(
         ...(files === undefined ? [] : [`${files}: the statements, pictures and documents.`]),
         ...(statusFile === undefined
           ? []
-          : [`${statusFile}: why these ballots alone elect nobody. Keep it beside the archive.`]),
+          : [`${statusFile}: what these ballots lack for a count. Keep it beside the archive.`]),
         ...(pollSize === undefined
           ? []
           : [`${pollSize}: the number of electorates. Keep it beside the archive.`]),

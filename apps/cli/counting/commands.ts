@@ -50,10 +50,14 @@ function defineCount(program: Command): void {
     .option('--withdraw <names>', 'answers that are left out of the count', moreNames)
     .option('--none-withdrawn', 'no candidate withdrew, although the draft allowed it')
     .option('--no-paper', 'there are no paper ballots, although the draft allowed them')
-    .number('--electorates <n>', 'how many electorates the poll has, if no NAME.poll says so', {
-      min: 2,
-      max: ELECTORATES_MAX,
-    })
+    .number(
+      '--electorates <n>',
+      'how many electorates the poll has, if no file beside its archives says so',
+      {
+        min: 2,
+        max: ELECTORATES_MAX,
+      },
+    )
     .choice('--mistakes <rule>', 'in methods with rounds, what an empty or shared place does', MISTAKES)
     .number('--skip-at-most <n>', 'a ballot ends at more than n empty places in a row', {
       min: 0,

@@ -2,7 +2,9 @@
 import { createReadStream, existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import { statusFileOf } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
 import { type ZippedFile, zipOf } from '../../office/files/zip.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { companionPath } from '../../office/reading/archives/companion.ts'
@@ -24,6 +26,7 @@ export const PUBLIC_FILES = [
   'record',
   'proofs',
   'companion',
+  'status',
   'report',
   'table',
   'roll',
@@ -43,16 +46,19 @@ export interface PublicFile extends ZippedFile {
 export async function publicFiles(
   { folder: desk }: Desk,
   { folder, acceptedRoll }: DeskElection,
+  record: ElectionRecord,
   table: Uint8Array,
 ): Promise<readonly PublicFile[]> {
   const { report, archive } = recordFiles(folder)
   const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
+  const status = existsSync(archive) ? statusFileOf(record) : undefined
   const files: readonly (PublicFile | undefined)[] = await Promise.all([
     onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
     onDisk('superseded', 'superseded-declaration.html', fileIn(folder.path, 'superseded-declaration.html')),
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('companion', 'election.companion', companionPath(archive)),
+    status && { id: 'status' as const, name: 'election.status', bytes: status.length, content: [status] },
     onDisk('report', 'report.html', report),
     { id: 'table' as const, name: 'result.xlsx', bytes: table.length, content: [table] },
     roll === undefined ? undefined : onDisk('roll', 'roll.json', roll),

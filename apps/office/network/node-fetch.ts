@@ -3,8 +3,7 @@
  * reached directly, because releases up to 0.8 ignored `HTTPS_PROXY` here, and that proxy may not reach the node.
  */
 import { connect } from 'node:net'
-import type { Fetch } from '../../../network/http/requests.ts'
-import { NetworkError } from '../../../network/types.ts'
+import { type Fetch, NetworkError } from '../../../network/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
 import { fetchThroughProxy, proxyFor } from './proxy-fetch.ts'
 

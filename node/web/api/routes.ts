@@ -5,6 +5,7 @@
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import {
+  archiveStatusOf,
   asResult,
   type CertifiedElection,
   countGroup,
@@ -63,6 +64,8 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: FetchContent<ApiRespon
     buildFactorProofsJson((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
     requireElectionCompanion((await fetchElection(read, uuid)).value.record),
+  'elections/{uuid}/status.json': async (read, uuid) =>
+    archiveStatusOf((await fetchElection(read, uuid)).value.record),
   'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
     const { record } = (await fetchElection(read, uuid)).value
     if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))

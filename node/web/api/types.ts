@@ -3,6 +3,7 @@
  * comments. Releases may add fields and values, but must never remove one.
  */
 import type { CountJson } from '../../../client/counting/index.ts'
+import type { ArchiveStatus } from '../../../client/index.ts'
 import type { DecisionField } from '../../../client/verdict/index.ts'
 import type { AnyQuestion, proofsJson } from '../../../core/election/index.ts'
 import type { Companion, ElectionRules, Provisions } from '../../../core/election/rules/index.ts'
@@ -55,6 +56,8 @@ export interface ApiResponses {
   readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
   /** The election's companion, byte for byte. Save it as NAME.companion beside the archive NAME.bel. */
   readonly 'elections/{uuid}/companion.json': CompanionFile
+  /** What the archive lacks for `psephos count`. Save it as NAME.status beside the archive NAME.bel. */
+  readonly 'elections/{uuid}/status.json': ArchiveStatus
   /**
    * The election's Belenios archive, compressed. After `gunzip`, audit it with the proofs and the companion.
    */

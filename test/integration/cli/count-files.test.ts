@@ -125,6 +125,20 @@ describe('psephos count with several files and options', () => {
     assert.match((await count(files, 'town.pb --no-paper')).error.detail, /^--no-paper is not for a budget/)
   })
 
+  it('names no winner of an archive whose status has paper ballots, a cancellation or other electorates', async () => {
+    const countWith = (stated: object, line = 'a.bel') => {
+      const status = { uuid: 'aaaaaaaaaaaaaa', isCancelled: false, hasPaper: false, ...stated }
+      return count({ ...FILES, 'a.status': JSON.stringify(status) }, line)
+    }
+
+    assert.deepEqual((await countWith({})).winners, ['Ann'])
+    assert.equal((await countWith({ hasPaper: true })).withheld, 'paper')
+    assert.deepEqual((await countWith({ hasPaper: true }, 'a.bel paper.csv')).winners, ['Bob'])
+    assert.equal((await countWith({ electorates: 2 })).withheld, 'part-of-poll')
+    assert.match((await countWith({ isCancelled: true })).error.detail, /result was cancelled/)
+    assert.match((await countWith({ uuid: 'bbbbbbbbbbbbbb' })).error.detail, /a.status is damaged/)
+  })
+
   it('names no winner if the archives show that an electorate of their poll is missing', async () => {
     const uuid = (number: number) => electorateUuid('a'.repeat(28), number)
     const ward = (number: number) => anArchiveOf({ uuid: uuid(number), name: `Town: ${number}` }, CHAIR)

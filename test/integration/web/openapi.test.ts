@@ -203,7 +203,7 @@ describe('the OpenAPI document', () => {
       const { chain, uuid } = scene()
       return withNode(chain, async ({ ask }, fill) => {
         await fill()
-        for (const ending of ['.json', '/companion.json', '/result.json']) {
+        for (const ending of ['.json', '/companion.json', '/status.json', '/result.json']) {
           const path = `/api/elections/${uuid}${ending}`
           const { body } = await ask(path)
           assertDocumented(path, { status: 200, type: 'application/json', text: body })

@@ -106,7 +106,7 @@ async function filesOf(
   record: ElectionRecord,
 ): Promise<readonly PublicFile[]> {
   const table = await resultTable(request.texts, await checkedFigures(election.folder, record))
-  return publicFiles(request, election, table)
+  return publicFiles(request, election, record, table)
 }
 
 /** Describes the files of the zip. If the recount has found a fault, names the fault instead. */

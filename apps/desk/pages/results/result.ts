@@ -3,7 +3,7 @@
  * the public record. Until there is a result, the page lists the trustees who still have to decrypt.
  */
 
-import { factorProofsOf } from '../../../../client/index.ts'
+import { factorProofsOf, statusFileOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
@@ -167,6 +167,7 @@ export function recordHtml(
     saving('record', t.saveRecord),
     proven > 0 && saving('proofs', t.saveProofs),
     record.companion !== undefined && saving('companion', t.saveCompanion),
+    statusFileOf(record) !== undefined && saving('status', t.saveStatus),
   ])
   const verdict = (isUnproven(record) ? t.isUnproven : t.isSound)({
     ballots: formatOf(texts).number(kept.ballots),

@@ -55,7 +55,7 @@ export interface ExportedArchive {
   readonly files: string | undefined
   /** The file with the number of electorates. Undefined unless a poll has ranked or graded questions. */
   readonly pollSize: string | undefined
-  /** The file that says that the result was cancelled, or that the archive lacks ranked or graded paper ballots. */
+  /** The file with the `ArchiveStatus`. Undefined if a count does not need it. */
   readonly statusFile: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord

@@ -116,8 +116,8 @@ function lacksElectorate(files: readonly LoadedFile[], stated = 0): boolean {
   })
 }
 
-function isPartOfPoll({ electorate, lacks = [] }: LoadedFile): boolean {
-  return electorate !== undefined || lacks.includes('part-of-poll')
+function isPartOfPoll({ electorate, pollSize, lacks = [] }: LoadedFile): boolean {
+  return (electorate ?? pollSize) !== undefined || lacks.includes('part-of-poll')
 }
 
 /** Returns the number of ballots in a file, valid or not. */

@@ -15,7 +15,7 @@ import { LISTED_MAX } from './rankings.ts'
 const NO_WINNER = {
   'part-of-poll':
     'No winner is named, because an electorate of the poll is missing, or their number is unknown. Count the ' +
-    'files of all electorates together, each NAME.bel with the NAME.poll that psephos export writes. Without ' +
+    'files of all electorates together, each NAME.bel with its NAME.status or NAME.poll. Without ' +
     'those, give the number that psephos election show lists with --electorates.',
   quorum:
     'No winner is named, because the file comes from a count that did not show that the quorum is reached. ' +

@@ -203,7 +203,7 @@ async function withRules(
 ): Promise<FileRankings> {
   const { archived, method, settings } = read
   if (archived === undefined) return read
-  const { isCancelled, hasPaper } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
+  const { isCancelled, hasPaper, electorates } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
   if (isCancelled)
     throw new OfficeError(
       'rankings-invalid',
@@ -231,7 +231,7 @@ async function withRules(
   const lacks = [...missingVotes(archived, companion), ...(hasPaper ? (['paper'] as const) : [])]
   // A copy of a copy does not name its poll.
   const named = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
-  const { electorate = named, electorates: pollSize } = (await loadPollSize(file, named)) ?? {}
+  const { electorate = named, electorates: pollSize = electorates } = (await loadPollSize(file, named)) ?? {}
   const part = {
     ...read,
     lacks,

@@ -17,7 +17,12 @@ import { type RecountSources, recountedVotes } from './votes.ts'
 import type { RecountResult } from './worker-messages.ts'
 
 /** The download links for the archive and the files beside it, keyed by file extension. */
-export type DownloadLinks = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
+export type DownloadLinks = {
+  readonly bel: string
+  readonly proofs?: string
+  readonly companion?: string
+  readonly status?: string
+}
 
 /** The findings of a recount, and the certified record to compare them with. */
 export interface RecountOutcome extends RecountResult, RecountSources {
@@ -69,6 +74,7 @@ export function outcomeScreen(
       saving('bel', recount.save),
       saving('proofs', recount.saveProofs),
       saving('companion', recount.saveCompanion),
+      saving('status', recount.saveStatus),
       element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
       element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
       record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),

@@ -1,7 +1,7 @@
 /**
  * Leads a visitor through a recount: choosing the archive, watching the progress, and reading the outcome.
  */
-import { custodyOf } from '../../../../client/index.ts'
+import { custodyOf, statusFileOf } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { MAX_COMPANION_BYTES } from '../../../../core/election/rules/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -164,12 +164,14 @@ function createLoneWarning({
 
 function downloadsOf({ archive, proofs, certified }: DownloadedArchive): DownloadLinks {
   const { companion } = certified.record
+  const status = statusFileOf(certified.record)
   return {
     bel: URL.createObjectURL(archive),
     ...(proofs && { proofs: URL.createObjectURL(proofs) }),
     ...(companion !== undefined && {
       companion: URL.createObjectURL(new Blob([companion], { type: 'application/octet-stream' })),
     }),
+    ...(status && { status: URL.createObjectURL(new Blob([status], { type: 'application/octet-stream' })) }),
   }
 }
 

@@ -1,0 +1,36 @@
+/** Says what a count of rankings or grades must know about an election, but cannot find in its archive. */
+import { utf8 } from '../../core/base/index.ts'
+import { exchangeIn, isNumbers } from '../../core/election/internal.ts'
+import { type ElectionRecord, isCancelledAfterCount } from '../../core/ledger/index.ts'
+import { turnoutFigures } from '../queries/record-figures.ts'
+
+export interface ArchiveStatus {
+  readonly uuid: string
+  /** Whether the result was cancelled after the count. */
+  readonly isCancelled: boolean
+  /** Whether people voted on paper. */
+  readonly hasPaper: boolean
+  /** The number of electorates of the election's poll, from protocol version 5 on. */
+  readonly electorates?: number
+}
+
+export function archiveStatusOf(record: ElectionRecord): ArchiveStatus {
+  const { paper } = turnoutFigures(record)
+  const electorates = record.ending?.electorates
+  return {
+    uuid: record.draft.uuid,
+    isCancelled: isCancelledAfterCount(record),
+    hasPaper: (paper?.totals?.ballots ?? paper?.struck ?? 0) > 0,
+    ...(electorates !== undefined && { electorates }),
+  }
+}
+
+/** Returns the content of `NAME.status`; undefined if a count of the archive does not need it. */
+export function statusFileOf(record: ElectionRecord): Uint8Array<ArrayBuffer> | undefined {
+  const { questions } = record.draft
+  if (!questions.some(isNumbers) || exchangeIn(questions) !== undefined) return undefined
+
+  const status = archiveStatusOf(record)
+  const isNeeded = status.isCancelled || status.hasPaper || status.electorates !== undefined
+  return isNeeded ? utf8(`${JSON.stringify(status)}\n`).slice() : undefined
+}

@@ -12,6 +12,7 @@ import { LOG_FORMATS } from '../../node/system/index.ts'
 import { findPagesSettingErrors, parseListenAddress } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
 import { readText } from '../office/files/read-write.ts'
+import { oneLine } from '../office/format/text.ts'
 import { isThisMachine } from '../office/output/mail/server.ts'
 import { readTime } from '../office/reading/tables/times.ts'
 import { SETTINGS_BYTES_MAX } from './limits.ts'
@@ -173,20 +174,22 @@ export interface EnrolmentSettings extends Omit<Written, 'opens' | 'closes' | 't
 }
 
 /** Reads a settings file. An error names the line or the setting that is wrong. */
-export async function readSettings(path: string): Promise<EnrolmentSettings> {
-  return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path)
+export async function readSettings(path: string, warn?: (line: string) => void): Promise<EnrolmentSettings> {
+  return parseSettings(await readText(path, SETTINGS_BYTES_MAX), path, warn)
 }
 
 /** Parses the text of a settings file. Relative paths are resolved against the file's directory. */
-export function parseSettings(text: string, path: string): EnrolmentSettings {
+export function parseSettings(text: string, path: string, warn?: (line: string) => void): EnrolmentSettings {
   const wrong = (reason: string, line?: number): OfficeError => {
     const atLine = line === undefined ? '' : `:${line}`
     return new OfficeError('settings-invalid', `${path}${atLine}: ${reason}`)
   }
   if (text.length > SETTINGS_BYTES_MAX)
     throw wrong(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
-  const { document, fault } = parseYaml(text)
+  // An empty entry of `person` has no default. Leaving it out would weaken the check of identities.
+  const { document, fault, slips } = parseYaml(text, { verbatim: 'person' })
   if (fault !== undefined) throw wrong(fault.reason, fault.line)
+  for (const { line, reason } of slips) warn?.(oneLine(`${path}:${line}: ${reason}`))
   const written = yamlValue(document, () => wrong('it has an alias (*name): repeat the value'))
   const parsed = ENROLMENT_SETTINGS.safeParse(written)
   if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))

@@ -38,6 +38,8 @@ import { formatSettingsYaml, type NodeSettings, parseSettings } from './settings
 export interface HomeOfNoNetwork {
   readonly directory: string
   readonly settings: NodeSettings
+  /** The warnings about `node.yaml`, if it has any. */
+  readonly warnings?: readonly string[]
   /** Undefined in homes created by release 0.1, which have no `peer-id` file. */
   readonly peerId?: string
 }
@@ -217,9 +219,9 @@ export async function savePeerId(directory: string, networkKey: Uint8Array): Pro
   return peerId
 }
 
-export async function readSettings(directory: string): Promise<NodeSettings> {
+export async function readSettings(directory: string, warn?: (line: string) => void): Promise<NodeSettings> {
   const path = settingsPath(directory)
-  return parseSettings(await readHomeFile(path), path)
+  return parseSettings(await readHomeFile(path), path, warn)
 }
 
 export async function readHome(directory: string): Promise<PublicHome> {
@@ -256,10 +258,11 @@ export async function requireNotBackup(directory: string): Promise<void> {
 }
 
 async function readSettingsAndPeerId(directory: string): Promise<HomeOfNoNetwork> {
-  const settings = await readSettings(directory)
+  const warnings: string[] = []
+  const settings = await readSettings(directory, (line) => warnings.push(line))
   const idPath = peerIdPath(directory)
   const peerId = (await pathExists(idPath)) ? parsePeerId(await readHomeFile(idPath), idPath) : undefined
-  return present({ directory, settings, peerId })
+  return present({ directory, settings, peerId, warnings: warnings.length > 0 ? warnings : undefined })
 }
 
 /**

@@ -19,18 +19,21 @@ export interface ReloadableParts {
 }
 
 /**
- * Returns a function that reloads a home's settings and logs the outcome. Calls of the function run one at a
- * time, and never reject.
+ * Logs the warnings about a home's settings, and returns a function that reloads them and logs the outcome. Calls
+ * of the function run one at a time, and never reject.
  */
 export function createSettingsReloader(
-  { directory, settings }: Pick<Home, 'directory' | 'settings'>,
+  { directory, settings, warnings = [] }: Pick<Home, 'directory' | 'settings' | 'warnings'>,
   { logger, keepPeers }: ReloadableParts,
 ): () => Promise<void> {
+  const warn = (reason: string): void => logger.warn('a setting may be misread', { reason })
+  for (const warning of warnings) warn(warning)
+
   let current: NodeSettings = settings
   const reload = async (): Promise<void> => {
     let next: NodeSettings
     try {
-      next = await readSettings(directory)
+      next = await readSettings(directory, warn)
     } catch (error) {
       logger.error('the settings have an error, nothing changes', { reason: reasonOf(error) })
       return

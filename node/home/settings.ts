@@ -139,20 +139,26 @@ export interface SettingError extends YamlError {
 export interface CheckedSettings {
   readonly settings?: NodeSettings
   readonly faults: readonly SettingError[]
+  /** The texts that YAML may have cut, joined or split. They stop no node. */
+  readonly warnings: readonly SettingError[]
   /** Returns the line number of a setting, or undefined if the file does not contain the setting. */
   readonly lineOf: YamlFile['lineOf']
 }
 
 /** Checks the text or the bytes of `node.yaml`. Returns all errors, or the settings if there are none. */
 export function checkSettings(file: string | Uint8Array): CheckedSettings {
-  const refuseFile = (fault: YamlError): CheckedSettings => ({ faults: [fault], lineOf: () => undefined })
+  const refuseFile = (fault: YamlError): CheckedSettings => ({
+    faults: [fault],
+    warnings: [],
+    lineOf: () => undefined,
+  })
   const text = typeof file === 'string' ? file : unicodeText(file)?.text
   if (text === undefined) return refuseFile({ reason: 'the file is not in UTF-8; save it in that encoding' })
   if (text.trim() === '') return refuseFile({ reason: 'the file is empty' })
   if (text.length > MAX_SETTINGS_CHARACTERS)
     return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
 
-  const { value, fault, lineOf } = parseYamlWithLineNumbers(dropOverriddenTestnetPages(text))
+  const { value, fault, lineOf, warnings } = parseYamlWithLineNumbers(dropOverriddenTestnetPages(text))
   if (fault !== undefined) return refuseFile(fault)
 
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
@@ -165,12 +171,12 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
       const isMissing = issue.path.length === 1 && lineOf(issue.path) === undefined
       return [errorAt(issue.path, isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, ''))]
     })
-    return { faults: faults.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)), lineOf }
+    return { faults: faults.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)), warnings, lineOf }
   }
 
   const settings: NodeSettings = present(parsed.data)
   const faults = [...findSettingConflicts(settings)].map(([path, reason]) => errorAt(path, reason))
-  return faults.length === 0 ? { settings, faults, lineOf } : { faults, lineOf }
+  return faults.length === 0 ? { settings, faults, warnings, lineOf } : { faults, warnings, lineOf }
 }
 
 /** Matches the unedited setting `pages` of `psephos testnet`. */
@@ -195,10 +201,15 @@ function dropOverriddenTestnetPages(text: string): string {
 
 /**
  * Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid` if the file has errors. The
- * message names the file and the first invalid setting.
+ * message names the file and the first invalid setting. `warn` gets each warning as a line.
  */
-export function parseSettings(file: string | Uint8Array, fileName: string): NodeSettings {
-  const { settings, faults } = checkSettings(file)
+export function parseSettings(
+  file: string | Uint8Array,
+  fileName: string,
+  warn?: (line: string) => void,
+): NodeSettings {
+  const { settings, faults, warnings } = checkSettings(file)
+  for (const warning of warnings) warn?.(formatSettingError(warning, fileName))
   if (settings !== undefined) return settings
 
   const [first = { reason: 'malformed' }, ...others] = faults
@@ -276,6 +287,7 @@ export function formatSettingsYaml(settings: NodeSettings): string {
 interface YamlFile {
   readonly value: unknown
   readonly fault?: YamlError
+  readonly warnings: readonly YamlError[]
   /**
    * Returns the line number of the value at `path`, or of its key in a mapping. Undefined if the path does
    * not exist.
@@ -288,18 +300,19 @@ interface YamlFile {
  * YAML.
  */
 function parseYamlWithLineNumbers(text: string): YamlFile {
-  const { document, fault, lineAt } = parseYaml(text)
+  const { document, fault, slips, lineAt } = parseYaml(text)
+  const warnings = slips.map(({ line, reason }) => ({ line, reason }))
   const lineOf = (path: readonly PropertyKey[]): number | undefined => {
     const start = findYamlNode(document.contents, path)?.range?.[0]
     return start === undefined ? undefined : lineAt(start)
   }
   if (fault !== undefined)
-    return { value: undefined, fault: { ...fault, reason: `not YAML: ${fault.reason}` }, lineOf }
+    return { value: undefined, fault: { ...fault, reason: `not YAML: ${fault.reason}` }, warnings, lineOf }
   try {
-    return { value: document.toJS({ maxAliasCount: 0 }), lineOf }
+    return { value: document.toJS({ maxAliasCount: 0 }), warnings, lineOf }
   } catch {
     const fault = { reason: 'it has an alias (*name), which is not allowed: repeat the value' }
-    return { value: undefined, fault, lineOf }
+    return { value: undefined, fault, warnings, lineOf }
   }
 }
 

@@ -1,8 +1,9 @@
 /**
  * Parses hand-written YAML 1.2 (including JSON) and explains syntax errors to the author. Used for
- * `node.yaml` and for the files that clerks write.
+ * every YAML file: the settings of servers, and the files that clerks write.
  */
-import { type Document, LineCounter, parseDocument } from 'yaml'
+import { type Document, isScalar, LineCounter, parseDocument, type Scalar, visit } from 'yaml'
+import { findSlips, type YamlFields, type YamlSlip } from './yaml-slips.ts'
 
 export interface YamlError {
   readonly line?: number
@@ -12,24 +13,49 @@ export interface YamlError {
 export interface YamlDocument {
   readonly document: Document
   readonly fault?: YamlError
+  /** The values that YAML may read otherwise than their author meant. */
+  readonly slips: readonly (Required<YamlError> & Pick<YamlSlip, 'isPlausible'>)[]
   lineAt(offset: number): number
 }
 
 /**
  * Parses YAML with \n line endings. Unusual whitespace in the indentation or after a field's colon is treated
- * as plain spaces. A file that is indented with tabs alone is also accepted.
+ * as plain spaces. A file that is indented with tabs alone is also accepted. A field without a value is left out,
+ * so that it has its default.
  */
-export function parseYaml(typed: string): YamlDocument {
+export function parseYaml(typed: string, fields: YamlFields = {}): YamlDocument {
   const text = normaliseYamlWhitespace(typed)
   const lines = new LineCounter()
   const document = parseDocument(text, { version: '1.2', prettyErrors: false, lineCounter: lines })
   const lineAt = (offset: number): number => lines.linePos(offset).line
 
   const [error] = document.errors
-  if (error === undefined) return { document, lineAt }
-  const line = lineAt(error.pos[0])
-  const reason = EXPLAINED[error.code]?.(text.split('\n')[line - 1]?.trim() ?? '') ?? error.message
-  return { document, lineAt, fault: { line, reason } }
+  if (error !== undefined) {
+    const line = lineAt(error.pos[0])
+    const reason = EXPLAINED[error.code]?.(text.split('\n')[line - 1]?.trim() ?? '') ?? error.message
+    return { document, lineAt, slips: [], fault: { line, reason } }
+  }
+
+  const slips = findSlips(document, text, fields).map(({ offset, ...slip }) => ({
+    line: lineAt(offset),
+    ...slip,
+  }))
+  dropEmptyFields(document, fields)
+  return { document, lineAt, slips }
+}
+
+function dropEmptyFields(document: Document, { verbatim }: YamlFields): void {
+  // "Null" is also a surname, and the German word for zero.
+  const isWord = ({ source }: Scalar): boolean => source === 'Null' || source === 'NULL'
+  visit(document, {
+    Pair(_, { key, value }) {
+      if (String(key) === verbatim) return visit.SKIP
+      return isScalar(value) && value.value === null && !isWord(value) ? visit.REMOVE : undefined
+    },
+    Scalar(_, node) {
+      if (node.value === null && isWord(node)) node.value = node.source
+    },
+  })
 }
 
 const explainMalformedYamlLine = (line: string): string =>

@@ -22,6 +22,7 @@ import { type ElectionRecord, resultOf } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { isFailure, OfficeError, ofFile } from '../../office/error.ts'
 import { makePrivateDirectory, readBytesAs, writeNewFile } from '../../office/files/read-write.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { withClient } from '../../office/network/connection.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
@@ -77,7 +78,7 @@ interface DemoOutcome {
 }
 
 export async function runDemo(options: DemoOptions, context: CommandContext): Promise<void> {
-  const election = await electionOfFile(options.election)
+  const election = await electionOfFile(options.election, context)
   await withDirectory(options, (directory) => runNetwork(options, { context, directory, election }))
 }
 
@@ -233,10 +234,12 @@ function here(path: string): string {
   return relative(process.cwd(), path) || '.'
 }
 
-async function electionOfFile(path: string | undefined): Promise<DemoElection> {
-  return path === undefined
-    ? DEFAULT_DEMO_ELECTION
-    : ofFile(path, readDemoElection(await readBytesAs(path, DRAFT_BYTES_MAX, readStructured)))
+async function electionOfFile(path: string | undefined, context: CommandContext): Promise<DemoElection> {
+  if (path === undefined) return DEFAULT_DEMO_ELECTION
+  const json = await readBytesAs(path, DRAFT_BYTES_MAX, (bytes) =>
+    readStructured(bytes, (line) => context.warn(`${path}: ${oneLine(line)}`)),
+  )
+  return ofFile(path, readDemoElection(json))
 }
 
 /**

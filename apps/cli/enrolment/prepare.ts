@@ -42,7 +42,7 @@ export async function runCheck(
   { config, logIn = false }: { readonly config: string; readonly logIn?: boolean },
   context: CommandContext,
 ): Promise<void> {
-  const settings = await readSettings(config)
+  const settings = await readSettings(config, (line) => context.warn(line))
   const findings = [...(await trySettings(settings, context))]
   context.say(...findings.map((one) => findingText(one, wordingOf(context))))
   const isBlocked = findings.some(({ about, result }) => result === 'problem' && NEEDED.includes(about))

@@ -21,7 +21,7 @@ export async function runEnrolmentServer(
   { config, logLevel = 'info' }: Configured & { readonly logLevel?: LogLevel },
   context: CommandContext,
 ): Promise<void> {
-  const settings = await readSettings(config)
+  const settings = await readSettings(config, (line) => context.warn(line))
   const logger = createLogger(logLevel, await daemonLog(settings.logFormat, context))
   const signal = context.signal()
   const server = await openEnrolmentServer(settings, context, logger)

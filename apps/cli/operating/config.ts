@@ -16,7 +16,7 @@ import { NodeError } from '../../../node/system/index.ts'
 import { loadAcmeRootCertificates, readAndCheckTlsCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
-import { indent } from '../../office/format/text.ts'
+import { indent, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum size of a settings file. A character of UTF-8 has up to four bytes. */
@@ -32,6 +32,7 @@ export async function runConfigCheck(
   const checked = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   const faults =
     home === undefined ? checked.faults : [...checked.faults, ...(await faultsOfFiles(home, checked))]
+  for (const warning of checked.warnings) context.warn(oneLine(formatSettingError(warning, file)))
   for (const fault of faults) context.say(formatSettingError(fault, file))
   context.end({ ok: faults.length === 0, file, faults })
   if (faults.length > 0) {
@@ -42,7 +43,7 @@ export async function runConfigCheck(
         : 'a node does not start with this file, and a running node keeps its present settings'
     throw new OfficeError('settings-invalid', `${found} in ${file}; correct it: ${effect}`)
   }
-  context.say(`${file}: all is well`)
+  context.say(`${file}: ${checked.warnings.length === 0 ? 'all is well' : 'a node starts with this file'}`)
 }
 
 /**

@@ -35,6 +35,15 @@ describe('psephos config check', () => {
       assert.ok((await check(file)).ok)
     }))
 
+  it('warns of a text that YAML cuts, and takes a setting without a value', () =>
+    withHome(async (home, file) => {
+      const text = readFileSync(file, 'utf8').replace(/^name:.*$/m, 'name: Town hall #2')
+      writeFileSync(file, text.replace(/^logLevel:.*$/m, 'logLevel:'))
+      const run = await runCommand(['config', 'check', '--home', home])
+      assert.equal(run.exitCode, 0)
+      assert.match(run.stderr, /^warning: .*node\.yaml:\d+: "#2" is a comment, .* only "Town hall"/)
+    }))
+
   it('names each fault by file, line and setting', () =>
     withHome(async (home, file) => {
       const lines = readFileSync(file, 'utf8').trimEnd().split('\n').length

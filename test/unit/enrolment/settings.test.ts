@@ -37,7 +37,15 @@ describe('the settings of an enrolment server', () => {
   it('are those that the manual shows', () => {
     const manual = readFileSync(join(ROOT, 'docs/guides/log-in.md'), 'utf8')
     const [, example = ''] = /```yaml\n([\s\S]*?)```/.exec(manual) ?? []
-    assert.equal(parseSettings(example, 'enrolment.yaml').provider.clientId, 'enrolment-athens')
+    assert.equal(parseSettings(example, 'enrolment.yaml', assert.fail).provider.clientId, 'enrolment-athens')
+  })
+
+  it('have the default of a field without a value, and a warning about a cut text', () => {
+    const warnings: string[] = []
+    const file = `${FILE.replace('University account', 'University account #2')}logFormat:\n`
+    const settings = parseSettings(file, 'enrolment.yaml', (line) => warnings.push(line))
+    assert.deepEqual(settings, parseSettings(FILE, 'enrolment.yaml'))
+    assert.match(warnings.join(), /^enrolment\.yaml:12: "#2" is a comment/)
   })
 
   it('are refused with the name of what is wrong', () => {
@@ -49,6 +57,7 @@ describe('the settings of an enrolment server', () => {
       ['https://enrol', 'http://enrol', /address: .* has no TLS/],
       ['person: { email: email }\n', '', /person: is missing/],
       ['person: { email: email }', 'person: email', /person: expected record/],
+      ['email: email }', 'email: email, id: }', /person\.id: expected/],
       ['listen: 127.0.0.1:9800', 'listen: 9800', /listen: expected string/],
       ['confirmation: post', 'confirmation: { host: mail.example }', /confirmation: expected post, or/],
       ['clientId', 'client', /provider\.clientId: is missing.*provider\.client: there is no such setting/],

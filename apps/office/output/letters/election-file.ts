@@ -38,7 +38,10 @@ export interface AcceptedRoll {
   readonly acceptedRoll?: string
 }
 
-export async function loadElection(path: string): Promise<
+export async function loadElection(
+  path: string,
+  warn?: (line: string) => void,
+): Promise<
   AcceptedRoll & {
     readonly uuid: string
     readonly election: string
@@ -64,7 +67,7 @@ export async function loadElection(path: string): Promise<
       'election-invalid',
       `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
     )
-  const parsed = ELECTION.safeParse(await loadShown(path))
+  const parsed = ELECTION.safeParse(await loadShown(path, warn))
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
     throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)

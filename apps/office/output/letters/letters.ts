@@ -107,6 +107,7 @@ export interface ReadyLetters {
 export async function readLetters(
   directory: string,
   options: Omit<LettersOptions, 'out'>,
+  reporter?: Pick<Reporter, 'warn'>,
 ): Promise<ReadyLetters> {
   const voters = await readBytesAs(
     await credentialsIn(directory),
@@ -120,6 +121,7 @@ export async function readLetters(
     options,
     columns,
     address,
+    reporter,
   )
   if (content.back && hasOverlongBlock(content))
     throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
@@ -173,7 +175,7 @@ export async function writeLetters(
 ): Promise<LetterContent & { readonly letters: number; readonly files: readonly string[] }> {
   const { out } = options
   await requireFree(out)
-  const ready = await readLetters(directory, options)
+  const ready = await readLetters(directory, options, reporter)
   const { content, voters, roll } = ready
   const files = await writeStacks(
     out,
@@ -233,10 +235,11 @@ async function readContent(
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
   address: AddressColumns,
+  reporter: Pick<Reporter, 'warn'> | undefined,
 ): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>> {
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
-    await loadElection(options.draft)
+    await loadElection(options.draft, (line) => reporter?.warn(line))
   const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
   const named = options.spares ? [] : (options.papers ?? series)
   const votersPapers = await readVotersPapers(directory, election.uuid, named)

@@ -49,11 +49,8 @@ function beleniosForm(question: unknown, field: DraftField): object | string | u
     return read.success ? countedForm(read.data, field) : issueOf(read.error)
   }
   if (!('lists' in question)) {
-    const unknown =
-      'answers' in question && Object.keys(question).find((key) => !Object.hasOwn(CHOICE.shape, key))
-    return unknown && !('type' in question)
-      ? `unknown field "${unknown}"; see psephos election draft --help`
-      : question
+    const read = 'type' in question ? undefined : CHOICE.safeParse(question)
+    return read?.error ? issueOf(read.error) : question
   }
   if ('min' in question) return field.note('lists-need-candidate')
   const read = LISTS.safeParse(question)
@@ -98,11 +95,17 @@ function countedForm(written: z.infer<typeof RANKED>, field: DraftField): object
   return { type: 'NonHomomorphic', value: { answers, question }, extra: JSON.parse(extra) as unknown }
 }
 
+/** Describes the first error, and an unknown field, which may be the missing one under another name. */
 function issueOf({ issues }: z.ZodError): string {
-  const [issue] = issues
-  const fieldPath = issue?.path.join('.') ?? ''
-  const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
-  return fieldPath === '' ? message : `"${fieldPath}": ${message}`
+  const unknown = issues.find((issue) => issue.code === 'unrecognized_keys')
+  const issue = issues.find((one) => one !== unknown)
+  const fieldPath = issue?.path.map((key) => (typeof key === 'number' ? key + 1 : key)).join(' ')
+  const message = issue?.message.replace(/^Invalid input: /, '') ?? ''
+  const fault = /received (?:undefined|null)$/.test(message)
+    ? `"${fieldPath}" is missing`
+    : `"${fieldPath}": ${message}`
+  if (unknown === undefined) return fault
+  return `unknown field "${unknown.keys[0]}"${issue ? `, and ${fault}` : ''}; see psephos election draft --help`
 }
 
 /** Reads the order in which the answers of a question win a tie. */

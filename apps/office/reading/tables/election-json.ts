@@ -4,6 +4,7 @@ import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { readBytesAs } from '../../files/read-write.ts'
+import { oneLine } from '../../format/text.ts'
 import { DRAFT_BYTES_MAX, SHOWN_BYTES_MAX } from '../../limits.ts'
 import { readStructured } from './yaml-or-json.ts'
 
@@ -18,11 +19,13 @@ assert(
  * Loads the file's fields. Only strict JSON can have `sheets`, because the reader of hand-written files
  * tidies texts, and is too slow for a large series.
  */
-export function loadShown(path: string): Promise<object> {
-  return readBytesAs(path, SHOWN_BYTES_MAX, readShown)
+export function loadShown(path: string, warn?: (line: string) => void): Promise<object> {
+  return readBytesAs(path, SHOWN_BYTES_MAX, (bytes) =>
+    readShown(bytes, (line) => warn?.(`${path}: ${oneLine(line)}`)),
+  )
 }
 
-function readShown(bytes: Uint8Array): Result<object, CodedError> {
+function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<object, CodedError> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
   const json = unicodeJson(bytes)
@@ -32,6 +35,6 @@ function readShown(bytes: Uint8Array): Result<object, CodedError> {
       'file-malformed',
       'it is too large for a draft; save the whole output of "psephos election show UUID --json" again',
     )
-  const fields = readStructured(bytes)
+  const fields = readStructured(bytes, warn)
   return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields
 }

@@ -3,7 +3,6 @@ import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { parseYaml } from '../../../../node/home/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
-import { cutsIn } from './cut-texts.ts'
 
 type FieldsRefusal = CodedError<'file-malformed' | 'file-unreadable'>
 
@@ -27,9 +26,15 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'randomOrder',
 ])
 
+/** `extra` holds arbitrary JSON for Belenios. */
+const FIELDS = {
+  verbatim: 'extra',
+  amounts: new Map(Object.entries({ costs: false, result: true, invalid: true, weights: true, for: true })),
+}
+
 /**
- * Parses a YAML or JSON file. An error names the line. A text that YAML cuts short is refused, or reported to
- * `warn` if the author may have meant it so.
+ * Parses a YAML or JSON file. An error names the line. A text that YAML cuts, joins or splits is refused, or
+ * reported to `warn` if the author may have meant it so.
  */
 export function readStructured(
   bytes: Uint8Array,
@@ -37,18 +42,16 @@ export function readStructured(
 ): Result<unknown, FieldsRefusal> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
-  const yaml = withPlainQuotes(text.value.text)
-  const { document, fault, lineAt } = parseYaml(yaml)
+  const { document, fault, slips } = parseYaml(withPlainQuotes(text.value.text), FIELDS)
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
-  for (const { offset, reason, isPlausible } of cutsIn(document, yaml)) {
-    const detail = `line ${lineAt(offset)}: ${reason}`
+  for (const { line, reason, isPlausible } of slips) {
+    const detail = `line ${line}: ${reason}`
     if (!isPlausible) return refuse('file-malformed', detail)
     warn?.(detail)
   }
   visit(document, {
     Pair(_, { key, value }) {
-      // `extra` holds arbitrary JSON for Belenios, so leave it as it is.
-      if (isScalar(key) && key.value === 'extra') return visit.SKIP
+      if (isScalar(key) && key.value === FIELDS.verbatim) return visit.SKIP
       if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
       if (isNode(value))
         visit(value, {

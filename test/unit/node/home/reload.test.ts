@@ -61,6 +61,13 @@ describe('settings that change while a node runs', () => {
       assert.ok(!writes('info'))
     }))
 
+  it('get a warning if YAML cuts a text', () =>
+    withHome(async ({ write }) => {
+      const [line] = await write('name: City #2\nlisten: []\n')
+      assert.equal(line?.level, 'warn')
+      assert.match(String(line?.reason), /node\.yaml:1: "#2" is a comment/)
+    }))
+
   it('are named in one line where they need a restart, until there was one', () =>
     withHome(async ({ change, kept }) => {
       for (const logLevel of ['debug', 'info'] as const) {

@@ -37,6 +37,24 @@ const atLeast = (numerator: number, denominator: number): object => ({
   denominator,
 })
 
+describe('slips in a draft file', () => {
+  it('leave a field without a value at its default', () => {
+    assert.deepEqual(read(PLAIN, 'paper: true\nrelease:'), read(PLAIN, 'paper: true'))
+    assert.deepEqual(unwrap(read(PLAIN, 'paper:\ndescription:\ntelephone:')), unwrap(read(PLAIN)))
+  })
+
+  it('name the field that a question lacks', () => {
+    for (const [question, expected] of [
+      ['answers: [A, B], min: 1', /^question 1.*"max" is missing$/],
+      ['answers: [A, B], min: 1, max: ', /"max" is missing$/],
+      ['answers: [A, ~], min: 1, max: 1', /"answers 2" is missing$/],
+      ['options: [A, B], min: 1, max: 1', /unknown field "options", and "answers" is missing/],
+      ['method: stv, seats: 1', /"answers" is missing$/],
+    ] as const)
+      assert.match(faultOf(read(question)), expected)
+  })
+})
+
 describe('the rules in a draft file', () => {
   it('are absent unless the file states one', () => {
     for (const question of [PLAIN, LISTS, 'answers: [A, B], method: stv, seats: 2, tieOrder: [B, A]'])

@@ -66,7 +66,7 @@ describe('everyday spellings', () => {
 
   it('a text that may be cut is read with a warning', () => {
     for (const yaml of [
-      'name: Pool   # 2027 edition',
+      'name: Pool # 2027 edition',
       'name: Pool\n  #min: 1\nmax: 1',
       'description: #1 priority\n  is the pool',
       'name: Pool #word',

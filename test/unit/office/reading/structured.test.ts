@@ -24,12 +24,24 @@ describe('a file with fields', () => {
     })
   })
 
+  it('leaves out a field without a value, except in the JSON of Belenios', () => {
+    const text = 'paper: true\nrelease:\ndescription: ~\nq: [{ blank: , min: 1, extra: { a: null } }]'
+    assert.deepEqual(unwrap(read(text)), { paper: 'true', q: [{ min: 1, extra: { a: null } }] })
+  })
+
+  it('takes Null for a word', () => {
+    assert.deepEqual(unwrap(read('name: Null\nanswers: [Yes, Null]')), {
+      name: 'Null',
+      answers: ['Yes', 'Null'],
+    })
+  })
+
   it('is refused with the line of the mistake', () => {
     for (const [text, message] of [
       ['{"name": "a",\n "name": "b"}', /^line 2: .*unique/],
       ['{"name": "a",\n "x" "b"}', /^line 2/],
       ['The town pool', /no fields/],
-      ['a: &x 1\nb: *x', /alias/i],
+      ['a: &x [1]\nb: *x', /alias/i],
     ] as const) {
       const refused = read(text)
       assert.match(refused.ok ? 'accepted' : refused.error.detail, message)
@@ -39,7 +51,8 @@ describe('a file with fields', () => {
   it('is refused if a sign cuts a text for voters', () => {
     for (const text of [
       'question: Shall motion #4 pass?',
-      'question: Shall motion # 4 pass?',
+      'statement: I am #1 for schools',
+      'paperPlace: Town hall, room #12, until 18:00',
       'question: Shall motion\n  #4 pass?',
       'description: #1 priority',
       'name: !Urgent vote',
@@ -55,13 +68,26 @@ describe('a file with fields', () => {
     }
   })
 
-  it('warns only of comments and commas that may belong to a text', () => {
+  it('warns only of comments, commas and lines that may belong to a text', () => {
     const warnings = (text: string): number => {
       const lines: string[] = []
       unwrap(readStructured(Buffer.from(text), (line) => lines.push(line)))
       return lines.length
     }
-    for (const text of ['question: Raise the # of seats?', 'answers: [Yes, with changes, No]'])
+    for (const text of [
+      'question: Raise the # of seats?',
+      'question: Shall motion # 4 pass?',
+      'paperPlace: Until 18:00 in room #12',
+      'majority: more than 1/2 of valid votes #4 of the bylaws',
+      'telephone: 5551234 #12',
+      'colour: #ffcc00',
+      'answers: [Yes, with changes, No]',
+      'answers: [“Falk, Ines”, Gade]',
+      'answers: [Ann (Green, Ward 3), Bob]',
+      'answers:\n  - Ann\n   - Bob\n  - Cy',
+      'answers: [Ann\n  Bob]',
+      'question: Who?\n  - Ann',
+    ])
       assert.equal(warnings(text), 1, text)
     for (const text of [
       'name: "Motion #4" #draft',
@@ -71,6 +97,12 @@ describe('a file with fields', () => {
       'answers: [100,200]',
       'answers: [50, 100]',
       'result: [[1,200]]',
+      'name: Pool   # 2027 edition',
+      'for: { Ward: [1,2, 3] }',
+      'answers: [“Ann”, „Bob“, Cy (Red)]',
+      'description: A long text\n  goes on',
+      'opensAt: 2027-05-02 08:00 # Sunday\ntimeZone: Europe/Berlin # ours\nmethod: stv # as last year',
+      'release:\n# The name\nname: Pool',
     ])
       assert.equal(warnings(text), 0, text)
   })

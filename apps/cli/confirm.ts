@@ -1,5 +1,6 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 
+import { assert } from '../../core/base/index.ts'
 import { problemLine } from '../office/diagnostics/problem.ts'
 import { OfficeError } from '../office/error.ts'
 import { isAboutCustody } from '../office/plans/drafts/custody.ts'
@@ -33,6 +34,7 @@ export async function confirmPlan<P extends ActPlan>(
   question: string,
   kind: 'agrees' | 'confirms' = 'confirms',
 ): Promise<ApprovedPlan<P> | undefined> {
+  assert(plan.acts === undefined, 'a plan is shown with its consequences')
   const shown = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
   const text = lines.join('\n')

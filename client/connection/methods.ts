@@ -47,7 +47,7 @@ export {
 } from '../records/awaited-trustees.ts'
 export { fetchGroup as group, fetchWholeGroup as wholeGroup } from '../records/groups.ts'
 export { readMotionsLike as motionsLike } from '../records/motions.ts'
-export { readRecords as records } from '../records/read.ts'
+export { readActs as acts, readRecords as records } from '../records/read.ts'
 export { readStruckOff as struckOff } from '../records/struck-off.ts'
 export { fetchReceipt as receipt, resumeBallot as resume } from '../voting/cast.ts'
 export { findPapers as papers } from '../voting/papers.ts'

@@ -199,4 +199,4 @@ export {
   sealFingerprint,
   verifySeal,
 } from './voters/seal.ts'
-export { coarserWeights, isTooReadable, readableVotes, weightGroups } from './voters/weight-secrecy.ts'
+export { coarserWeights, gcd, isTooReadable, readableVotes, weightGroups } from './voters/weight-secrecy.ts'

@@ -116,7 +116,10 @@ export function runRetract(
     const lines = retractionLines(plan, session)
     const outcomes =
       settledOutcomes(plan) ??
-      (await signChange(await requireAgreement(plan, lines, context, 'Take your signature back?'), session))
+      (await signChange(
+        await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
+        session,
+      ))
     const reported = report(outcomes, session.genesis, context)
     requireInTime(plan, outcomes)
     context.say('Your signature no longer counts.')
@@ -128,7 +131,10 @@ async function retractFromRoll(session: SigningSession, id: string, context: Com
   const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
   const names = plan.records.map((record) => `Election ${electionName(record)}`)
   const lines = [...names, 'You are about to take back your signature under the roll.']
-  await signRollRetraction(await requireAgreement(plan, lines, context, 'Take your signature back?'), session)
+  await signRollRetraction(
+    await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
+    session,
+  )
   context.say('Your signature no longer counts.')
   context.end({ ok: true, made: false, requests: [], retracted: plan.elections })
 }

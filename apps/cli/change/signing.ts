@@ -13,6 +13,7 @@ import {
   settledOutcomes,
   signChange,
 } from '../../office/plans/changes/plan.ts'
+import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { type AnyStatus, awaitedBy, idOf } from '../../office/reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
@@ -68,7 +69,8 @@ export async function confirmAndSign(
   }
   const lines = previewLines(plan, notes, session, wordingOf(context))
   const outcomes =
-    settled ?? (await signChange(await requireAgreement(plan, lines, context, questionOf(plan)), session))
+    settled ??
+    (await signChange(await requireAgreement(session, plan, lines, context, questionOf(plan)), session))
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
   if (plan.leftOut.length > 0) context.say(...leftOutLines(plan, wordingOf(context)))
@@ -94,12 +96,15 @@ export function leftOutJson({ leftOut }: AnyPlan): readonly object[] {
   return leftOut.map(({ record, why }) => ({ election: record.draft.uuid, why }))
 }
 
+/** Shows a plan with its consequences, and fails unless the registrar agrees. */
 export async function requireAgreement<P extends ActPlan>(
-  plan: P,
+  { client }: SigningSession,
+  planned: P,
   lines: readonly string[],
   context: CommandContext,
   question: string,
 ): Promise<ApprovedPlan<P>> {
+  const plan = await withConsequences(client, planned, context)
   if (context.isJson) context.show(lines.join('\n'))
   const approved = await confirmPlan(context, plan, lines, question, 'agrees')
   if (approved !== undefined) return approved

@@ -46,6 +46,7 @@ export function runWithdraw(
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
     const approved = await requireAgreement(
+      session,
       plan,
       lines,
       context,

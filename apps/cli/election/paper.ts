@@ -16,6 +16,7 @@ import { countLines, figureText, valueText } from '../../office/output/text/pape
 import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
 import { timeAfter } from '../../office/plans/changes/send.ts'
 import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
+import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, differencesOf, sheetOf } from '../../office/reading/ballots/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/reading/ballots/paper-files.ts'
@@ -44,8 +45,9 @@ export async function runPaper(
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
+      const shown = await withConsequences(client, plan, context)
       record = await signTotals(
-        await requireApproval(context, plan, lines, 'Sign these totals?', declined),
+        await requireApproval(context, shown, lines, 'Sign these totals?', declined),
         session,
       )
     }

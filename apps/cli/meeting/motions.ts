@@ -1,4 +1,5 @@
 /** Implements the commands that word, sign, open, close, cancel and show the motions of a meeting. */
+
 import {
   asResult,
   currentMotion,
@@ -25,6 +26,7 @@ import { readText } from '../../office/files/read-write.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
+import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
   type MotionAct,
@@ -126,16 +128,19 @@ function commandOf(
         path === undefined
           ? undefined
           : motionRollsIn(await readText(path, MOTIONS_BYTES_MAX), meeting.roster.record, path)
-      const planIn = (read: MeetingProceedings): MotionPlan => {
+      const planIn = (read: MeetingProceedings): Promise<MotionPlan> => {
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
-        return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
+        return withConsequences(
+          client,
+          planMotion(read, motionOnFloor(read, motion.number), act, reason, roll),
+        )
       }
-      const shown = planIn(meeting)
+      const shown = await planIn(meeting)
       requireMotionAllowed(shown)
       const lines = [...wordingLines(motion.record), ...standingLines(motion, wordingOf(context, 'stderr'))]
       const approved = await requireApproval(context, shown, lines, `${VERBS[act]} motion ${motion.number}?`)
       // The question may have stayed on the screen for a long time.
-      const plan = planIn(await followMeeting(client, id, meeting))
+      const plan = await planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(requireUnchanged(approved, plan), session)
       if (act !== 'close' || status?.state !== 'made') return
       context.progress('the closing is signed; waiting for the verdict')

@@ -56,6 +56,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       'Sign only if their paper ballots stay valid. They can then not vote again.',
     ]
     const approved = await requireAgreement(
+      session,
       plan,
       lines,
       context,

@@ -6,6 +6,7 @@ import { OfficeError, ofFile } from '../../office/error.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/output/text/paper-text.ts'
+import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { requireNameless } from '../../office/plans/requests/named-voter.ts'
 import {
   findListedVoters,
@@ -63,7 +64,7 @@ export async function runStrike(
     if (options.retract) return retract(session, id, listed, context)
 
     const { boxes, voters, doubts } = listed
-    const plan = await planListStrikes(session, listed)
+    const plan = await withConsequences(session.client, await planListStrikes(session, listed), context)
     const undoing = plan.canBeUndone
       ? 'The registrars can undo this only together, and only before the count.'
       : 'This cannot be undone.'
@@ -134,7 +135,7 @@ async function retract(
     'A voter who is struck off already stays so.',
   ]
   const struck = await signStrikes(
-    await requireAgreement(plan, lines, context, 'Take your signature back?'),
+    await requireAgreement(session, plan, lines, context, 'Take your signature back?'),
     session,
   )
   const lists = struck.reduce((sum, one) => sum + one.lists, 0)

@@ -1,4 +1,5 @@
 /** Connects a program's key to the network, and hands the office's plans to the program. */
+
 import * as z from 'zod'
 import { present } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
@@ -8,6 +9,7 @@ import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { knownPeers, openClient, readTrust } from '../network/connection.ts'
 import { pollUntil } from '../network/transactions.ts'
+import { withConsequences } from '../plans/consequences/consequences.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../signing/plan.ts'
 import { openSession, type SigningOffice, type SigningSession } from '../signing/session.ts'
 import type * as api from './api.ts'
@@ -107,8 +109,10 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
   officer: Officer,
   steps: Steps<P, Shown, Outcome>,
 ): Promise<api.Plan<Outcome> & Shown> {
+  const makePlan = async (session: SigningSession): Promise<P> =>
+    withConsequences(session.client, await steps.plan(session), session.reporter)
   return officer.run(async (session) => {
-    const plan = await steps.plan(session)
+    const plan = await makePlan(session)
     const binding = plan.problems.filter(({ isAdvisory }) => !isAdvisory)
     const advisory = plan.problems.filter(({ isAdvisory }) => isAdvisory)
     for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
@@ -126,7 +130,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
         if (before) return before.outcome
         requireAccepted(binding, accept)
         try {
-          return await steps.sign(approve(await steps.plan(now), hash), now)
+          return await steps.sign(approve(await makePlan(now), hash), now)
         } catch (error) {
           // A transaction that an interrupted run has sent can become final at any moment.
           const since = isFailure(error, ...TOO_LATE) ? pollUntil(earlier, Boolean) : earlier()

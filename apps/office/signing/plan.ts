@@ -4,6 +4,7 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
+import type { ElectionRecord, WholeAct } from '../../../core/ledger/index.ts'
 import type { Problem } from '../diagnostics/problem.ts'
 import { OfficeError } from '../error.ts'
 import type { SigningOffice, SigningSession } from './session.ts'
@@ -21,6 +22,21 @@ export interface ActPlan<Content = unknown> {
   readonly problems: readonly Problem[]
   /** Facts about this machine that the officer sees, too. They need no acceptance, and are not hashed. */
   readonly warnings?: readonly Problem[]
+  /** What the signature asks of the ledger. `withConsequences` turns it into problems before the plan is shown. */
+  readonly acts?: readonly PlannedAct[] | undefined
+}
+
+/** A registrar's act in one election. */
+export interface PlannedAct {
+  readonly record: ElectionRecord
+  readonly act:
+    | WholeAct
+    | {
+        readonly kind: 'strike'
+        readonly voters: readonly { readonly name: string; readonly key: Uint8Array }[]
+      }
+  /** The voter's closed ballot papers that a revocation does not reach. Only a register shows them. */
+  readonly missedPapers?: readonly ElectionRecord[]
 }
 
 declare const APPROVED: unique symbol

@@ -188,7 +188,8 @@ function estimatedVotes(groups: readonly WeightGroup[]): number {
   return readable
 }
 
-function gcd(a: number, b: number): number {
+/** Returns the greatest common divisor. */
+export function gcd(a: number, b: number): number {
   return b === 0 ? a : gcd(b, a % b)
 }
 

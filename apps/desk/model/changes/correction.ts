@@ -103,6 +103,7 @@ export async function planCorrection(
       keepsLetters: await mayKeepLetters(desk, edit, snapshot.registrar, original, copy),
     },
     problems: publication.problems,
+    acts: ending?.acts,
     warnings: publication.warnings ?? [],
   }
 }

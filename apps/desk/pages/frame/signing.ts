@@ -2,10 +2,12 @@
  * The one page on which the desk signs. Its form carries the hash of the plan that it shows. When the form comes
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
+
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { type HtmlPart, userText } from '../../../office/format/html.ts'
+import { withConsequences } from '../../../office/plans/consequences/consequences.ts'
 import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
 import {
   type ActPlan,
@@ -49,11 +51,13 @@ export interface SigningView<P extends ActPlan> extends Pick<DeskScreen, 'title'
 /** Shows a plan. If `form` comes from the page of this very plan, signs it in the background instead. */
 export async function signingPage<P extends ActPlan>(
   request: DeskPageRequest,
-  signing: SigningView<P>,
+  view: SigningView<P>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts, folder, network, work } = request
-  const { plan, next } = signing
+  const plan = await addConsequences(request, view.plan)
+  const signing = { ...view, plan }
+  const { next } = signing
   const own = await heldKey(folder, plan.office)
   if (own && isRemoved(await network!.knownOffices(), plan.office, own))
     return { title: signing.title, body: paragraph(texts.successor.removed) }
@@ -84,19 +88,30 @@ export async function signingPage<P extends ActPlan>(
   return { goTo: next }
 }
 
-async function screenOf<P extends ActPlan>(
-  request: DeskPageRequest,
-  signing: SigningView<P>,
-  errors: FieldErrors,
-): Promise<DeskScreen> {
-  const { texts, now } = request
-  const { title, back, plan, summary, fields } = signing
-  const doubts = [
+/** Returns a plan with its consequences. Only a plan with acts needs the network. */
+export async function addConsequences<P extends ActPlan>({ network }: DeskPageRequest, plan: P): Promise<P> {
+  if (network === undefined || !plan.acts?.length) return plan
+  return withConsequences((await network.connection()).client, plan)
+}
+
+/** Draws the problems and warnings of a plan. */
+export function drawProblems({ texts }: DeskPageRequest, plan: ActPlan): readonly PageContent[] {
+  return [
     ...mergeProblems(plan.problems).map(({ code, message }) =>
       paragraph(textOf(message, texts.tag), { 'data-code': code }),
     ),
     ...(plan.warnings ?? []).map(({ message }) => paragraph(textOf(message, texts.tag))),
   ]
+}
+
+async function screenOf<P extends ActPlan>(
+  request: DeskPageRequest,
+  signing: SigningView<P>,
+  errors: FieldErrors,
+): Promise<DeskScreen> {
+  const { now } = request
+  const { title, back, plan, summary, fields } = signing
+  const doubts = drawProblems(request, plan)
   const form = postForm(signing.path, [
     hiddenFields({ ...fields, [PLAN_FIELD]: hashOfPlan(plan) }),
     await effectOf(request, signing),

@@ -3,7 +3,8 @@
 import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { closingOf } from '../../../../core/ledger/index.ts'
-import { type ActPlan, type ApprovedPlan, approve } from '../../../office/signing/plan.ts'
+import { isFailure } from '../../../office/error.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { electionZone } from '../../model/load-election.ts'
@@ -11,17 +12,16 @@ import { meetingKeys, readMeetingId } from '../../model/meeting.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { facts } from '../frame/components.ts'
+import { actions, facts } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
+import { button, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
+import { addConsequences, drawProblems } from '../frame/signing.ts'
 import { about } from '../frame/subject.ts'
-import {
-  type DeskPage,
-  type DeskPageRequest,
-  linkTo,
-  type PageResponse,
-  type RedirectResponse,
-} from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+
+/** The name of the field with the hash of a plan whose consequences the clerk has seen. */
+const SEEN_FIELD = 'seen'
 
 export function meetingPage(
   path: string,
@@ -73,24 +73,35 @@ export function linkIn(
   return linkTo(path, { election: roster.record.draft.uuid, ...more })
 }
 
+interface MeetingAct<P extends ActPlan> {
+  /** The hash of the plan that the clerk has seen. */
+  readonly shown: string
+  readonly plan: (meeting: MeetingProceedings) => P | Promise<P>
+  readonly sign: (plan: ApprovedPlan<P>, session: SigningSession) => Promise<unknown>
+  /** The page, the form and the button that asked for the act. */
+  readonly path: string
+  readonly form: SubmittedForm
+  readonly button: string
+}
+
 /**
- * Plans an act with the meeting read anew, and signs it in the background if its hash is still the `shown` one.
- * Leads to the meeting's page, which shows how it ends.
+ * Plans an act with the meeting read anew, and signs it in the background if its hash is still the shown one.
+ * Leads to the meeting's page, which shows how it ends. An act with consequences first gets a page of its own.
  */
 export async function acting<P extends ActPlan>(
   request: DeskPageRequest,
   known: MeetingProceedings,
   office: DeskOffice,
-  act: {
-    readonly shown: string
-    readonly plan: (meeting: MeetingProceedings) => P | Promise<P>
-    readonly sign: (plan: ApprovedPlan<P>, session: SigningSession) => Promise<unknown>
-  },
-): Promise<RedirectResponse> {
+  act: MeetingAct<P>,
+): Promise<PageResponse> {
   const { work, network, folder } = request
   const goTo = linkIn(known, 'meeting')
   const key = (await meetingKeys(request, known))[office]
   if (key === undefined) return { goTo }
+
+  const preview = await previewConsequences(request, known, act)
+  if (preview !== undefined) return preview
+
   await work.begin(goTo, async (reporter) => {
     const own = { ...key, office, path: keyPath(folder, office) }
     const session = await openSession(await network!.connection(), own, {
@@ -99,10 +110,42 @@ export async function acting<P extends ActPlan>(
     })
     const meeting = await followMeeting(session.client, known.id, known)
     try {
-      await act.sign(approve(await act.plan(meeting), act.shown), session)
+      const plan = await addConsequences(request, await act.plan(meeting))
+      await act.sign(approve(plan, act.form.text(SEEN_FIELD) || act.shown), session)
     } finally {
       network!.forget(known.id)
     }
   })
   return { goTo }
+}
+
+/** Draws the consequences that the clerk has not seen, with the same form again; undefined if there are none. */
+async function previewConsequences<P extends ActPlan>(
+  request: DeskPageRequest,
+  known: MeetingProceedings,
+  { shown, plan: makePlan, path, form, button: title }: MeetingAct<P>,
+): Promise<PageResponse | undefined> {
+  let bare: P
+  try {
+    bare = await makePlan(await followMeeting((await request.network!.connection()).client, known.id, known))
+  } catch (error) {
+    // The meeting's page reports such a failure, when the background work meets it.
+    if (isFailure(error)) return undefined
+    throw error
+  }
+  if (hashOfPlan(bare) !== shown) return undefined
+
+  const plan = await addConsequences(request, bare)
+  if (hashOfPlan(plan) === (form.text(SEEN_FIELD) || shown)) return undefined
+
+  const fields = Object.fromEntries(form.names.map((name) => [name, form.exact(name)]))
+  return {
+    title,
+    back: [linkIn(known, 'meeting'), request.texts.back],
+    notices: [{ rank: 'act', when: true, deadline: request.now, content: drawProblems(request, plan) }],
+    body: postForm(path, [
+      hiddenFields({ ...fields, [SEEN_FIELD]: hashOfPlan(plan) }),
+      actions(button(title)),
+    ]),
+  }
 }

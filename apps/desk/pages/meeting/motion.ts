@@ -6,6 +6,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import {
+  type MotionPlan,
   planMotion,
   planWording,
   signMotion,
@@ -149,9 +150,21 @@ async function submit(
   const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
   return acting(request, meeting, 'administrator', {
     shown,
-    plan: (fresh) => planWording(fresh, wording, reason),
+    plan: (fresh) => ({
+      ...planWording(fresh, wording, reason),
+      acts: planReplacements(fresh, reason).flatMap(({ acts = [] }) => acts),
+    }),
     sign: (plan, session) => put(request, plan, session),
+    path: 'motion',
+    form,
+    button: texts.meeting.put,
   })
+}
+
+/** Plans to cancel the signed motions that a new wording replaces. */
+function planReplacements(meeting: MeetingProceedings, reason: string): MotionPlan[] {
+  const replaced = meeting.motions.filter((motion) => isOnFloor(motion) && motion.record.roll !== undefined)
+  return replaced.map((motion) => planMotion(meeting, motion, 'cancel', reason))
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
@@ -166,8 +179,7 @@ async function put(
   const { registrar: key } = await meetingKeys(request, meeting)
   if (key === undefined) return
   const roll = await rollOfMotion(request, meeting, motion)
-  const replaced = meeting.motions.filter((one) => isOnFloor(one) && one.record.roll !== undefined)
-  const acts = replaced.map((one) => planMotion(meeting, one, 'cancel', content.reason))
+  const acts = planReplacements(meeting, content.reason)
   if (roll !== undefined) acts.push(planMotion(meeting, motion, 'sign', content.reason, roll))
   // These acts follow from the approved wording alone.
   for (const act of acts) await signMotion(coveredBy(plan, act), { ...session, key })

@@ -266,6 +266,9 @@ async function submit(
         )
       },
       sign: signMotion,
+      path: 'meeting',
+      form,
+      button: request.texts.meeting[does],
     })
   const { keyring } = seatIn(request, meeting)
   if (does === 'lock') request.keyring.lock()

@@ -86,7 +86,6 @@ function consequencesOf(signing: AnyRequested): readonly string[] {
         ]
       return [
         'A cancellation cannot be undone, and no ballot is counted. To vote anew: psephos election copy',
-        ...(record.voted > 0 ? [`This voids ${count(record.voted, 'ballot')} in ${record.draft.uuid}.`] : []),
       ]
     case 'close':
       return [

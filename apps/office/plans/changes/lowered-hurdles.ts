@@ -1,21 +1,17 @@
-/** Tells a registrar how a removal changes the quorum and the majorities, and when ballots are too few. */
+/** Tells a registrar how a removal changes the quorum and the majorities. */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { type Client, currentRecords, leastToDecrypt, revealsVotes } from '../../../../client/index.ts'
+import { type Client, currentRecords } from '../../../../client/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   eligibleOf,
-  findBallotShortage,
   hasEndedWithoutResult,
-  provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
-import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
-import type { AnyRequested } from '../../reading/chain/request-status.ts'
 import { readGroupForActs } from './subjects.ts'
 
 /** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
@@ -44,20 +40,4 @@ export async function fetchLoweredHurdles(
     const values = { name: oneLine(name), before: text(before), after: text(after) }
     return (t) => t.spares[question === undefined ? 'quorum' : 'majority'](values)
   })
-}
-
-/** Warns if a removal can leave fewer ballots than the draft asks for, or if a release meets so few. */
-export function shortageWarnings({ record, request: { change } }: AnyRequested): readonly Problem[] {
-  // The ledger seals or refuses so few ballots, so the trustees never see them.
-  if (findBallotShortage(record)) return []
-
-  const { draft, voted } = record
-  const values = { name: oneLine(draft.name), least: leastToDecrypt(record) }
-  if (change.kind === 'release' && revealsVotes(voted, values.least))
-    return [{ code: 'count-needs-permission', message: (t) => t.ending.needsPermission(values) }]
-  if (change.kind !== 'remove' || !revealsVotes(voted - 1, values.least)) return []
-
-  if (voted === provisionsOf(record).leastBallots)
-    return [{ code: 'ballots-too-few', message: (t) => t.spares.uncounted({ ...values, least: voted }) }]
-  return [{ code: 'ballots-exposed', message: (t) => t.spares.exposed(values) }]
 }

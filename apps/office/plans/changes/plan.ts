@@ -43,7 +43,6 @@ import {
 } from '../../reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { shortageWarnings } from './lowered-hurdles.ts'
 import { isJoint } from './older-acts.ts'
 import {
   checkedReason,
@@ -99,7 +98,7 @@ export function changePlan<A extends WholeAct = PlanChange>(
       ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
     problems: act === 'change' && hasCallers ? [earlierEnd] : [],
-    warnings: act === 'change' ? requests.flatMap(shortageWarnings) : [],
+    acts: act === 'change' ? requests.map(({ record, request }) => ({ record, act: request.change })) : [],
     requests,
     leftOut: [],
     fulfilled: [],

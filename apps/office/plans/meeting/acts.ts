@@ -121,6 +121,7 @@ export function planMotion(
     elections: [motion.record.draft.uuid],
     content,
     problems: [],
+    acts: act === 'sign' ? [] : [{ record: motion.record, act: { kind: act } }],
     meeting,
     motion,
     roll,

@@ -16,7 +16,6 @@ import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/reques
 import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
 import {
   lastTotals,
-  revealsVotes,
   type StatedTotals,
   statedTotals,
   totalsOutcome,
@@ -29,6 +28,7 @@ import { reopeningProblems } from '../changes/reopening.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'
+import { findUnusualShares } from './unusual-shares.ts'
 
 /** `number` counts this registrar's statements. */
 export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; readonly number: number }> {
@@ -67,9 +67,7 @@ export function planTotals(
   const rivals = standing.filter((one) => one.registrar !== last?.registrar && !same.includes(one))
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !areSameTotals(other, totals) ? other : undefined
-  const problems = [...totalsWarnings(record, totals)]
-  if (revealsVotes(totals))
-    problems.push({ code: 'totals-revealing', message: (t) => t.revealingTotals, isAdvisory: true })
+  const problems = [...totalsWarnings(record, totals), ...findUnusualShares(record, totals)]
   if (rivals.length > 0)
     problems.push({ code: 'totals-differ', message: (t) => t.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
@@ -83,6 +81,7 @@ export function planTotals(
     content: { totals, number: (last?.number ?? 0) + 1 },
     problems,
     warnings,
+    acts: [{ record, act: { kind: 'totals', totals } }],
     isStated: isJoint({ record, change: { kind: 'totals', totals } })
       ? nextSignature(record, registrar, totals, time) === undefined
       : signers.includes(registrarSeatOf(record, registrar)),
@@ -144,6 +143,7 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
       named,
     ),
     warnings: parts[0]?.warnings ?? [],
+    acts: parts.flatMap(({ acts = [] }) => acts),
     parts,
   }
 }

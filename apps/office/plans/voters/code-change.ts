@@ -87,7 +87,21 @@ export async function planVoterChange(
     for (const { record } of elections) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
   const hasReturnCodes =
     ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
-  return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
+
+  const missedPapers = register.elections
+    .filter(
+      (codes) => awaitsCount(codes.record) && !isLive(codes, kind) && register.currentCode(person, codes),
+    )
+    .map(({ record }) => record)
+  const acts = wishes.map(({ record, change }) => ({ record, act: change, missedPapers }))
+  return {
+    ...changePlan(planRequests(wishes, reason, signer)),
+    acts,
+    problems,
+    summary,
+    spare,
+    hasReturnCodes,
+  }
 }
 
 /** Chooses the elections that lack a person's change, and the spare that they give out. */
@@ -131,22 +145,13 @@ async function chooseCodes(
     if (group !== undefined) requireCompatible(group, register, elections, person)
   }
   let { weight = 1n } = decision
-  let hasBallot = false
   for (const codes of kind === 'add' ? [] : elections) {
     const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
     if (!standing.isOnRoll) throw new ImpossibleError((t) => t.spares.noCode({ name }))
     if (standing.isStruckOff) throw new ImpossibleError((t) => t.spares.onPaper({ name }))
     weight = standing.weight
-    hasBallot ||= standing.tracker !== undefined
   }
   for (const message of missed) problems.push({ code: 'missed-paper', message })
-  for (const codes of register.elections)
-    if (awaitsCount(codes.record) && !live.includes(codes) && register.currentCode(person, codes))
-      problems.push({
-        code: 'held-paper',
-        message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }),
-      })
-  if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems, removed: weight }

@@ -52,7 +52,7 @@ import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/turnout/paper-voters.ts'
-import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { ActPlan, ApprovedPlan, PlannedAct } from '../../signing/plan.ts'
 import type { SigningKey, SigningSession } from '../../signing/session.ts'
 import { requireRetractable } from '../changes/retract.ts'
 import { signedAtOnce } from '../changes/send.ts'
@@ -138,7 +138,14 @@ async function planLists(
   const records = open.map(({ read }) => read.record)
   const elections = records.map(({ draft }) => draft.uuid)
   const canBeUndone = records.every(canUndoStrikes) && content.every(({ tickets }) => tickets.length === 0)
-  return { act: 'strike', office: 'registrar', elections, content, problems, records, canBeUndone }
+  const acts = records.map((record, i): PlannedAct => {
+    const named = (content[i]?.credentials ?? []).map(({ voter, key }) => ({
+      name: voter.label ?? voter.name,
+      key,
+    }))
+    return { record, act: { kind: 'strike', voters: named } }
+  })
+  return { act: 'strike', office: 'registrar', elections, content, problems, acts, records, canBeUndone }
 }
 
 /** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
@@ -151,7 +158,7 @@ export async function planStrikeRetraction(
   // An earlier release may have signed a strike for a paper code, which must stay retractable.
   const plan = await planLists(connection, boxes, voters, reporter)
   for (const record of plan.records) requireRetractable(record)
-  return { ...plan, act: 'strike-retraction' }
+  return { ...plan, act: 'strike-retraction', acts: [] }
 }
 
 /** The outcome in one election. */

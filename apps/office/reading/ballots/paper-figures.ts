@@ -146,7 +146,7 @@ export function labelParts(
 }
 
 /** Returns the names of a question's choices. A candidate's list follows her name, which need not be unique. */
-function choiceLabels(question: AnyQuestion, blank: string): readonly string[] {
+export function choiceLabels(question: AnyQuestion, blank: string): readonly string[] {
   if (!isLists(question)) return choiceNames(question, blank)
   return question.answers.flatMap(([list = '', ...names]) => [
     list,

@@ -11,6 +11,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
+  choiceCount,
   isLists,
   isNumbers,
   type NumbersQuestion,
@@ -37,7 +38,7 @@ import { totalIn } from '../voters/weights.ts'
 import { withSentence } from './advice.ts'
 import { readKnownBallots } from './known.ts'
 import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
-import { ballotsIn, sheetOf } from './paper-figures.ts'
+import { ballotsIn, choiceLabels, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
 export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
@@ -173,10 +174,13 @@ export async function totalsFrom(
 ): Promise<ReadTotals> {
   const { ballots, counts, rankings = {}, mappings = {} } = given
   const isDetailed = (given.weight ?? given.invalid ?? given.rankings ?? given.mappings) !== undefined
-  if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
   const fail = (detail: string): never => {
     throw new OfficeError('totals-invalid', `${file}: ${detail}`)
   }
+  const misfit = describeWrongLength(counts, record)
+  if (misfit !== undefined) fail(misfit)
+  if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
+
   const fault = faultOfCount(given, record)
   if (fault !== undefined) fail(fault)
   const weight = BigInt(given.weight ?? ballots)
@@ -214,6 +218,20 @@ export async function totalsFrom(
 }
 
 const ADD_INVALID = 'add "invalid", a list with the number of invalid ballots of each question'
+
+/** Describes the first list of counts that does not fit its question, and names the choices in their order. */
+function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionRecord): string | undefined {
+  if (counts.length !== draft.questions.length) return undefined
+  for (const [i, question] of draft.questions.entries()) {
+    const [given, needed] = [counts[i]?.length ?? 0, choiceCount(question)]
+    if (given === needed) continue
+    const start = `question ${i + 1}: ${given} counts, there are ${needed} choices`
+    if (needed === 0) return `${start}; write [] for a ranked or graded question`
+    const names = choiceLabels(question, 'blank').map((name) => `"${oneLine(name)}"`)
+    return `${start}; give them in this order: ${names.join(', ')}`
+  }
+  return undefined
+}
 
 /** Describes a field that a count with details lacks, or must not have. */
 function faultOfCount(given: PaperCountFile, record: ElectionRecord): string | undefined {

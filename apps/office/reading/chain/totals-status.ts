@@ -14,7 +14,6 @@ import {
   type ElectionRecord,
   excessOverRoll,
   faultOfTotals,
-  type PaperPile,
   type PaperTotals,
   registrarSeatOf,
   registrarsOf,
@@ -110,28 +109,6 @@ export function totalsStatus(record: ElectionRecord, time: number): TotalsStatus
     silent: registrarsOf(record).filter((_, i) => !stated.some(({ registrar }) => registrar === i)),
     needed: Math.max(0, record.draft.registrarThreshold - Math.max(0, ...sizes)),
   }
-}
-
-/**
- * Whether the totals reveal how each paper voter voted: there is only one ballot, or all ballots give the
- * same answer to a question, or the same rank or grade to an answer.
- */
-export function revealsVotes({ ballots, counts, details }: PaperTotals): boolean {
-  const reveals = (row: readonly bigint[]): boolean => {
-    const chosen = row.filter((count) => count > 0n)
-    return (
-      chosen.length === 1 ||
-      chosen.includes(details?.weight ?? BigInt(ballots)) ||
-      (ballots === 1 && row.length > 0)
-    )
-  }
-  const shareANumber = ([first, ...others]: readonly PaperPile[]): boolean => {
-    if (first === undefined) return false
-    const isShared = (number: number, i: number): boolean =>
-      number > 0 && others.every(({ numbers }) => numbers[i] === number)
-    return others.length === 0 || first.numbers.some(isShared)
-  }
-  return counts.some(reveals) || (details?.numbers ?? []).some(shareANumber)
 }
 
 type TotalsFault =

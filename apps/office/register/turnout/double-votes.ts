@@ -12,7 +12,7 @@ import {
   listTicketsStruckByTransaction,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError } from '../../error.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
@@ -84,16 +84,20 @@ export async function votedTwice(
   )
 }
 
+export type LookUpReporter = Pick<Reporter, 'progress' | 'signal'>
+
 /** Asks the network about each credential, or about the one that has replaced it. */
 export async function lookUpVoters(
   client: Client,
-  record: ElectionRecord,
+  record: Pick<ElectionRecord, 'draft' | 'changes'>,
   credentials: readonly Uint8Array[],
-  reporter: Reporter,
+  reporter?: LookUpReporter,
 ): Promise<readonly CertifiedVoter[]> {
   const found: CertifiedVoter[] = []
+  const tell = reporter && slowProgress(reporter)
   for (let from = 0; from < credentials.length; from += AT_ONCE) {
-    if (reporter.signal().aborted) interrupted(reporter.signal().reason)
+    if (reporter?.signal().aborted) interrupted(reporter.signal().reason)
+    tell?.(() => `${from} of ${credentials.length} voters looked up`)
     const some = credentials.slice(from, from + AT_ONCE).map((key) => currentCredential(record, key) ?? key)
     found.push(...(await Promise.all(some.map((key) => client.voter(record.draft.uuid, key)))))
   }

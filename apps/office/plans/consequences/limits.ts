@@ -1,0 +1,11 @@
+/** Maximum number of ballots that are too few for any secrecy: each of two voters knows the other's vote. */
+export const MAX_FEW_BALLOTS = 2
+
+/** Maximum number of votes that unequal weights may show on average: one in a hundred elections. */
+export const MAX_READABLE_VOTES = 0.01
+
+/** Maximum work of the subset sums, as total weight times the square of the number of weights. Takes 0.1 s. */
+export const MAX_SUBSET_SUM_BITS = 2 ** 30
+
+/** Maximum number of voters that are looked up to learn the weights of the online ballots. Takes about a second. */
+export const MAX_WEIGHT_LOOKUPS = 500

@@ -1,0 +1,145 @@
+/** Reads what an observer can subtract: earlier paper totals, and the weights of the voters behind each figure. */
+import { type Client, namedByEnough, readOriginals, signatureIn } from '../../../../client/index.ts'
+import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
+import { choiceCount, type RollEntry } from '../../../../core/election/index.ts'
+import type { ElectionRecord, PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
+import { MAX_WEIGHT_LOOKUPS } from './limits.ts'
+import type { PaperStatement } from './secrecy.ts'
+
+type History = Awaited<ReturnType<Client['acts']>>
+type HistoryAct = History['acts'][number]
+
+export interface EarlierStatement extends PaperStatement {
+  /** Whether a strike was taken back after it, or a copy has put its answers into other places. */
+  readonly isRearranged: boolean
+}
+
+export interface PaperHistory {
+  /** The totals that any registrar has signed in the election or its originals, also if they were retracted. */
+  readonly earlier: readonly EarlierStatement[]
+  readonly struck: PaperStatement['struck']
+}
+
+/** Fetches all earlier statements about an election's paper ballots, and the weights of its paper voters. */
+export async function fetchPaperHistory(client: Client, record: ElectionRecord): Promise<PaperHistory> {
+  const own = await fetchStatements(client, record.draft.uuid)
+  const earlier = [...own.earlier]
+  for (const { record: original } of await readOriginals(client, record)) {
+    const statements = (await fetchStatements(client, original.draft.uuid)).earlier
+    const isRearranged = hasMovedAnswers(original, record)
+    earlier.push(
+      ...statements.map((statement) => (isRearranged ? { ...statement, isRearranged } : statement)),
+    )
+  }
+  return { ...own, earlier }
+}
+
+/** Whether a copy has other places for its choices. A corrected spelling moves nothing. */
+function hasMovedAnswers(original: ElectionRecord, copy: ElectionRecord): boolean {
+  const [before, after] = [original, copy].map(({ draft }) =>
+    draft.questions.flatMap(({ answers }) => answers.flat()),
+  )
+  const [shape, newShape] = [original, copy].map(({ draft }) => draft.questions.map(choiceCount).join())
+  const isElsewhere = (answer: string, i: number): boolean =>
+    answer !== before?.[i] && before?.includes(answer) === true
+  return shape !== newShape || before?.length !== after?.length || after?.some(isElsewhere) === true
+}
+
+async function fetchStatements(client: Client, uuid: string): Promise<PaperHistory> {
+  const history = await client.acts(uuid)
+  const { read, acts, genesis } = history
+  const roll = await fetchUnequalRoll(client, history)
+  const weights = new Map(roll?.map(({ credential, weight }) => [toHex(credential), Number(weight)]))
+  const struckBefore = (index: number): PaperStatement['struck'] =>
+    roll &&
+    [...namedByEnough(read.record, { genesis, acts: acts.slice(0, index) })].flatMap(
+      (key) => weights.get(key) ?? [],
+    )
+
+  const earlier: EarlierStatement[] = []
+  const requests = new Set<string | undefined>()
+  for (const [index, act] of acts.entries()) {
+    const id = act.request?.id ?? act.transaction
+    if (act.kind !== 'paperTotals' || requests.has(id)) continue
+    requests.add(id)
+    earlier.push({
+      totals: totalsIn(await fetchTransaction(client, act), uuid),
+      struck: struckBefore(index),
+      isRearranged: (read.record.unstrikes ?? []).some(({ time }) => time > (act.signedAt ?? 0)),
+    })
+  }
+  return { earlier, struck: struckBefore(acts.length) }
+}
+
+function totalsIn(transaction: Transaction, uuid: string): PaperTotals {
+  const isSignature = transaction.kind === 'request' || transaction.kind === 'paperTotals'
+  const act = isSignature ? signatureIn(transaction, uuid).act : undefined
+  if (act?.kind === 'totals') return act.totals
+  throw new OfficeError(
+    'untrusted-answer',
+    `the peers show other paper totals of ${uuid} than its blocks have`,
+  )
+}
+
+/**
+ * Fetches the weights of the online ballots that count; undefined if all voters have one weight. On a large roll,
+ * only the rarest weights are looked up, and the other ballots get the commonest.
+ */
+export async function fetchOnlineWeights(
+  client: Client,
+  record: ElectionRecord,
+  reporter?: LookUpReporter,
+): Promise<readonly number[] | undefined> {
+  if (record.roll?.isWeighted !== true) return undefined
+  const roll = await fetchUnequalRoll(client, await client.acts(record.draft.uuid))
+  if (roll === undefined) return undefined
+
+  // The ballots with the commonest weight follow from the turnout.
+  const [commonest, ...rarer] = [...groupBy(roll, ({ weight }) => weight)].sort(
+    ([weight, entries], [otherWeight, others]) =>
+      others.length - entries.length || Number(weight - otherWeight),
+  )
+  const credentials = rarer
+    .flatMap(([, entries]) => entries.map(({ credential }) => credential))
+    .slice(-MAX_WEIGHT_LOOKUPS)
+
+  // Without the record's changes, each code is looked up for itself, and not for the spare that replaced it.
+  const voters = await lookUpVoters(client, { draft: record.draft }, credentials, reporter)
+  const known = voters.flatMap((voter) => (voter.isOnRoll && voter.tracker ? [Number(voter.weight)] : []))
+  return [...known, ...Array.from({ length: record.voted - known.length }, () => Number(commonest?.[0]))]
+}
+
+/** Fetches the entries of the accepted roll; undefined if they all have one weight. */
+async function fetchUnequalRoll(
+  client: Client,
+  { read: { record }, acts }: History,
+): Promise<readonly RollEntry[] | undefined> {
+  if (record.roll?.isWeighted !== true) return undefined
+  const [hash, registrar] = [toHex(record.roll.hash), toHex(record.roll.registrar)]
+  const parts = acts.filter(
+    ({ kind, roll, by }) => kind === 'rollChunk' && roll?.hash === hash && by?.publicKey === registrar,
+  )
+
+  // A part that its registrar has sent again replaces the earlier one.
+  const entries: RollEntry[] = []
+  for (const act of new Map(parts.map((part) => [part.roll?.index, part])).values()) {
+    const chunk = await fetchTransaction(client, act)
+    if (chunk.kind === 'rollChunk') entries.push(...chunk.entries)
+  }
+  return entries.some(({ weight }) => weight !== entries[0]?.weight) ? entries : undefined
+}
+
+async function fetchTransaction(
+  client: Client,
+  { transaction = '', height }: HistoryAct,
+): Promise<Transaction> {
+  const id = fromHex(transaction, 32)
+  const found = id && (await client.transaction(id))
+  if (found !== undefined) return found
+  throw new OfficeError(
+    'untrusted-answer',
+    `no peer shows a transaction of block ${height}; name other peers`,
+  )
+}

@@ -1,0 +1,194 @@
+/**
+ * Decides whether public figures show how a voter voted. The observer knows the roll with its weights, and whose
+ * ballots each figure covers, because ballots and strikes name their credentials.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - An online result is unknown until it is public, so a unanimous or very lopsided one gets no warning.
+ * - Statements are subtracted in pairs. The observer can learn more from the sum of several.
+ * - The observer knows no vote in advance. Voters who pool their own votes learn more.
+ */
+import { gcd, readableVotes, weightGroups } from '../../../../core/election/index.ts'
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import { MAX_FEW_BALLOTS, MAX_READABLE_VOTES, MAX_SUBSET_SUM_BITS } from './limits.ts'
+
+/** Paper totals that are public, or that a signature would publish. */
+export interface PaperStatement {
+  readonly totals: PaperTotals
+  /** The weights of the voters who were struck off at that time; undefined if all voters have one weight. */
+  readonly struck: readonly number[] | undefined
+}
+
+/** The figures of one question. A mark is a choice, or an answer with its rank or grade. */
+interface QuestionFigures {
+  readonly marks: ReadonlyMap<string, number>
+  readonly invalid: number
+}
+
+/** The figures of some ballots: a ballot box, or the difference between two statements. */
+interface BallotFigures {
+  readonly ballots: number
+  /** Undefined if voters have weights, and the totals do not state their sum. */
+  readonly weight: number | undefined
+  readonly questions: readonly QuestionFigures[]
+  /** The weights of the voters who are known to have cast these ballots. */
+  readonly weights: PaperStatement['struck']
+}
+
+type WeightGroups = ReturnType<typeof weightGroups>
+
+/** Whether paper totals show a vote by themselves. */
+export function totalsRevealVotes(statement: PaperStatement): boolean {
+  return figuresRevealVotes(figuresOf(statement))
+}
+
+/**
+ * Whether the difference between two statements shows a vote. If some figures of a question rise and others fall,
+ * the box was counted again. That shows nothing, unless `isRearranged` says that ballots or answers have moved.
+ */
+export function differenceRevealsVotes(
+  earlier: PaperStatement,
+  later: PaperStatement,
+  isRearranged: boolean,
+): boolean {
+  const [small, large] = [earlier, later].map(figuresOf).sort((a, b) => a.ballots - b.ballots)
+  if (small === undefined || large === undefined || small.ballots === 0) return false
+
+  const ballots = large.ballots - small.ballots
+  const differences = large.questions.map((question, i) => subtractMarks(question, small.questions[i]))
+  const recounted = differences.filter(({ marks }) => [...marks.values()].some((votes) => votes < 0))
+  if (recounted.length > 0 && (isRearranged || movesRareWeight(recounted, large.weights))) return true
+
+  return figuresRevealVotes({
+    ballots,
+    weight:
+      large.weight === undefined || small.weight === undefined ? undefined : large.weight - small.weight,
+    // A few late ballots are in danger even if the clerks correct a miscount with them.
+    questions: differences.filter((question) => ballots <= MAX_FEW_BALLOTS || !recounted.includes(question)),
+    weights: large.weights && withoutWeights(large.weights, small.weights ?? []),
+  })
+}
+
+/** Whether a result of ballots with these weights is likely to show a vote, whatever its figures are. */
+export function weightsEndangerVotes(weights: readonly number[]): boolean {
+  const groups = weightGroups(weights)
+  return groups.length > 1 && (hasOddWeight(groups) || readableVotes(groups) >= MAX_READABLE_VOTES)
+}
+
+/** Whether one voter's weight is no multiple of a divisor of all others. A sum's remainder then shows that vote. */
+function hasOddWeight(groups: WeightGroups): boolean {
+  const weights = groups.map(({ weight }) => weight)
+  const divisorsAfter = [...weights, 0]
+  for (let i = weights.length - 1; i >= 0; i--)
+    divisorsAfter[i] = gcd(weights[i] ?? 0, divisorsAfter[i + 1] ?? 0)
+
+  let divisorBefore = 0
+  return groups.some(({ weight, voters }, i) => {
+    const divisor = gcd(divisorBefore, divisorsAfter[i + 1] ?? 0)
+    divisorBefore = gcd(divisorBefore, weight)
+    return voters === 1 && weight % divisor !== 0
+  })
+}
+
+/** Whether a recount has moved as many votes as only one paper voter has. */
+function movesRareWeight(recounted: readonly QuestionFigures[], weights: readonly number[] = []): boolean {
+  const moved = recounted.flatMap(({ marks }) => [...marks.values()].map(Math.abs))
+  return weightGroups(weights).some(({ weight, voters }) => voters === 1 && moved.includes(weight))
+}
+
+/** Removes each of `others` once from `weights`. */
+export function withoutWeights(weights: readonly number[], others: readonly number[]): readonly number[] {
+  const left = new Map(weightGroups(others).map(({ weight, voters }) => [weight, voters]))
+  return weights.filter((weight) => {
+    const voters = left.get(weight) ?? 0
+    left.set(weight, voters - 1)
+    return voters <= 0
+  })
+}
+
+function figuresOf({ totals: { ballots, counts, details }, struck }: PaperStatement): BallotFigures {
+  const questions = counts.map((row, question) => {
+    const marks = new Map(row.map((votes, choice) => [`${choice}`, Number(votes)]))
+    for (const { numbers, count } of details?.numbers[question] ?? [])
+      for (const [answer, number] of numbers.entries()) {
+        const isBlank = answer === 0 && numbers.every((other) => other === 0)
+        const mark = `${answer} ${number}`
+        if (number > 0 || isBlank) marks.set(mark, (marks.get(mark) ?? 0) + count)
+      }
+    return { marks, invalid: Number(details?.invalid[question] ?? 0) }
+  })
+
+  const implied = struck === undefined ? ballots : struck.length === ballots ? sum(struck) : undefined
+  return { ballots, weight: details ? Number(details.weight) : implied, questions, weights: struck }
+}
+
+function subtractMarks(question: QuestionFigures, earlier: QuestionFigures | undefined): QuestionFigures {
+  const marks = new Map(question.marks)
+  for (const [mark, votes] of earlier?.marks ?? []) marks.set(mark, (marks.get(mark) ?? 0) - votes)
+  return { marks, invalid: question.invalid - (earlier?.invalid ?? 0) }
+}
+
+function figuresRevealVotes({ ballots, weight, questions: all, weights }: BallotFigures): boolean {
+  const questions = all.filter(({ marks }) => marks.size > 0)
+  if (ballots === 0 || questions.length === 0) return false
+  if (ballots <= MAX_FEW_BALLOTS || questions.some((question) => isUnanimous(question, weight))) return true
+  if (weights === undefined) return false
+
+  // If the strikes do not fit the totals, a later list can still tell whose ballots these are.
+  if (weights.length !== ballots || sum(weights) !== weight) return true
+
+  const groups = weightGroups(weights)
+  if (groups.length === 1) return false
+  const canEnumerate = groups.length ** 2 * weight <= MAX_SUBSET_SUM_BITS
+  if (forcesChoice(questions, groups, canEnumerate)) return true
+
+  // Subset sums see each choice by itself, so they decide only between two.
+  const isDecided = canEnumerate && questions.every((question) => pileSizes(question).length <= 2)
+  return !isDecided && weightsEndangerVotes(weights)
+}
+
+/** Whether all valid ballots share a mark. */
+function isUnanimous({ marks, invalid }: QuestionFigures, weight: number | undefined): boolean {
+  const chosen = [...marks.values()].filter((votes) => votes > 0)
+  return chosen.length === 1 || (weight !== undefined && chosen.includes(weight - invalid))
+}
+
+/** Whether the sum of some choice needs a certain voter, or a voter's weight fits into only one choice. */
+function forcesChoice(
+  questions: readonly QuestionFigures[],
+  groups: WeightGroups,
+  canEnumerate: boolean,
+): boolean {
+  const whole = sum(groups.map(({ weight, voters }) => weight * voters))
+  return groups.some((group) => {
+    const sums = canEnumerate ? sumsWithoutVoter(groups, group) : undefined
+    const canOthersGive = (votes: number): boolean =>
+      votes >= 0 &&
+      votes <= whole - group.weight &&
+      (sums === undefined || ((sums >> BigInt(votes)) & 1n) === 1n)
+
+    return questions.map(pileSizes).some((piles) => {
+      const fitting = piles.filter((votes) => canOthersGive(votes - group.weight))
+      return !piles.every(canOthersGive) || (fitting.length === 1 && sum(piles) >= whole)
+    })
+  })
+}
+
+/** Returns the sums that the voters can make without one voter of `group`. Bit n stands for the sum n. */
+function sumsWithoutVoter(groups: WeightGroups, group: WeightGroups[number]): bigint {
+  let sums = 1n
+  for (const other of groups) {
+    // Bundles of 1, 2, 4… voters make up every number of voters.
+    let left = other.voters - Number(other === group)
+    for (let bundle = 1; left > 0; left -= bundle, bundle *= 2)
+      sums |= sums << BigInt(other.weight * Math.min(bundle, left))
+  }
+  return sums
+}
+
+function pileSizes({ marks, invalid }: QuestionFigures): readonly number[] {
+  return [...marks.values(), invalid].filter((votes) => votes > 0)
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0)
+}

@@ -4,7 +4,7 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { rankingsText } from '../../../apps/office/output/text/paper-text.ts'
 import { readPaperRankings } from '../../../apps/office/reading/ballots/paper-files.ts'
-import { revealsVotes, statedTotals } from '../../../apps/office/reading/chain/totals-status.ts'
+import { statedTotals } from '../../../apps/office/reading/chain/totals-status.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/home/keys/keys.ts'
@@ -157,12 +157,5 @@ describe('paper rankings', () => {
     const file = utf8('Ada,Ben,Di\n1,2,\n2,,1\n')
     const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)
     assert.match(read.ok ? '' : read.error.detail, /[^.]\. Only psephos count has/)
-  })
-
-  it('reveal votes if all give one answer the same place', () => {
-    const piles = MAYOR_TOTALS.details.numbers[0]!
-    assert.equal(revealsVotes(MAYOR_TOTALS), false)
-    const details = { ...MAYOR_TOTALS.details, numbers: [piles.slice(1)] }
-    assert.equal(revealsVotes({ ...MAYOR_TOTALS, details }), true)
   })
 })

@@ -160,6 +160,34 @@ describe('a meeting at the desk', () => {
   )
 
   it(
+    'names the open motion in which a revoked code stays valid, and shows that before its closing',
+    atAMeeting(async (scene) => {
+      const { browser, roster, press, word, act, run, path, vote, record } = scene
+      await word('Raise the dues?')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
+      for (const member of [0, 1, 2]) vote(1, member)
+      await takeSeat(scene)
+      const removal = ['--register', path('letters/register.csv'), '--reason', 'Stolen', '--yes']
+      for (const key of ['registrar 1.key', 'registrar 2.key']) {
+        const { stderr } = await run('change', 'remove', roster, 'Member 0', ...removal, '--key', path(key))
+        assert.match(
+          stderr,
+          /warning: The revoked code stays valid in "1\. Raise the dues\?".*cancel that motion/,
+        )
+      }
+
+      assert.match((await act(1, 'close', 1)).stderr, /warning: The revoked code stays valid/)
+      await scene.sees(/For closing.*value="close"/s)
+      const preview = await press('close')
+      assert.match(preview.text, /data-code="code-stays-valid"/)
+      assert.equal(record(1).course?.closesAt, undefined)
+
+      await browser.send('meeting', formFields(preview.text))
+      await until('the motion closes', async () => record(1).course?.closesAt)
+    }),
+  )
+
+  it(
     'signs nothing without the hash of the plan, or after a code was replaced',
     atAMeeting(async (scene) => {
       const { press, sees, word, record, replaceCode } = scene

@@ -1,11 +1,7 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import {
-  revealsVotes,
-  totalsStatus,
-  totalsWarnings,
-} from '../../../../apps/office/reading/chain/totals-status.ts'
+import { totalsStatus, totalsWarnings } from '../../../../apps/office/reading/chain/totals-status.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {
@@ -51,14 +47,6 @@ describe('totals of paper ballots', () => {
     assert.deepEqual(kinds(totals(5, [1, 2, 2], [4, 3, 1])), ['other-number'])
     assert.deepEqual(kinds(totals(4, [1, 1, 1], [1, 1, 1])), ['too-few 0', 'too-few 1'])
     assert.deepEqual(kinds(totals(4, [1, 4, 0], [5, 0, 0])), ['impossible 0', 'impossible 1'])
-  })
-
-  it('reveal votes if there is one ballot, or all have the same answer to a question', () => {
-    assert.equal(revealsVotes(totals(1, [0, 1, 0], [1, 1, 0])), true)
-    assert.equal(revealsVotes(totals(4, [1, 2, 1], [4, 3, 1])), true)
-    assert.equal(revealsVotes(totals(4, [1, 2, 1], [3, 3, 1])), false)
-    assert.equal(revealsVotes(totals(0, [0, 0, 0], [0, 0, 0])), false)
-    assert.equal(revealsVotes(totals(1, [])), false)
   })
 
   it('are called impossible exactly if the network refuses them', () => {

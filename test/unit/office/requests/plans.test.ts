@@ -3,7 +3,6 @@
 import { strict as assert } from 'node:assert'
 import {
   type AnyPlan,
-  changePlan,
   planChange,
   planCosigning,
   planDraftWithdrawal,
@@ -17,7 +16,7 @@ import { planRelease } from '../../../../apps/office/plans/ending/release.ts'
 import { planTotals } from '../../../../apps/office/plans/paper/paper-count.ts'
 import { planSignature } from '../../../../apps/office/plans/requests/cosign.ts'
 import { idOf, waitingActs } from '../../../../apps/office/reading/chain/request-status.ts'
-import { type ElectionRecord, MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
+import { MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
 import {
   agree,
@@ -216,46 +215,6 @@ describe('the plan of a release', () => {
         assert.deepEqual(problemsOf(planRelease(recordsOf(scene), registrar(1))), problems),
       )
     })
-})
-
-describe('the plan of a removal', () => {
-  const warningsAt = (record: ElectionRecord, ballots: number): readonly string[] => {
-    const request = {
-      change: { kind: 'remove', credential: new Uint8Array(32) },
-      reason: '',
-      expiresAt: 0,
-    } as const
-    return changePlan([{ record: { ...record, voted: ballots }, request }]).warnings!.map(({ code }) => code)
-  }
-
-  it('warns if it can leave too few ballots for the count', () => {
-    const chain = aChain()
-    const record = recordOf(
-      chain,
-      voted(chain, [aDraftWith({ provisions: { leastBallots: 3 } }, soon(chain))], 1, 0)[0]!,
-    )
-
-    assert.deepEqual(
-      [2, 3, 4].map((ballots) => warningsAt(record, ballots)),
-      [[], ['ballots-too-few'], []],
-    )
-  })
-
-  it('warns if it can leave fewer ballots than an early closing has needed', () => {
-    const chain = aChain()
-    const terms = soon(chain)
-    const closing = { earliest: terms.closesAt! - 1000, latest: terms.closesAt!, reopenMs: 0, leastVoters: 3 }
-    const record = recordOf(chain, voted(chain, [aDraftWith({ provisions: { closing } }, terms)], 1, 0)[0]!)
-    const early = { ...record, course: { ...record.course!, closesAt: closing.earliest } }
-
-    assert.deepEqual(
-      [3, 4].map((ballots) => warningsAt(early, ballots)),
-      [['ballots-exposed'], []],
-    )
-    assert.deepEqual(warningsAt(record, 3), [])
-    assert.deepEqual(warningsAt({ ...record, course: { openedAt: 1 } }, 3), ['ballots-exposed'])
-    assert.deepEqual(warningsAt(early, 1), [])
-  })
 })
 
 describe('the plan of paper totals', () => {

@@ -35,6 +35,8 @@ export interface PlannedAct {
         readonly kind: 'strike'
         readonly voters: readonly { readonly name: string; readonly key: Uint8Array }[]
       }
+  /** Set if a problem of the plan already names the ballot that a revocation discards. */
+  readonly isBallotNamed?: boolean
   /** The voter's closed ballot papers that a revocation does not reach. Only a register shows them. */
   readonly missedPapers?: readonly ElectionRecord[]
 }

@@ -50,7 +50,7 @@ describe('psephos change', () => {
       extend(chain, [aVote(chain, uuid, 0)])
       await says(
         change(1, 'cancel', uuid, ...WHY),
-        /NOT MADE YET.*for: registrar 2, registrar 3/s,
+        /NOT MADE YET.*for: registrar 2, registrar 3.*one cast ballot stops counting/s,
       )
       await says(change(1, 'cancel', uuid, ...WHY, '--json'), /"made":false.*signed this request already/s)
       assert.equal(recordOf(chain, uuid).phase, 'open')

@@ -144,7 +144,7 @@ describe('the paper ballots at the desk', () => {
       page = await type(browser, page.text, election, ['2', '0', '3', '0'])
       assert.match(page.text, /more votes than this number of paper ballots allows/)
       page = await type(browser, page.text, election, ['2', '0', '1', '0'])
-      assert.deepEqual(problemCodes(page), ['too-few', 'totals-revealing'])
+      assert.deepEqual(problemCodes(page), ['totals-revealing', 'too-few'])
       const retype = async (...numbers: string[]): Promise<void> => {
         const form = await browser.send('totals', { election, does: 'restart' })
         await type(browser, form.text, election, numbers)

@@ -81,7 +81,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
         const closing = await warningsOf(scene, 'change', 'closing', id, '--now')
         assert.match(
           closing.join('\n'),
-          /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
+          /^"Mayor": the result can show.*\nCy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
         )
 
         const planned = await libraryPreview(ends, ends.registrar.planChange(id, { kind: 'close' }))
@@ -153,10 +153,12 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
             assert.match([...problems, text].join(), warning, name)
           }
         }
-        await expectWarning(/at least 3 ballots.*removal leaves fewer.*waits until the trustees allow it/)
+        await expectWarning(/at least 3 ballots.*will have fewer.*will wait until the trustees allow it/)
         await ends.browser.sign(await ends.browser.open(`release?election=${id}`))
         await (await ends.registrar.planRelease(copy)).sign({ accept: ['revoked-ballot'] })
-        await expectWarning(/at least 3 ballots\. It has fewer, so the count will wait until the trustees/)
+        await expectWarning(
+          /at least 3 ballots\. It will have fewer, so the count will wait until the trustees/,
+        )
       })
       const others = scene.records().filter(awaitsCount)
       for (const uuid of [...others.map(({ draft }) => draft.uuid), copy]) agreeOn(chain, uuid, RELEASE)
@@ -228,7 +230,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       writeFileSync(notes, readFileSync(notes, 'utf8').replace(/\w+$/gm, 'other'))
       assert.match(await warnings(), /is not the register that you compared.*\n.*may have voted/)
       rmSync(notes)
-      assert.match(await warnings(), /^Cy.*\n.*\nNot checked: whether this is the register.*$/)
+      assert.match(await warnings(), /\nCy.*\n.*\nNot checked: whether this is the register.*$/)
     }))
 
   it('can be signed if the revoked code is that of the last voter, who cannot be removed', () =>

@@ -64,7 +64,7 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
-import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
+import { addConsequences, PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
@@ -123,7 +123,14 @@ async function answer(
     ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
     : planRelease(all, { publicKey }, { ...known, now })
   if (plan.revocation) return revoking(request, election, 'release', plan, plan.revocation, form)
-  return signing(request, election, plan, all, [...known.uncarried.values()].flat(), form)
+  return signing(
+    request,
+    election,
+    await addConsequences(request, plan),
+    all,
+    [...known.uncarried.values()].flat(),
+    form,
+  )
 }
 
 /** Cancels the ballot papers with too few ballots and releases the others, with one signature. */

@@ -131,7 +131,7 @@ function listLostBallots(planned: PlannedAct, discarded: readonly DiscardedBallo
 
   const lost: Consequence[] = []
   const voters = discarded.map(({ name }) => name)
-  if (discarded.length > 0)
+  if (discarded.length > 0 && !planned.isBallotNamed)
     lost.push(
       act.kind === 'strike' ? { code: 'ballots-struck', record, voters } : { code: 'has-ballot', record },
     )

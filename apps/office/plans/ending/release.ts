@@ -185,6 +185,7 @@ export function planRevocation(
   const plan = changePlan(requests)
   return {
     ...plan,
+    acts: [{ record: next.record, act: next.change, isBallotNamed: true }],
     problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
     warnings: [...registerWarnings, ...(plan.warnings ?? [])],
     revocation: { ...next, hasNext: unsigned.length > 1 },

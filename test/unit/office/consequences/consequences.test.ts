@@ -44,7 +44,7 @@ function anElection({ online = [], struck = [], weights = EQUAL, ...setting }: S
   const closing = leastVoters && {
     closing: { earliest: closesAt - 1000, latest: closesAt, reopenMs: 0, leastVoters },
   }
-  const provisions = { release: true, paper: true, ...closing, ...setting.provisions }
+  const provisions: Provisions = { release: true, paper: true, ...closing, ...setting.provisions }
   const copy = corrects && { uuid: createUuid(seededRandom('copy')) }
   const draft = aDraftWith(
     { ...ONE_SEAT, provisions, ...(corrects && { corrects }) },

@@ -3,6 +3,7 @@ import { byDepth } from '../support/basics/depth.ts'
 import { withMemoized } from '../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { decisionOf, verdictOf } from '../tools/town/judge.ts'
+import { type CountingSlip, type PublicFigure, TownObserver } from '../tools/town/observer.ts'
 import type { TownRules } from '../tools/town/setting.ts'
 import { runTown, type TownRun } from '../tools/town/town.ts'
 
@@ -46,6 +47,14 @@ describe('a town whose clerks make mistakes', () => {
     assert.equal(run!.end, 'the declaration differs from the counted ballots')
   })
 
+  it('finds that the plans of release 0.8 publish the vote of a late letter, and a weight, unannounced', async () => {
+    const [letter, weight] = await runAll([25, 35], 'old-plans')
+
+    assert.equal(letter!.end, 'unannounced: a vote is learned from a difference')
+    assert.equal([...letter!.town.events].at(-1), 'a late letter')
+    assert.equal(weight!.end, 'unannounced: a vote is learned from a weight')
+  })
+
   it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {
     const seeds = [839, 1546, 1]
     assert.deepEqual(
@@ -60,5 +69,48 @@ describe('a town whose clerks make mistakes', () => {
       (await runAll(seeds, 'current')).map(({ isFault }) => isFault),
       [false, false, false],
     )
+  })
+})
+
+describe("the town's observer", () => {
+  /** Takes ballots such as `a1y`: a name, a weight, and y or n. */
+  function aFigure(ballots: string, sums: readonly number[], slip?: CountingSlip): PublicFigure {
+    const parsed = ballots.split(' ').map((text) => ({
+      id: text[0]!,
+      weight: Number(text.slice(1, -1)),
+      truth: text.endsWith('y') ? 0 : 1,
+    }))
+    return { ballots: parsed, sums, slip }
+  }
+
+  /** Returns what the last figure teaches. */
+  function learn(...figures: readonly PublicFigure[]): readonly string[] {
+    const observer = new TownObserver()
+    const learned = figures.map((figure) => observer.read(figure))
+    return learned.at(-1)!.map(({ id, source }) => `${id} from ${source}`)
+  }
+
+  const box = 'a1y b1y c1n d1n'
+
+  it('reads a unanimous count and a large holder, but no mixed count', () => {
+    assert.deepEqual(learn(aFigure(box, [2, 2])), [])
+    assert.deepEqual(learn(aFigure('a1y', [1, 0])), ['a from a unanimous count'])
+    assert.deepEqual(learn(aFigure(`${box} e100n`, [2, 102])), ['e from a weight'])
+    assert.deepEqual(learn(aFigure('a1y b2y c3n', [3, 3])), [])
+  })
+
+  it('subtracts each earlier statement', () => {
+    const first = aFigure(box, [2, 2])
+
+    assert.deepEqual(learn(first, aFigure(`${box} e1n`, [2, 3])), ['e from a difference'])
+    assert.deepEqual(learn(first, aFigure(`${box} e1n f1y`, [3, 3])), [])
+  })
+
+  it('allows for the slip of an unknown ballot', () => {
+    const twice = aFigure(box, [3, 2], 'a ballot counted twice')
+
+    assert.deepEqual(learn(aFigure(box, [1, 2], 'a ballot left in the box'), aFigure(box, [2, 2])), [])
+    assert.deepEqual(learn(aFigure(box, [3, 1], 'a ballot on the wrong pile'), aFigure(box, [2, 2])), [])
+    assert.deepEqual(learn(twice, aFigure(`${box} e1n`, [2, 3])), ['e from a difference'])
   })
 })

@@ -5,6 +5,7 @@ import type { TaskId } from '../../../apps/desk/model/tasks/task.ts'
 import { isFailure, orFail } from '../../../apps/office/error.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { type AnyPlan, planChange, signChange } from '../../../apps/office/plans/changes/plan.ts'
+import { withConsequences } from '../../../apps/office/plans/consequences/consequences.ts'
 import { contestsOf, planDeclaration } from '../../../apps/office/plans/ending/declaration.ts'
 import { planRelease } from '../../../apps/office/plans/ending/release.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/plans/ending/succession.ts'
@@ -26,13 +27,23 @@ import {
   type PaperTotals,
   pilesOf,
   registrarSeatOf,
+  statusOf,
 } from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import type { ReadTasks } from './desks.ts'
-import { CHOICES, type PersonVote, sums, type TownContest, type Townsperson } from './people.ts'
+import type { CountingSlip } from './observer.ts'
+import {
+  CHOICES,
+  MIN_ONLINE_BALLOTS,
+  type PersonVote,
+  sums,
+  type TownContest,
+  type Townsperson,
+} from './people.ts'
 import { credentialOf, type DraftingContext, marksOf, type TownWard } from './ward.ts'
+import { type ClerkSignature, findOldWarnings, type WarningChecker } from './warnings.ts'
 
 export interface TownOffice extends DraftingContext {
   readonly connection: NetworkConnection
@@ -42,6 +53,16 @@ export interface TownOffice extends DraftingContext {
   readonly meanwhile: () => void
   /** Undefined if the run leaves the desks out. */
   readonly tasksOf: ReadTasks | undefined
+  readonly warnings: WarningChecker
+}
+
+interface ActOptions {
+  /** The clerks who sign, if not both. */
+  readonly names?: readonly string[]
+  /** Lists the wards in which the act would now take online ballots out of the count. */
+  readonly listLosingWards?: () => readonly TownWard[]
+  /** Runs after each signature. */
+  readonly onSigned?: (signature: ClerkSignature, plan: ActPlan) => void
 }
 
 const REASON = 'The board has decided so'
@@ -71,6 +92,10 @@ const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly
 export class TownClerks {
   readonly #office: TownOffice
   readonly #sessions = new Map<string, SigningSession>()
+  /** The signatures under the latest release of each election. */
+  readonly #releases = new Map<string, readonly ClerkSignature[]>()
+  /** The last plan that a clerk has seen. */
+  #shown: ActPlan | undefined
   #names: readonly string[] = ['registrar 1', 'registrar 2']
 
   constructor(office: TownOffice) {
@@ -86,18 +111,43 @@ export class TownClerks {
     return session
   }
 
+  /** Shows a plan with its consequences, as desk and terminal do. */
+  async #show<P extends ActPlan>(plan: P, { client }: SigningSession): Promise<P> {
+    const shown = this.#office.setting.hasOldPlans ? plan : await withConsequences(client, plan)
+    this.#shown = shown
+    return shown
+  }
+
+  async #approve<P extends ActPlan>(plan: P, session: SigningSession): Promise<ApprovedPlan<P>> {
+    const shown = await this.#show(plan, session)
+    return approve(shown, hashOfPlan(shown))
+  }
+
   async #each(
     act: string,
     sign: (session: SigningSession, index: number) => Promise<unknown>,
-    names = this.#names,
+    { names = this.#names, listLosingWards, onSigned }: ActOptions = {},
   ): Promise<boolean> {
-    const { tell, meanwhile, network, tasksOf } = this.#office
+    const { tell, meanwhile, network, tasksOf, warnings } = this.#office
+    const learned: ClerkSignature['learned'] = []
     const { ids = [], isDue } = TASKS[act.split(' ')[0]!] ?? {}
     try {
       for (const [index, name] of names.entries()) {
         meanwhile()
         const [tasks, before] = [await tasksOf?.(name), network.time]
-        await sign(await this.#session(name), index)
+        const [sent, losing] = [network.overheard.length, listLosingWards?.() ?? []]
+        try {
+          await sign(await this.#session(name), index)
+        } finally {
+          // A refused signature counts, too, because the cheat can send it again.
+          if (network.overheard.length > sent) {
+            const plan = this.#shown!
+            const signature = { act, problems: plan.problems, learned }
+            const discardsBallots = losing.some(({ uuid }) => plan.elections.includes(uuid))
+            warnings.note(signature, discardsBallots)
+            onSigned?.(signature, plan)
+          }
+        }
         if (tasks && network.time > before && (isDue || index > 0))
           assert.ok(
             ids.some((id) => tasks.includes(id)),
@@ -116,9 +166,16 @@ export class TownClerks {
   #request(
     act: string,
     plan: (session: SigningSession) => AnyPlan | Promise<AnyPlan>,
-    names?: readonly string[],
+    options?: ActOptions,
   ): Promise<boolean> {
-    return this.#each(act, async (session) => signChange(approved(await plan(session)), session), names)
+    const sign = async (session: SigningSession): Promise<unknown> =>
+      signChange(await this.#approve(await plan(session), session), session)
+    return this.#each(act, sign, options)
+  }
+
+  #hasBallots(ward: TownWard, people?: readonly Townsperson[]): boolean {
+    const credentials = people?.map((person) => credentialOf(ward, person))
+    return this.#office.network.countBallots(ward.uuid, credentials) > 0
   }
 
   #records(wards: readonly TownWard[]): readonly ElectionRecord[] {
@@ -127,11 +184,13 @@ export class TownClerks {
 
   async strike(ward: TownWard, people: readonly Townsperson[]): Promise<void> {
     if (people.length === 0) return
-    const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, async (session) => {
+    const sign = async (session: SigningSession): Promise<void> => {
       const boxes = [{ read: await session.client.election(ward.uuid) }]
       const plan = await planStrikes(session, boxes, linesOf(ward, people))
-      requireAllStruck(await signStrikes(approved(plan), session))
-    })
+      requireAllStruck(await signStrikes(await this.#approve(plan, session), session))
+    }
+    const listLosingWards = (): readonly TownWard[] => (this.#hasBallots(ward, people) ? [ward] : [])
+    const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, sign, { listLosingWards })
     if (isSigned) for (const person of people) ward.struck.add(person)
   }
 
@@ -162,20 +221,28 @@ export class TownClerks {
       return planned
     }
     const names = signers.map((index) => this.#names[index]!)
-    const isSigned = await this.#request(`${kind} the code of ${namesOf(ward, [person])}`, plan, names)
+    const isSigned = await this.#request(`${kind} the code of ${namesOf(ward, [person])}`, plan, {
+      names,
+      listLosingWards: () => (this.#hasBallots(ward, [person]) ? [ward] : []),
+    })
     if (isSigned && spare !== undefined && signers.includes(1)) ward.letters.set(person, spare)
     return isSigned
   }
 
-  async stateTotals(ward: TownWard, votes: readonly PersonVote[]): Promise<void> {
-    const { network, setting } = this.#office
+  async stateTotals(ward: TownWard, votes: readonly PersonVote[], slip?: CountingSlip): Promise<void> {
+    const { network, setting, warnings } = this.#office
     const totals = totalsOf(setting.contest, votes)
     const isSigned = await this.#each(
       `${ward.stated ? 'restate' : 'state'} ${votes.length} paper ballots in ${ward.uuid}`,
-      (session) => {
-        const plan = planTotals(network.record(ward.uuid), session.key.publicKey, totals, network.time)
-        return signTotals(approved(plan), session)
+      async (session) => {
+        const record = network.record(ward.uuid)
+        const plan = planTotals(record, session.key.publicKey, totals, network.time)
+        const shown = setting.hasOldPlans
+          ? { ...plan, problems: findOldWarnings(record.draft.name, totals) }
+          : plan
+        return signTotals(await this.#approve(shown, session), session)
       },
+      { onSigned: (signature) => warnings.readTotals(signature, ward, totals, slip) },
     )
     if (isSigned) ward.stated = votes
   }
@@ -190,20 +257,37 @@ export class TownClerks {
   async doubtRelease(wards: readonly TownWard[]): Promise<boolean> {
     let problems: readonly unknown[] = []
     const look = async (session: SigningSession): Promise<void> => {
-      problems = (await this.#planRelease(wards, session)).problems
+      problems = (await this.#show(await this.#planRelease(wards, session), session)).problems
     }
-    await this.#each('look at the release', look, this.#names.slice(0, 1))
+    await this.#each('look at the release', look, { names: this.#names.slice(0, 1) })
     return problems.length > 0
   }
 
   release(wards: readonly TownWard[]): Promise<boolean> {
-    return this.#request('release the count', (session) => this.#planRelease(wards, session))
+    const signatures: ClerkSignature[] = []
+    const isSealed = (record: ElectionRecord): boolean =>
+      statusOf(record) === 'closed' && record.voted > 0 && record.voted < MIN_ONLINE_BALLOTS
+    return this.#request('release the count', (session) => this.#planRelease(wards, session), {
+      listLosingWards: () => wards.filter(({ uuid }) => isSealed(this.#office.network.record(uuid))),
+      onSigned: (signature, { elections }) => {
+        signatures.push(signature)
+        for (const uuid of elections) this.#releases.set(uuid, signatures)
+      },
+    })
+  }
+
+  /** Returns the clerks' signatures that have released a ward's count; none if it began at its deadline. */
+  releaseOf({ uuid }: TownWard): readonly ClerkSignature[] {
+    const isReleased = this.#office.network.record(uuid).ending?.release !== undefined
+    return isReleased ? this.#releases.get(uuid)! : []
   }
 
   /** Cancels elections, or voids their result. */
   cancel(wards: readonly TownWard[], reason: string = REASON): Promise<boolean> {
-    return this.#request(`cancel ${wards.map(({ uuid }) => uuid).join(', ')}`, ({ key }) =>
-      planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
+    return this.#request(
+      `cancel ${wards.map(({ uuid }) => uuid).join(', ')}`,
+      ({ key }) => planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
+      { listLosingWards: () => wards.filter((ward) => this.#hasBallots(ward)) },
     )
   }
 
@@ -226,7 +310,8 @@ export class TownClerks {
         registrar: session.key.publicKey,
         publishes: index === 0,
       }
-      await signRolls(approved(await planRolls(session.client, copy.uuid, roll, input, REPORTER)), session)
+      const plan = await planRolls(session.client, copy.uuid, roll, input, REPORTER)
+      await signRolls(await this.#approve(plan, session), session)
     })
   }
 
@@ -237,8 +322,9 @@ export class TownClerks {
     const isSigned = await this.#each(`carry the strikes over to ${copy.uuid}`, async (session) => {
       const read = await session.client.election(copy.uuid)
       const { voters } = await paperVotersOf(session.client, read.record, files)
-      if (voters.length > 0)
-        await signStrikes(approved(await planStrikes(session, [{ read }], voters)), session)
+      if (voters.length === 0) return
+      const plan = await planStrikes(session, [{ read }], voters)
+      await signStrikes(await this.#approve(plan, session), session)
     })
     if (isSigned) for (const person of original.struck) copy.struck.add(person)
   }
@@ -276,14 +362,13 @@ export class TownClerks {
       'seat a successor',
       async (session) =>
         planSuccession(this.#records(wards), seat, await readDecisions(session), session.key),
-      setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],
+      {
+        names:
+          setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],
+      },
     )
     return this.#records(wards).every((record) => registrarSeatOf(record, seat.joining) >= 0)
   }
-}
-
-function approved<P extends ActPlan>(plan: P): ApprovedPlan<P> {
-  return approve(plan, hashOfPlan(plan))
 }
 
 function linesOf(ward: TownWard, people: readonly Townsperson[]) {

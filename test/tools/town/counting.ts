@@ -1,10 +1,12 @@
 /** Plays the days after the closing: paper totals, the search for mistakes, the release and the count. */
 import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../../core/ledger/index.ts'
+import { choose as chooseSome } from '../simulate/dice.ts'
 import { MINUTE_MS } from './network.ts'
+import type { CountingSlip } from './observer.ts'
 import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote } from './people.ts'
 import type { TownModel } from './types.ts'
-import { wronglyStruck } from './voting.ts'
+import { choose, repeat, vote, wronglyStruck } from './voting.ts'
 import { boxOf, RELEASE_MS, type TownWard } from './ward.ts'
 
 /** Brings all wards to the end of their counts. Returns whether the clerks checked all before the count. */
@@ -14,7 +16,16 @@ export async function count(town: TownModel): Promise<boolean> {
     assert.ok(await clerks.replaceKey(wards), 'dead end: a lost key gets no successor')
   if (town.happens('an outage', 0.1)) network.outage(5 * 24 * 60 * MINUTE_MS)
   if (setting.temper === 'hasty') await clerks.release(wards)
-  for (const ward of wards) await clerks.stateTotals(ward, typedTotals(town, ward))
+  for (const ward of wards) {
+    const [votes, slip] = typedTotals(town, ward)
+    await clerks.stateTotals(ward, votes, slip)
+    // psephos refuses more votes than the roll has, as after counting a large holder twice.
+    if (slip && ward.stated === undefined) await clerks.stateTotals(ward, boxOf(ward))
+  }
+  if (!setting.hasOldRules) {
+    for (const ward of wards) await addLateLetters(town, ward)
+    if (await correctAfterTotals(town)) return count(town)
+  }
   if (town.happens('slow clerks', 0.15)) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
   const isWaiting = (): boolean => wards.some(({ uuid }) => isBeforeCount(network.record(uuid)))
   const heedsPlan = setting.temper === 'heedful' && !setting.hasOldRules
@@ -30,16 +41,57 @@ export async function count(town: TownModel): Promise<boolean> {
   return isInTime
 }
 
-/** Returns the paper ballots as the clerks type them first. */
-function typedTotals(town: TownModel, ward: TownWard): readonly PersonVote[] {
+/** Returns the paper ballots as the clerks type them first, and their slip. */
+function typedTotals(town: TownModel, ward: TownWard): readonly [readonly PersonVote[], CountingSlip?] {
   const votes = boxOf(ward)
   const [first] = votes
-  if (first === undefined) return votes
-  if (town.happens('a ballot left in the box', 0.04)) return votes.slice(1)
+  if (first === undefined) return [votes]
+  if (town.happens('a ballot left in the box', 0.04)) return [votes.slice(1), 'a ballot left in the box']
   if (votes.length < ward.people.length / 2 && town.happens('a ballot counted twice', 0.04))
-    return [...votes, first]
+    return [[...votes, first], 'a ballot counted twice']
   const choice = town.dice.pick(CHOICES[town.setting.contest])
-  return town.happens('a ballot on the wrong pile', 0.03) ? votes.with(0, { ...first, choice }) : votes
+  if (town.happens('a ballot on the wrong pile', 0.03) && choice !== first.choice)
+    return [votes.with(0, { ...first, choice }), 'a ballot on the wrong pile']
+  return [votes]
+}
+
+/** Delivers letters after the totals are signed. The clerks strike the senders off, and count the box again. */
+async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
+  const dice = town.dice.fork(`letters to ${ward.uuid}`)
+  // The model does not remember who was removed.
+  if (town.events.has('a removed voter')) return
+
+  while (dice.chance(0.2)) {
+    const room = ward.people.length - boxOf(ward).length
+    const without = ward.people.filter(({ paper }) => paper === undefined)
+    const senders = chooseSome(dice, without, Math.min(room, dice.pick([1, 1, 2, 3, 4])))
+    if (senders.length === 0) return
+
+    town.events.add(senders.length === 1 ? 'a late letter' : 'several late letters')
+    if (ward.original) town.events.add('late letters to a copy')
+    for (const person of senders) person.paper = choose({ ...town, dice })
+    await town.clerks.strike(
+      ward,
+      senders.filter((person) => !ward.struck.has(person)),
+    )
+    await town.clerks.stateTotals(ward, boxOf(ward))
+  }
+}
+
+/** Sometimes cancels the vote after its totals, and holds it again with the same boxes. Says whether it did. */
+async function correctAfterTotals(town: TownModel): Promise<boolean> {
+  const { network, wards, clerks, events } = town
+  const event = 'a copy that keeps counted paper ballots'
+  // A copy must lack a removed voter, and its box must not outgrow the roll.
+  const obstacles = [event, 'a removed voter', 'voters outside the roll']
+  if (obstacles.some((obstacle) => events.has(obstacle)) || !town.dice.fork(event).chance(0.12)) return false
+  if (!wards.every(({ uuid }) => isBeforeCount(network.record(uuid)))) return false
+
+  events.add(event)
+  assert.ok(await clerks.cancel(wards, 'Correction: Vos → Voss'), 'a faulty paper cannot be cancelled')
+  for (const index of wards.keys()) await repeat(town, index, true)
+  await vote(town)
+  return true
 }
 
 /** The clerks fetch the missing lists, compare all lines, and count the box again. */
@@ -54,10 +106,12 @@ async function putRight({ clerks }: TownModel, ward: TownWard): Promise<void> {
 }
 
 /** Decrypts a ward, and fails if the result shows anything of too few people. */
-function decrypt({ network }: TownModel, { uuid, people, struck }: TownWard): void {
+function decrypt({ network, clerks, warnings }: TownModel, ward: TownWard): void {
+  const { uuid, people, struck } = ward
   network.decrypt(uuid)
   const { result = [], mixing } = network.record(uuid)
   const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
   const showsVotes = result.flat().some((sum) => sum > 0n) || (mixing?.votes?.length ?? 0) > 0
   assert.ok(online >= MIN_ONLINE_BALLOTS || !showsVotes, `revealed: ${online} online ballots are decrypted`)
+  warnings.readResult(ward, clerks.releaseOf(ward))
 }

@@ -92,7 +92,7 @@ export function checkWithheld(town: TownModel, decision: DecidedElection): void 
   const { verdict } = decision.questions[0]!
   assert.ok(verdict.kind === 'withheld' && verdict.gap === 'uncertain', 'withheld with a false cause')
   assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleError), 'withheld without a cause')
-  if (setting.isWeighted || setting.contest === 'ranking' || wards.some(invisibleError)) return
+  if (setting.weights !== 'equal' || setting.contest === 'ranking' || wards.some(invisibleError)) return
   const votes = peoplesVotes(wards)
   if (setting.quorum > 0 && Math.abs(votes.length - setting.quorum) <= surplus + missing) return
   const [first, second] = sums(votes, CHOICES[setting.contest].flat()).toSorted((a, b) => b - a)

@@ -9,18 +9,22 @@ import { runTown, type TownRun } from './town.ts'
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '200' },
+    from: { type: 'string', default: '1' },
     seed: { type: 'string' },
+    'no-desks': { type: 'boolean', default: false },
+    'old-plans': { type: 'boolean', default: false },
     'old-rules': { type: 'boolean', default: false },
     'quorum-by-strikes': { type: 'boolean', default: false },
   },
 })
 const seeds = values.seed
   ? [Number(values.seed)]
-  : Array.from({ length: Number(values.seeds) }, (_, i) => i + 1)
-const flag = (['old-rules', 'quorum-by-strikes'] as const).find((name) => values[name])
+  : Array.from({ length: Number(values.seeds) }, (_, i) => i + Number(values.from))
+const flag = (['old-rules', 'quorum-by-strikes', 'old-plans'] as const).find((name) => values[name])
 const rules = flag === 'old-rules' ? 'old' : (flag ?? 'current')
 const ends: string[] = []
 const events: string[] = []
+const findings: string[] = []
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`)
@@ -44,9 +48,10 @@ function printCounts(heading: string, lines: readonly string[]): void {
 await tryEnableNativeHasher()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
-    const run = await withMemoized(() => runTown(seed, rules, folder))
+    const run = await withMemoized(() => runTown(seed, rules, folder, !values['no-desks']))
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
+    findings.push(...run.town.warnings.listFindings())
     if (values.seed) printStory(run)
     if (seed % 100 === 0) print(`${seed} seeds`)
     if (!run.isFault) continue
@@ -56,4 +61,5 @@ await inTemporaryDirectory(async (folder) => {
   }
 })
 printCounts('Seeds with', events)
+printCounts('Warnings', findings)
 printCounts('Ends', ends)

@@ -8,6 +8,9 @@ import type { TownContest } from './people.ts'
  */
 export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
 
+/** One vote each; one to three votes; or one or two votes, and a hundred for one person. */
+export type TownWeights = 'equal' | 'small' | 'large-holder'
+
 export interface TownSetting {
   /**
    * Whether the town works without reconciliation: in protocol version 5, with the verdict that a declaration
@@ -17,9 +20,11 @@ export interface TownSetting {
   readonly hasOldRules: boolean
   /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */
   readonly hasQuorumByStrikes: boolean
+  /** Whether the clerks get only the warnings about secrecy of release 0.8. The observer must find a leak. */
+  readonly hasOldPlans: boolean
   readonly contest: TownContest
   readonly wards: number
-  readonly isWeighted: boolean
+  readonly weights: TownWeights
   /** The number of people who must vote in all wards together, or 0. */
   readonly quorum: number
   /** Whether the draft is the desk's, or a file with `paper: true`, whose count has a deadline. */
@@ -32,7 +37,7 @@ export interface TownSetting {
 }
 
 /** The rules of a run: today's, or faulty earlier ones. */
-export type TownRules = 'current' | 'old' | 'quorum-by-strikes'
+export type TownRules = 'current' | 'old' | 'quorum-by-strikes' | 'old-plans'
 
 /** About as many of a ward's twelve people vote, so that single ballots often decide the quorum. */
 const QUORUM_PER_WARD = 9
@@ -42,13 +47,15 @@ export function drawSetting(dice: Dice, rules: TownRules): TownSetting {
   const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
   const registrars = dice.pick([2, 3] as const)
   const wards = dice.pick([1, 2, 2, 3])
+  const unequal = dice.fork('weights').pick(['small', 'large-holder'] as const)
   return {
     hasOldRules,
     hasQuorumByStrikes: rules === 'quorum-by-strikes',
+    hasOldPlans: rules === 'old-plans',
     contest,
     wards,
     quorum: !hasOldRules && dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,
-    isWeighted: contest !== 'ranking' && dice.chance(0.2),
+    weights: contest !== 'ranking' && dice.chance(0.2) ? unequal : 'equal',
     draftedBy: dice.chance(0.75) ? 'desk' : 'file',
     registrars,
     hasCheat: registrars === 3 && dice.chance(0.5),

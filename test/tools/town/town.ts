@@ -22,6 +22,7 @@ import { drawSetting, type TownRules } from './setting.ts'
 import type { TownModel } from './types.ts'
 import { repeat, vote } from './voting.ts'
 import { draftWards } from './ward.ts'
+import { WarningChecker } from './warnings.ts'
 
 export interface TownRun {
   /** How the election ended, or the promise that psephos broke. */
@@ -70,6 +71,7 @@ async function foundTown(
     if (setting.hasCheat && tricks.chance(0.6)) cheat(place, tricks.pick(wards), tricks)
   }
   const events = new Set(setting.hasCheat ? ['a cheating registrar'] : [])
+  if (setting.weights === 'large-holder') events.add('a large holder')
   const happens: TownModel['happens'] = (event, chance) => {
     if (!dice.chance(chance)) return false
     events.add(event)
@@ -78,9 +80,10 @@ async function foundTown(
   }
   const connection = await network.connect()
   const tasksOf = hasDesks ? desksOf(folder, connection, wards) : undefined
-  const clerks = new TownClerks({ ...place, connection, tell, meanwhile, tasksOf })
+  const warnings = new WarningChecker(place, tell)
+  const clerks = new TownClerks({ ...place, connection, tell, meanwhile, tasksOf, warnings })
   const mood = { favourite: dice.pick(CHOICES[setting.contest]), lead: dice.pick([0, 0, 0.3, 0.6]) }
-  return { ...place, dice, wards, clerks, mood, events, happens }
+  return { ...place, dice, wards, clerks, warnings, mood, events, happens }
 }
 
 async function holdElection(town: TownModel): Promise<string> {

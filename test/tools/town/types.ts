@@ -2,12 +2,14 @@ import type { Dice } from '../simulate/types.ts'
 import type { TownClerks } from './clerks.ts'
 import type { PersonChoice } from './people.ts'
 import type { DraftingContext, TownWard } from './ward.ts'
+import type { WarningChecker } from './warnings.ts'
 
 /** All that the steps of one seed share. */
 export interface TownModel extends DraftingContext {
   readonly dice: Dice
   readonly wards: TownWard[]
   readonly clerks: TownClerks
+  readonly warnings: WarningChecker
   /** A person takes the favourite with the chance `lead`, and otherwise any choice. */
   readonly mood: { readonly favourite: PersonChoice; readonly lead: number }
   readonly events: Set<string>

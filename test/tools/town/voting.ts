@@ -69,7 +69,7 @@ function awaitOpening({ network, wards }: TownModel): void {
   network.runUntil(Math.max(...wards.map(({ uuid }) => network.record(uuid).draft.opensAt)))
 }
 
-function choose({ dice, setting, mood }: TownModel): PersonChoice {
+export function choose({ dice, setting, mood }: TownModel): PersonChoice {
   return dice.chance(mood.lead) ? mood.favourite : dice.pick(CHOICES[setting.contest])
 }
 
@@ -143,7 +143,7 @@ async function correct(town: TownModel, index: number): Promise<void> {
 /** Puts a copy in the place of a ward's election that has ended. Online ballots must be cast again. */
 export async function repeat(town: TownModel, index: number, keepsPaper: boolean): Promise<void> {
   await town.clerks.expectCorrection()
-  const copy = await draftCopy(town, town.wards[index]!)
+  const copy = await draftCopy(town, town.wards[index]!, keepsPaper)
   for (const person of copy.people) {
     person.online = undefined
     if (!keepsPaper) person.paper = undefined

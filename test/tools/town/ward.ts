@@ -35,7 +35,7 @@ import {
   type TownContest,
   type Townsperson,
 } from './people.ts'
-import type { TownSetting } from './setting.ts'
+import type { TownSetting, TownWeights } from './setting.ts'
 
 /** How long a count with a deadline waits for its release. */
 export const RELEASE_MS: number = 30 * MINUTE_MS
@@ -50,6 +50,8 @@ export interface TownWard {
   readonly codes: Codes
   /** The ward's election that this one corrects. */
   readonly original?: TownWard
+  /** Names the ballot box, by the first election that used it. A copy may keep the box of its original. */
+  readonly box: string
   /** The number of the spare letter that a person got. */
   readonly letters: Map<Townsperson, number>
   /** The number of ballots that each code has cast. */
@@ -124,18 +126,25 @@ function draftOf({ network, setting }: DraftingContext, original?: ElectionRecor
   )
 }
 
-function peopleOf(isWeighted: boolean): readonly Townsperson[] {
-  return PEOPLE.map((name, i) => ({ name, weight: isWeighted ? 1 + (i % 3) : 1 }))
+/** A ward has no more different weights than spares, so that each person can get a spare. */
+const WEIGHTS: Readonly<Record<TownWeights, (place: number) => number>> = {
+  equal: () => 1,
+  small: (place) => 1 + (place % 3),
+  'large-holder': (place) => (place === 0 ? 100 : 1 + (place % 2)),
 }
 
-const codesFor = memoizeByKey(async (folder: string, uuid: string, isWeighted: boolean): Promise<Codes> => {
-  const voters = peopleOf(isWeighted).map(({ name, weight }) => ({ name, weight: BigInt(weight) }))
+function peopleOf(weights: TownWeights): readonly Townsperson[] {
+  return PEOPLE.map((name, i) => ({ name, weight: WEIGHTS[weights](i) }))
+}
+
+const codesFor = memoizeByKey(async (folder: string, uuid: string, weights: TownWeights): Promise<Codes> => {
+  const voters = peopleOf(weights).map(({ name, weight }) => ({ name, weight: BigInt(weight) }))
   const lines = [...voters, ...newSpares(voters, SPARES)]
   const secrets = lines.map((_, i) => createCredential(ledger.seededRandom(`code ${i}`)))
   const made = pointsFor(uuid, secrets)
-  const table = { voters: lines, isWeighted, headings: {}, otherColumns: [] }
+  const table = { voters: lines, isWeighted: weights !== 'equal', headings: {}, otherColumns: [] }
   const options = { election: uuid, listOnly: true }
-  const files = await writeCodeSet(join(folder, `${uuid}-${isWeighted}`), table, made, options)
+  const files = await writeCodeSet(join(folder, `${uuid}-${weights}`), table, made, options)
   const { spares = [], hash: rollHash } = await readRoll(files.roll)
   return { ...files, voters, secrets, entries: entriesOf(lines, made), spares, rollHash }
 })
@@ -151,8 +160,17 @@ async function wardOf(
   uuid: string,
   people: readonly Townsperson[],
 ): Promise<TownWard> {
-  const codes = await codesFor(folder, uuid, setting.isWeighted)
-  return { uuid, people, codes, letters: new Map(), casts: new Map(), struck: new Set(), offRoll: [] }
+  const codes = await codesFor(folder, uuid, setting.weights)
+  return {
+    uuid,
+    box: uuid,
+    people,
+    codes,
+    letters: new Map(),
+    casts: new Map(),
+    struck: new Set(),
+    offRoll: [],
+  }
 }
 
 function publish({ network }: DraftingContext, drafts: readonly AccompaniedDraft[]): void {
@@ -172,9 +190,9 @@ export async function draftWards(place: DraftingContext): Promise<TownWard[]> {
       ? plain
       : pollDrafts(networkId, ledger.keyOf('administrator 1'), { poll: 'Town', electorates }, plain).drafts
   publish(place, drafts)
-  const wards = await Promise.all(drafts.map(({ uuid }) => wardOf(place, uuid, peopleOf(setting.isWeighted))))
+  const wards = await Promise.all(drafts.map(({ uuid }) => wardOf(place, uuid, peopleOf(setting.weights))))
   const rolls = wards.flatMap(({ uuid, codes: { entries, rollHash, spares } }, i) => [
-    ...ledger.aPreparation(networkId, drafts[i]!, entries, setting.isWeighted).chunks,
+    ...ledger.aPreparation(networkId, drafts[i]!, entries, setting.weights !== 'equal').chunks,
     ...['registrar 1', 'registrar 2'].map((name) => {
       const body = { uuid, registrar: ledger.keyOf(name), rollHash, spares, step: 0 }
       return ledger.signed(networkId, { kind: 'rollSignature', ...body }, name)
@@ -185,10 +203,15 @@ export async function draftWards(place: DraftingContext): Promise<TownWard[]> {
 }
 
 /** Publishes the corrected copy of a ward's election. The clerks must still sign its roll. */
-export async function draftCopy(place: DraftingContext, original: TownWard): Promise<TownWard> {
+export async function draftCopy(
+  place: DraftingContext,
+  original: TownWard,
+  keepsPaper: boolean,
+): Promise<TownWard> {
   const draft = draftOf(place, place.network.record(original.uuid))
   publish(place, [draft])
-  return { ...(await wardOf(place, draft.uuid, original.people)), original }
+  const copy = await wardOf(place, draft.uuid, original.people)
+  return { ...copy, original, box: keepsPaper ? original.box : copy.box }
 }
 
 /** Returns the ballots in a ward's box. */

@@ -67,6 +67,11 @@ export interface Uncertainty {
   readonly missing: number
   /** The number of electronic ballots that are never decrypted, because they are fewer than the minimum. */
   readonly sealed: number
+  /**
+   * The maximum number of counted ballots whose codes were revoked on the meeting's roster or on another ballot
+   * paper. Missing if it is 0, and once the result is declared.
+   */
+  readonly revoked?: number
   /** Whether paper ballots and struck-off voters differ in weight, and their numbers do not explain it. */
   readonly hasOtherWeight: boolean
   /** Whether the registrars accept the difference in their declaration. `remark` has their reason. */

@@ -71,6 +71,7 @@ import {
 } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
+import { addRevokedBallots } from './revoked-codes.ts'
 import { backOffMs } from './schedule.ts'
 
 /**
@@ -295,7 +296,7 @@ export async function readElection(reader: ChainReader, uuid: string): Promise<C
   return withVotes(reader, await electionWithoutVotes(reader, uuid))
 }
 
-/** Like {@link readElection}, but omits the decrypted rankings and grades of a large count. */
+/** Like {@link readElection}, but omits what only a verdict needs ({@link withVotes}). */
 export async function electionWithoutVotes(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   requireUuid(uuid)
   return requireElection(uuid, await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid)))
@@ -304,12 +305,18 @@ export async function electionWithoutVotes(reader: ChainReader, uuid: string): P
 /** Caches the pieces of votes by their ids, because screens read a result repeatedly. */
 const piecesOf = memoize((_: PeerSet) => new LruMap<Uint8Array>(CACHED_VOTES_PIECES_MAX))
 
-/** Adds the votes of a large count to its record. Checks each piece against its certified id. */
+/**
+ * Adds what a verdict needs to a record: the ballots of revoked codes, and the votes of a large count. Checks each
+ * piece of those against its certified id.
+ */
 export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
   reader: ChainReader,
   read: T,
 ): Promise<T> {
-  if (read.record.review === undefined || read.record.result === undefined) return read
+  if (read.record.result === undefined) return read
+  const fetchRecord = async (uuid: string) => (await electionWithoutVotes(reader, uuid)).record
+  const record = await addRevokedBallots(reader.peers, fetchRecord, read.record)
+
   const known = piecesOf(reader.peers)
   const pieces: Uint8Array[] = []
   for (const id of votesPiecesOf(read.record)) {
@@ -318,7 +325,7 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
     known.set(toHex(id), piece)
     pieces.push(piece)
   }
-  return { ...read, record: withPieces(read.record, pieces) }
+  return { ...read, record: withPieces(record, pieces) }
 }
 
 /** Returns the ids of the transactions that hold the votes of a large count. */

@@ -1,5 +1,6 @@
 /** Reads the figures of an election from its record, and adds up the figures of a poll's electorates. */
 
+import { present } from '../../core/base/index.ts'
 import { addCounts, isNumbers } from '../../core/election/index.ts'
 import {
   agreedTotals,
@@ -39,11 +40,12 @@ import {
 import { formerPaperGap } from '../result/former-rule.ts'
 import { offRollOf, turnoutOf } from '../result/model.ts'
 import type { GroupResult } from './results.ts'
+import type { RecordWithRevoked } from './revoked-codes.ts'
 import { haveSameQuestions } from './same-questions.ts'
 import { readDescription } from './translations.ts'
 
 /** Returns the figures that the validators certified. */
-export function recordFigures(record: ElectionRecord): ElectionFigures {
+export function recordFigures(record: RecordWithRevoked): ElectionFigures {
   const { draft, ballots, voted, votedWeight } = record
   const roll = eligibleOf(record)
   const withdrawn = [...withdrawalsOf(record)].sort(byPlaceOnBallot)
@@ -117,13 +119,16 @@ function declaredFigures(record: ElectionRecord): Pick<ElectionFigures, 'finalit
   return { finality: { status: 'declared', time, remark: reason }, ...(lots.length > 0 && { lots }) }
 }
 
-function uncertainFigures(record: ElectionRecord): Partial<ElectionFigures> {
+function uncertainFigures(record: RecordWithRevoked): Partial<ElectionFigures> {
   if (record.result === undefined || !applies('endings', record)) return {}
   const isReconciled = applies('reconciliation', record)
   if (!isReconciled && statusOf(record) === 'declared') return {}
+
+  const { revoked } = record
+  const isUncertain = revoked !== undefined || hasUnmatchedOrSealedBallots(record)
   return {
     ...(isReconciled && { isReconciled }),
-    ...(hasUnmatchedOrSealedBallots(record) && { uncertain: countUnmatchedAndSealedBallots(record) }),
+    ...(isUncertain && { uncertain: { ...countUnmatchedAndSealedBallots(record), ...present({ revoked }) } }),
     ...(record.reconciliation?.isAccepted && { isAccepted: true }),
     ...(isCancelledAfterCount(record) && { gap: 'voided' }),
   }

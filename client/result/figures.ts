@@ -52,7 +52,7 @@ export interface ElectionFigures {
   /** Missing without a result, in an archive's figures, and before protocol version 5. */
   readonly finality?: ResultFinality
   /** Missing if there are none, in a sum, and in a final result from before protocol version 6. */
-  readonly uncertain?: UncertainBallots
+  readonly uncertain?: UncertainBallots & { readonly revoked?: RevokedBallots }
   /** In a poll's sum, the figures of the electorates that have uncertain ballots. */
   readonly uncertainParts?: readonly ElectionFigures[]
   /** Set if the declaration accepts the uncertain ballots. Set it to see what that would decide. */
@@ -64,6 +64,12 @@ export interface ElectionFigures {
    * Set it only to verify a declaration that they printed.
    */
   readonly hasQuorumByStrikes?: true
+}
+
+/** The maximum number and weight of the counted ballots whose codes were revoked elsewhere in a series. */
+export interface RevokedBallots {
+  readonly ballots: number
+  readonly weight: bigint
 }
 
 /** Whether a result can still change. `remark` is the registrars' own text, and may be empty. */

@@ -4,6 +4,7 @@
  *
  * - A paper ballot without a strike is one ballot too many in its electorate, online or on paper.
  * - A strike without a paper ballot, and a sealed online ballot, is a missing ballot that can say anything.
+ * - A code that was revoked elsewhere in a series, but not here, may have cast one ballot too many.
  *
  * It assumes the fewest mistakes that explain the figures. A wrong strike and a forgotten one in the same
  * electorate hide each other, unless the weights of their voters differ.
@@ -43,13 +44,17 @@ export interface UncertaintyBounds extends Weights {
 
 /** Adds up the uncertain ballots of an election or a poll; undefined if it has none. */
 export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined {
-  const parts = (whole.uncertainParts ?? [whole]).flatMap((figures) =>
-    figures.uncertain === undefined ? [] : [{ figures, ...figures.uncertain, ...paperWeights(figures) }],
-  )
+  const parts = (whole.uncertainParts ?? [whole]).flatMap((figures) => {
+    const { uncertain } = figures
+    if (uncertain === undefined) return []
+    const { tooMany, tooFew } = paperWeights(figures)
+    return [{ figures, ...uncertain, tooMany: tooMany + (uncertain.revoked?.weight ?? 0n), tooFew }]
+  })
   if (parts.length === 0) return undefined
   const add = (kind: 'surplus' | 'missing' | 'sealed'): number =>
     parts.reduce((sum, one) => sum + one[kind], 0)
   const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
+  const revoked = parts.reduce((sum, one) => sum + (one.revoked?.ballots ?? 0), 0)
   return {
     mixUps,
     sealedWeight: sumOf(parts.map(({ sealedWeight }) => sealedWeight)),
@@ -57,6 +62,7 @@ export function boundsOf(whole: ElectionFigures): UncertaintyBounds | undefined 
       surplus: add('surplus'),
       missing: add('missing'),
       sealed: add('sealed'),
+      ...(revoked > 0 && { revoked }),
       hasOtherWeight: mixUps > 0,
       // Before protocol version 6, the declaration itself accepts.
       isAccepted: whole.isAccepted ?? (!whole.isReconciled && whole.finality?.status === 'declared'),
@@ -94,10 +100,10 @@ export function canChangeQuorum(
   bounds: UncertaintyBounds,
   figures: ElectionFigures,
 ): boolean {
-  const { surplus, missing } = bounds.uncertainty
+  const { surplus, missing, revoked = 0 } = bounds.uncertainty
   const [extra, lacking] = isTurnoutByBallots(figures) ? [surplus, missing] : [missing, surplus]
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =
-    counts === 'people' ? [extra + mixUps, lacking + mixUps] : [tooMany, tooFew - sealedWeight]
+    counts === 'people' ? [extra + mixUps + revoked, lacking + mixUps] : [tooMany, tooFew - sealedWeight]
   return reached - BigInt(fewer) < needed && reached + BigInt(more) >= needed
 }

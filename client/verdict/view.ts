@@ -203,9 +203,10 @@ export function uncertainLines(
   { verdict, format }: VerdictLocale,
 ): readonly string[] {
   if (uncertain === undefined) return []
-  const lines = (['surplus', 'missing', 'sealed'] as const)
-    .filter((kind) => uncertain[kind] > 0)
-    .map((kind) => verdict.uncertain[kind]({ number: format.number(uncertain[kind]) }))
+  const lines = (['surplus', 'missing', 'sealed', 'revoked'] as const).flatMap((kind) => {
+    const count = uncertain[kind]
+    return count ? [verdict.uncertain[kind]({ number: format.number(count) })] : []
+  })
   return uncertain.hasOtherWeight ? [...lines, verdict.uncertain.weight] : lines
 }
 

@@ -108,8 +108,10 @@ function withEnding(draft: DraftContent, canReconcile: boolean): DraftContent {
     releaseWithin: paper ? RELEASE_WITHIN : undefined,
     leastBallots: minBallotsOf(draft),
   }
+  // The release of a copy looks for the ballots of revoked codes.
+  const release = draft.corrects === undefined ? draft.release : true
   // Ids depend on the order of the fields, which must be the same when the stored draft is read again.
-  return draftContent.parse(present({ ...present(usual), ...draft, ...terms }))
+  return draftContent.parse(present({ ...present(usual), ...draft, ...terms, release }))
 }
 
 /** Publishes the plan of `draft`, and waits until it is final. */

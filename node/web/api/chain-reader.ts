@@ -15,9 +15,13 @@ export interface ProvenValue<T> {
   readonly value: T
   /**
    * Returns the chunks of the node's response to a request, or else to the last request of a protocol. Empty
-   * if the client did not send such a request.
+   * if the client did not send such a request. Of several responses, it takes the last one that `isWanted`.
    */
-  readonly answerTo: (protocol: Protocol, request?: Uint8Array) => readonly Uint8Array[]
+  readonly answerTo: (
+    protocol: Protocol,
+    request?: Uint8Array,
+    isWanted?: (chunks: readonly Uint8Array[]) => boolean,
+  ) => readonly Uint8Array[]
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
@@ -37,7 +41,7 @@ export class ApiError extends Error {
 }
 
 /** The chunks of the node's raw responses, by protocol and request. */
-type RecordedResponses = Map<string, Uint8Array[]>
+type RecordedResponses = Map<string, readonly Uint8Array[][]>
 
 /** Opens a client whose only peer is this node. */
 export async function openApiReader(
@@ -57,7 +61,8 @@ export async function openApiReader(
     if (!result.ok) throw new ApiError(result.error.code, result.error.detail)
     return {
       value: result.value,
-      answerTo: (...request) => responses.get(buildRecordedResponseKey(...request)) ?? [],
+      answerTo: (protocol, request, isWanted = () => true) =>
+        responses.get(buildRecordedResponseKey(protocol, request))?.findLast(isWanted) ?? [],
     }
   }
 }
@@ -87,10 +92,11 @@ function createRecordingTransport(
     penalise: () => undefined,
     request: (_, protocol, request, signal = new AbortController().signal) => {
       const chunks: Uint8Array[] = []
-      recording
-        .getStore()
-        ?.set(buildRecordedResponseKey(protocol, request), chunks)
-        .set(buildRecordedResponseKey(protocol), chunks)
+      const responses = recording.getStore()
+      const key = buildRecordedResponseKey(protocol, request)
+      responses
+        ?.set(key, [...(responses.get(key) ?? []), chunks])
+        .set(buildRecordedResponseKey(protocol), [chunks])
       return recordChunks(ask(protocol, API_CLIENT, request, signal), chunks)
     },
   }

@@ -124,6 +124,12 @@ export function buildCertifiedProofJson(chunk: Uint8Array): ApiCertificate {
   return { ...buildHeaderCertificateJson(head), proof: toBase64(proof) }
 }
 
+/** Returns the height of the block whose header certifies a node's response. */
+export function decodeCertifiedHeight(chunk: Uint8Array): number {
+  const { head } = unwrap(decodeCertifiedResponse(chunk))
+  return unwrap(decodeSignedHead(head)).header.height
+}
+
 function buildHeaderCertificateJson({ header, certificate }: CertifiedHead): HeaderCertificate {
   return { header: toBase64(header), signatures: toBase64(certificate) }
 }

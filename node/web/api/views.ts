@@ -30,7 +30,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
-import { buildCertifiedProofJson } from './chain.ts'
+import { buildCertifiedProofJson, decodeCertifiedHeight } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
 import { buildElectionTimesJson, buildPlansAndChangesJson } from './changes.ts'
@@ -223,7 +223,7 @@ function buildMemberElectionJson(proven: ProvenValue<unknown>, member: CountedMe
     ...buildTurnoutJson(record),
     height,
     time: isoTime(time),
-    certificate: findElectionCertificate(proven, uuid),
+    certificate: findElectionCertificate(proven, uuid, height),
   }
   if (member.corrected.length === 0) return description
 
@@ -266,8 +266,15 @@ function buildVoteAmountsJson({ electronic, paper, sum }: VoteAmounts): ApiVotes
   return { electronic: Number(electronic), paper: Number(paper), sum: Number(sum) }
 }
 
-function findElectionCertificate(proven: ProvenValue<unknown>, uuid: string): ApiCertificate | undefined {
-  const [chunk] = proven.answerTo('election', encodeUuid(uuid))
+/** A verdict can read an election a second time, so `height` chooses the proof of the read that is shown. */
+function findElectionCertificate(
+  proven: ProvenValue<unknown>,
+  uuid: string,
+  height?: number,
+): ApiCertificate | undefined {
+  const isShown = (chunks: readonly Uint8Array[]): boolean =>
+    height === undefined || chunks.some((chunk) => decodeCertifiedHeight(chunk) === height)
+  const [chunk] = proven.answerTo('election', encodeUuid(uuid), isShown)
   return chunk && buildCertifiedProofJson(chunk)
 }
 

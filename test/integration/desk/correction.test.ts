@@ -116,7 +116,8 @@ describe('a correction', () => {
   it('is one task at both desks, shows only the edit, and leaves one vote', () =>
     withTwoDesks(async (first, second) => {
       const { id, chain } = first
-      const difference = /original: 1 Question 1 Yes Aye /
+      const difference =
+        /original: 2 Question 1 Yes Aye If plans change – After the closing, the count waits /
       let pat = await sit(first, id)
       const review = await assertStaleSignsNothing(
         { browser: pat, chain },

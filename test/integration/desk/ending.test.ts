@@ -397,7 +397,7 @@ describe('one electorate of a poll', () => {
         const [original, record] = [recordOf(chain, election), recordOf(chain, copy)]
         assert.equal(companionOf(record).corrects, election)
         assert.deepEqual(record.draft.questions, original.draft.questions)
-        assert.deepEqual(provisionsOf(record), provisionsOf(original))
+        assert.deepEqual(provisionsOf(record), { ...provisionsOf(original), release: true })
       }))
 })
 

@@ -1,4 +1,4 @@
-/** A revoked code votes on a corrected ballot paper. Its ballot never counts, whichever front end releases. */
+/** A revoked code votes on a corrected ballot paper. Its ballot never decides unnoticed, at any door. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -19,7 +19,7 @@ import {
 } from '../../support/doors/doors.ts'
 import { withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import { CANDIDATES } from '../../support/doors/stories.ts'
-import { plainText } from '../../support/doors/words.ts'
+import { type Answer, doubtsIn, plainText } from '../../support/doors/words.ts'
 import { agreeOn, decryptBy, RELEASE } from '../../support/ledger/endings.ts'
 import { beleniosOf, cast, extend, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
@@ -31,7 +31,6 @@ interface CorrectedScene extends PapersScene {
 const withScene = sharedScene<[CorrectedScene]>((use) =>
   withOpenPapers(async (scene) => {
     const copy = await voteWithRevokedCode(scene)
-    // A standstill over the closing lets the count wait.
     extend(scene.chain, [], recordOf(scene.chain, copy).draft.closesAt)
     await use({ ...scene, copy })
   }),
@@ -137,11 +136,55 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       })
     }))
 
+  it('leaves no winner at any door if the ballot was not removed, until a declaration accepts it', () =>
+    withScene(async (scene) => {
+      const { id, chain, copy } = scene
+      const others = scene.records().filter(awaitsCount)
+      agreeOn(chain, [...others.map(({ draft }) => draft.uuid), copy], RELEASE)
+      extend(chain, [])
+      while (recordOf(chain, copy).phase === 'sorting') extend(chain, [])
+      decryptBy(chain, copy, ['trustee 1'])
+      // An archive shows no other election.
+      const doors = Object.entries(DOORS).filter(([door]) => !['audit', 'count'].includes(door))
+      const expectAnswer = (answer: Answer) =>
+        withReaders(scene, async (readers) => {
+          for (const [name, ask] of doors)
+            assert.deepEqual(await ask(readers, singleSubject(copy)), answer, name)
+          const { members = [] } = await readers.voter.decision(id)
+          assert.equal(members[0]?.decision?.uncertain?.revoked, answer.lacks.length > 0 ? 1 : undefined)
+        })
+
+      await expectAnswer({ claims: [], lacks: ['uncertain'] })
+      await withFrontEnds(scene, async (ends) => {
+        for (const [name, preview] of Object.entries(FRONT_ENDS)) {
+          const { text } = await preview(ends, 'declare', { id: copy, home: id })
+          assert.deepEqual(doubtsIn(text), ['difference-open'], name)
+          assert.match(text, /may have been cast with a revoked code: 1\./, name)
+          assert.doesNotMatch(text, /void/i, name)
+        }
+      })
+
+      for (const by of [1, 2])
+        succeeded(
+          await scene.as(
+            `registrar ${by}`,
+            'election',
+            'declare',
+            copy,
+            '--accept-difference',
+            '--reason',
+            'Ruled so',
+            '--yes',
+          ),
+        )
+      await expectAnswer({ claims: ['Voss'], lacks: [] })
+    }))
+
   it('says that the trustees must allow the count, if the removal follows an early closing', () =>
     withOpenPapers(async (scene) => {
       const { id, chain } = scene
       const earliest = Math.ceil(Date.now() / 1000) * 1000 + 1_000_000
-      const terms = { earliestClosing: isoTime(earliest), leastVoters: 3, release: true }
+      const terms = { earliestClosing: isoTime(earliest), leastVoters: 3 }
       const copy = await voteWithRevokedCode(scene, terms)
       agreeOn(chain, copy, { kind: 'move', from: recordOf(chain, copy).draft.closesAt, to: earliest })
       extend(chain, [], earliest)

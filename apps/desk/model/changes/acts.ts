@@ -13,7 +13,6 @@ import {
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
@@ -23,12 +22,8 @@ import {
   type WithdrawableCandidate,
 } from '../../../office/plans/changes/subjects.ts'
 import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
-import { checkClosing } from '../../../office/plans/ending/closing.ts'
 import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
-import type { Desk } from '../desk.ts'
-import { loadElection } from '../load-election.ts'
-import { registersOf } from '../paper/carried.ts'
-import { type ElectionSnapshot, isRegistrar } from '../tasks/task.ts'
+import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 
 /** The changes as clerks know them, in the order of the menu. `correct` begins like `draft` or `cancel`. */
@@ -45,14 +40,6 @@ export const ACTS = {
   void: 'cancel',
 } as const
 export type ChangeAct = keyof typeof ACTS
-
-/** Gives the check of an early closing the registers of this desk. */
-export async function checkClosingAt(desk: Desk, group: ElectionGroup, plan: AnyPlan): Promise<AnyPlan> {
-  const { client } = await desk.network!.connection()
-  const home = group.kind === 'papers' ? await loadElection(desk, group.id) : undefined
-  const homes = home && isRegistrar(home.snapshot) ? [home] : []
-  return checkClosing(client, plan, async () => group, registersOf(desk, homes))
-}
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
 export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {

@@ -2,8 +2,6 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/format/html.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
@@ -14,7 +12,6 @@ import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
   type ChangeAct,
-  checkClosingAt,
   closingRange,
   endingOf,
   remainingCandidates,
@@ -106,13 +103,8 @@ async function answer(
     const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)
     plan = isWithdrawal
       ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
-      : await checkClosingAt(
-          request,
-          group,
-          planChange(lacking, intent, reason, { publicKey: snapshot.registrar! }),
-        )
+      : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
   } catch (error) {
-    if (error instanceof ImpossibleError) return writing({ '': textOf(error.words, texts.tag) })
     if (isFailure(error, 'change-invalid')) return writing({ '': `${t.refused} (${error.message})` })
     throw error
   }

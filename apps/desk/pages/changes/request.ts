@@ -10,8 +10,6 @@ import {
   isVoterChange,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
@@ -27,7 +25,6 @@ import {
   lapsesAt,
   waitingActs,
 } from '../../../office/reading/chain/request-status.ts'
-import { checkClosingAt } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { missedIn } from '../../model/paper/carried.ts'
@@ -159,12 +156,8 @@ async function answer(
     // The page offers the requests of all members.
     const asked = narrowToRequest({ ...group, selected: group.members.map(({ read }) => read) }, id)
     plan =
-      does === 'sign'
-        ? await checkClosingAt(request, group, planCosigning(asked, id, signer))
-        : planRetraction(currentRecords(asked), id, signer)
+      does === 'sign' ? planCosigning(asked, id, signer) : planRetraction(currentRecords(asked), id, signer)
   } catch (error) {
-    if (error instanceof ImpossibleError)
-      return { ...common, body: paragraph(textOf(error.words, texts.tag)) }
     if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
     throw error
   }

@@ -18,7 +18,7 @@ import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { isMidnight, machineTimeZone } from '../../format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
-import { changesMaker, correctionRejection } from '../../reading/drafts/copy.ts'
+import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../reading/drafts/copy.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
 import { exchangeDrafts, exchangeProblems, uuidOfContents } from '../../reading/drafts/exchange-drafts.ts'
@@ -104,7 +104,8 @@ export async function planPublication(
 ): Promise<Planned<PublicationPlan>> {
   const { corrects } = CORRECTS.safeParse(json).data ?? {}
   const original = corrects === undefined ? undefined : await context.findRecord(corrects)
-  const read = await readElections(json, { ...context, vacantSeats: vacantSeatsOf(original, context) })
+  const file = withRelease(json, original, context)
+  const read = await readElections(file, { ...context, vacantSeats: vacantSeatsOf(original, context) })
   if (!read.ok) return read
   const plan = publicationOf(read.value, context)
   const draft = plan.content.drafts[0]!
@@ -116,6 +117,13 @@ export async function planPublication(
   if (fault && !(await context.findRecord(draft.uuid)))
     return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
   return ok({ ...plan, original, problems: [...plan.problems, ...makerProblems(original, draft, context)] })
+}
+
+/** Lets a copy wait for its release if it must, unless its file says otherwise. */
+function withRelease(json: unknown, original: ElectionRecord | undefined, { version }: PlanContext): unknown {
+  if (!original || !mustCopyAwaitRelease(original) || !draftFeatures(version).hasEndings) return json
+  const file = CORRECTS.parse(json)
+  return { ...(json as object), release: file.release ?? 'true' }
 }
 
 function makerProblems(

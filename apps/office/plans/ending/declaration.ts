@@ -18,6 +18,8 @@ import {
 } from '../../../../client/verdict/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
 import {
+  agreedTotals,
+  canResultBeVoided,
   type DeclarationAct,
   type ElectionRecord,
   hasEndedWithoutResult,
@@ -179,7 +181,7 @@ export function isDeclarable(record: ElectionRecord): boolean {
 
 /** Whether the registrars can void a contest instead of accepting its difference. */
 export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
-  return isUncertain && records.every(takesAcceptance)
+  return isUncertain && records.every(canResultBeVoided)
 }
 
 function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeError {
@@ -190,7 +192,8 @@ function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeE
   return new OfficeError(
     'difference-open',
     `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
-      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} Correct any wrong paper totals. ` +
+      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} ` +
+      (records.some(agreedTotals) ? 'Correct any wrong paper totals. ' : '') +
       'To declare the result as it was counted, add --accept-difference and a public --reason' +
       (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
   )

@@ -29,7 +29,6 @@ import {
   selectedRecords,
   type WithdrawableCandidate,
 } from '../changes/subjects.ts'
-import { checkClosing } from '../ending/closing.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
 import { loadReleaseFacts, planRelease, type ReleasePlan } from '../ending/release.ts'
@@ -69,8 +68,7 @@ export async function planNamedChange(
   const all = currentRecords(group)
   if (change.kind === 'close' && mayRelease && isOnlyCountLeft(all))
     return planNamedRelease(session, id, reason)
-  const plan = planChange(all, intentOf(group, id, change), reason, key)
-  return checkClosing(client, plan, () => readGroupForActs(client, id), notedRegisters(session))
+  return planChange(all, intentOf(group, id, change), reason, key)
 }
 
 /** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
@@ -136,7 +134,7 @@ export async function planNamedSignature(
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session))
   const plan = planSignature(asked, request, session.key, facts)
   requireCancellationFirst(plan, group, session)
-  if (!plan.revocation) return checkClosing(session.client, plan, async () => group, notedRegisters(session))
+  if (!plan.revocation) return plan
 
   // The signer has named this request, which does not ask for the removal.
   const [first, ...others] = currentRecords(asked)

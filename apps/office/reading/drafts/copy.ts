@@ -28,6 +28,7 @@ import {
   hasEndedWithoutResult,
   hasFinalTally,
   haveSameTexts,
+  madeChanges,
   type Party,
   provisionsOf,
   type WithCompanion,
@@ -51,8 +52,19 @@ export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
   return {
     corrects: originalOf(record),
     ...contentFields(record),
+    ...(record.ending && mustCopyAwaitRelease(record) && { release: true }),
     ...officerFields(record, genesis),
   }
+}
+
+/**
+ * Whether a revoked code could vote on an election's copy, so that its count must wait for the check of a release.
+ * The other ballot papers of a vote can still revoke a code after the copy is drafted.
+ */
+export function mustCopyAwaitRelease(original: ElectionRecord): boolean {
+  const { series, corrects } = companionOf(original)
+  if (series?.kind === 'papers' || (corrects !== undefined && provisionsOf(original).release)) return true
+  return madeChanges(original).some(({ request }) => 'credential' in request.change)
 }
 
 /** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */

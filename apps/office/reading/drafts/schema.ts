@@ -301,7 +301,11 @@ export const PROVISIONS = {
     'With `true`, the result needs paper totals, even if they are zero. With `false`, the ledger takes no ' +
       'strikes and no paper totals. Default: both are possible.',
   ),
-  release: optional(typed(FLAG), 'The count waits until the registrars release it. Default: as `paper`.'),
+  release: optional(
+    typed(FLAG),
+    'The count waits until the registrars release it. Default: as `paper`, but true in the copy of a ballot ' +
+      'paper, or of an election with a revoked code.',
+  ),
   reconcile: optional(
     typed(FLAG),
     'The release needs agreed paper totals, and no deadline begins the count. Needs `paper: true`.',

@@ -1,0 +1,159 @@
+/** A code is revoked in one election of a series, and stays valid in another. */
+import { strict as assert } from 'node:assert'
+import { recordFigures } from '../../../../client/index.ts'
+import { addRevokedBallots } from '../../../../client/queries/revoked-codes.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import type { ElectionRules } from '../../../../core/election/rules/index.ts'
+import { type Act, closingOf } from '../../../../core/ledger/index.ts'
+import { credentialOf, frozenPoll, frozenWith, replacing } from '../../../support/ledger/changes.ts'
+import { aDraftWith } from '../../../support/ledger/companions.ts'
+import {
+  agreeOn,
+  CANCEL,
+  castVotes,
+  declaring,
+  meetingDraft,
+  paperDrafts,
+  releaseAndCount,
+} from '../../../support/ledger/endings.ts'
+import { aChain, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+
+const SPARES = [5, 6]
+const PROVISIONS = { spares: SPARES.length, release: true } as const
+
+const removing = (voter: number): Act => ({ kind: 'remove', credential: credentialOf(voter) })
+
+async function figuresOf(chain: TestChain, uuid: string) {
+  const fetchRecord = async (other: string) => recordOf(chain, other)
+  return recordFigures(await addRevokedBallots({}, fetchRecord, recordOf(chain, uuid)))
+}
+
+async function revokedIn(chain: TestChain, uuid: string): Promise<number | undefined> {
+  return decide(await figuresOf(chain, uuid)).uncertain?.revoked
+}
+
+type Step = (ids: { readonly chain: TestChain; readonly here: string; readonly other: string }) => void
+
+/** Holds a motion with three ballots. `other` is the roster. */
+function aCountedMotion(steps: Partial<Record<'before' | 'during' | 'after', Step>>) {
+  const chain = aChain()
+  const other = frozenWith(chain, meetingDraft(chain, 0, PROVISIONS), SPARES)
+  const here = frozenWith(chain, meetingDraft(chain, 1, { release: true }))
+  const ids = { chain, here, other }
+  steps.before?.(ids)
+  agreeOn(chain, here, { kind: 'open' })
+  castVotes(chain, here, 0, 1, 2)
+  steps.during?.(ids)
+  extend(chain, [], closingOf(recordOf(chain, here)))
+  steps.after?.(ids)
+  releaseAndCount(chain, here)
+  return ids
+}
+
+/** Corrects the first of two papers. Its copy, which is `here`, votes after the `other` paper has closed. */
+function aCountedCopy(steps: Partial<Record<'drafted' | 'open' | 'late', Step>>) {
+  const chain = aChain()
+  const [original = '', other = ''] = frozenPoll(chain, paperDrafts(chain, PROVISIONS), SPARES)
+  const { opensAt, closesAt } = recordOf(chain, other).draft
+  extend(chain, [], opensAt)
+  castVotes(chain, other, 0, 1, 2)
+  agreeOn(chain, original, CANCEL)
+  const terms = { uuid: 'CorrectedCopy1', opensAt: opensAt + 2000, closesAt: closesAt + 2000 }
+  const here = frozenWith(chain, aDraftWith({ corrects: original, provisions: PROVISIONS }, terms), SPARES)
+  const ids = { chain, here, other }
+  steps.drafted?.(ids)
+  extend(chain, [], terms.opensAt)
+  castVotes(chain, here, 0, 1, 2)
+  steps.open?.(ids)
+  extend(chain, [], closesAt)
+  steps.late?.(ids)
+  extend(chain, [], terms.closesAt)
+  releaseAndCount(chain, here, other)
+  return ids
+}
+
+const inOther =
+  (act: Act): Step =>
+  ({ chain, other }) =>
+    agreeOn(chain, other, act)
+const inHere =
+  (act: Act): Step =>
+  ({ chain, here }) =>
+    agreeOn(chain, here, act)
+
+describe('a code that is revoked on the roster', () => {
+  it('is an uncertain ballot only of the motion that was open', async () => {
+    const counts = []
+    for (const when of ['before', 'during'] as const)
+      for (const act of [removing(0), replacing(0, 5)]) {
+        const { chain, here } = aCountedMotion({ [when]: inOther(act) })
+        counts.push(await revokedIn(chain, here))
+      }
+
+    assert.deepEqual(counts, [undefined, undefined, 1, 1])
+  })
+
+  it('is none if the motion has removed its ballot, too', async () => {
+    const { chain, here } = aCountedMotion({ during: inOther(removing(0)), after: inHere(removing(0)) })
+
+    assert.equal(await revokedIn(chain, here), undefined)
+  })
+
+  it('withholds only a verdict or quorum that its ballot could have turned', async () => {
+    const { chain, here } = aCountedMotion({ during: inOther(removing(0)) })
+    const figures = await figuresOf(chain, here)
+    const statusOf = (result: readonly bigint[], needs: number): string => {
+      const rules: ElectionRules = {
+        questions: [{ kind: 'seats', seats: 1 }],
+        quorum: { counts: 'people', needs },
+      }
+      return decide({ ...figures, rules, result: [result] }).questions[0]!.verdict.status
+    }
+
+    assert.deepEqual(
+      [statusOf([3n, 0n], 2), statusOf([2n, 1n], 2), statusOf([3n, 0n], 3)],
+      ['elected', 'withheld', 'withheld'],
+    )
+  })
+
+  it('leaves a declared result as it is', async () => {
+    const { chain, here } = aCountedMotion({ during: inOther(removing(0)) })
+    agreeOn(chain, here, declaring())
+
+    assert.deepEqual(await figuresOf(chain, here), recordFigures(recordOf(chain, here)))
+  })
+})
+
+describe('a code that is revoked while a ballot paper is corrected', () => {
+  const both: Step = ({ chain, here, other }) => agreeOn(chain, [here, other], replacing(3, 5))
+  const early = inOther(replacing(0, 5))
+  for (const [title, steps, counts] of [
+    ['on both papers', { drafted: both }, [undefined, undefined]],
+    ['only on the other paper, before the copy opens', { drafted: early }, [1, undefined]],
+    [
+      'there, and later on the copy',
+      { drafted: early, open: inHere(replacing(0, 5)) },
+      [undefined, undefined],
+    ],
+    [
+      'there, and on the copy after the other closing',
+      { drafted: early, late: inHere(replacing(0, 5)) },
+      [undefined, undefined],
+    ],
+    [
+      'with its ballot on the copy, after the other closing',
+      { late: inHere(replacing(0, 5)) },
+      [undefined, 1],
+    ],
+    [
+      'without a ballot on the copy, after the other closing',
+      { late: inHere(replacing(3, 5)) },
+      [undefined, undefined],
+    ],
+  ] as const)
+    it(`has ${counts.some(Boolean) ? 'an' : 'no'} uncertain ballot if it is replaced ${title}`, async () => {
+      const { chain, here, other } = aCountedCopy(steps)
+
+      assert.deepEqual([await revokedIn(chain, here), await revokedIn(chain, other)], counts)
+    })
+})

@@ -25,9 +25,15 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../limits.ts'
-import type { AnyRequested } from './request-status.ts'
 
 type Kind = WholeAct['kind']
+
+/** A request in one election. `whole` has its id in the ledger, from protocol version 5 on. */
+interface RequestPart {
+  readonly record: ElectionRecord
+  readonly request: { readonly change: WholeAct; readonly expiresAt: number }
+  readonly whole?: { readonly id: Uint8Array } | undefined
+}
 
 /** An act that the registrars have made in an election. */
 export type Decision = { readonly record: ElectionRecord; readonly time: number } & (
@@ -44,7 +50,7 @@ const OUTDATED_BY: Readonly<Partial<Record<Kind, readonly Kind[]>>> = {
 
 /** Returns the decisions that have outdated a request, the oldest first. Its other parts may be in `group`. */
 export function findLaterDecisions(
-  { record, request, whole }: AnyRequested,
+  { record, request, whole }: RequestPart,
   group: readonly ElectionRecord[] = [],
 ): readonly Decision[] {
   const { kind } = request.change

@@ -1,7 +1,7 @@
 /**
  * Finds the codes that were revoked elsewhere in a series, but stayed valid in one of its elections:
  *
- * - on a meeting's roster, while a motion was open;
+ * - on a meeting's roster, between a motion's opening and its count;
  * - on a ballot paper, between the draft and the opening of another paper's copy;
  * - by a replacement that discarded a ballot on one paper, while another was closed and not yet counted.
  *
@@ -140,14 +140,15 @@ function listRevocations(record: ElectionRecord): readonly Revocation[] {
 
 /** Whether a revocation came at a time when it could not reach this election. */
 function isMissedBy(record: ElectionRecord, { time, request, hadBallot }: MadeChange): boolean {
-  if (isMeetingMotion(record)) return openingOf(record) <= time && time < closingOf(record)
+  if (time >= (record.ending?.count?.begunAt ?? 0)) return false
+  if (isMeetingMotion(record)) return openingOf(record) <= time
 
   const isRemoval = request.change.kind === 'remove'
   // With return codes, a copy has letters of its own.
   if (!isRemoval && provisionsOf(record).returnCodes) return false
   if (time < openingOf(record)) return isCorrectedElectionCopy(record) && draftedAt(record) <= time
   // Without a ballot, this is a voter who lost the letter after voting on the closed papers.
-  return !isRemoval && hadBallot && closingOf(record) <= time && time < (record.ending?.count?.begunAt ?? 0)
+  return !isRemoval && hadBallot && closingOf(record) <= time
 }
 
 /** Once one of the two elections has closed, any revocation is made in only one. The reason must then agree. */

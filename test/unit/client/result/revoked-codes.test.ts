@@ -16,7 +16,7 @@ import {
   paperDrafts,
   releaseAndCount,
 } from '../../../support/ledger/endings.ts'
-import { aChain, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { aChain, aDraft, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 
 const SPARES = [5, 6]
 const PROVISIONS = { spares: SPARES.length, release: true } as const
@@ -37,7 +37,8 @@ type Step = (ids: { readonly chain: TestChain; readonly here: string; readonly o
 /** Holds a motion with three ballots. `other` is the roster. */
 function aCountedMotion(steps: Partial<Record<'before' | 'during' | 'after', Step>>) {
   const chain = aChain()
-  const other = frozenWith(chain, meetingDraft(chain, 0, PROVISIONS), SPARES)
+  const terms = { closesAt: aDraft().closesAt + 5000 }
+  const other = frozenWith(chain, meetingDraft(chain, 0, PROVISIONS, terms), SPARES)
   const here = frozenWith(chain, meetingDraft(chain, 1, { release: true }))
   const ids = { chain, here, other }
   steps.before?.(ids)
@@ -82,15 +83,22 @@ const inHere =
     agreeOn(chain, here, act)
 
 describe('a code that is revoked on the roster', () => {
-  it('is an uncertain ballot only of the motion that was open', async () => {
+  it('is an uncertain ballot of a motion that has opened, and is not counted', async () => {
     const counts = []
-    for (const when of ['before', 'during'] as const)
+    for (const when of ['before', 'during', 'after'] as const)
       for (const act of [removing(0), replacing(0, 5)]) {
         const { chain, here } = aCountedMotion({ [when]: inOther(act) })
         counts.push(await revokedIn(chain, here))
       }
 
-    assert.deepEqual(counts, [undefined, undefined, 1, 1])
+    assert.deepEqual(counts, [undefined, undefined, 1, 1, 1, 1])
+  })
+
+  it('is none of a motion that is counted', async () => {
+    const { chain, here, other } = aCountedMotion({})
+    agreeOn(chain, other, removing(0))
+
+    assert.equal(await revokedIn(chain, here), undefined)
   })
 
   it('is none if the motion has removed its ballot, too', async () => {

@@ -84,7 +84,8 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
         )
 
         const planned = await libraryPreview(ends, ends.registrar.planChange(id, { kind: 'close' }))
-        assert.deepEqual(planned.problems, closing)
+        // The library gives the problems that need acceptance apart from its warnings.
+        assert.deepEqual(planned.problems.toSorted(), closing.toSorted())
         for (const asked of [
           id,
           copy,
@@ -94,7 +95,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
         ])
           for (const [name, preview] of Object.entries(FRONT_ENDS)) {
             const { problems } = await preview(ends, 'release', { id: asked, home: asked })
-            assert.deepEqual(problems, closing, `${asked} at the ${name}`)
+            assert.deepEqual(problems.toSorted(), closing.toSorted(), `${asked} at the ${name}`)
           }
       }),
     ))

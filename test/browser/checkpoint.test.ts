@@ -215,7 +215,7 @@ describe('a network that has grown from one validator to four', () => {
         await route.fulfill({ json })
       })
       await visit(page)
-      await page.getByText('have signed two versions').waitFor()
+      await page.getByText(/have signed two versions.*private window/).waitFor()
       await page.goto('about:blank')
       await vote(await page.context().newPage())
       await page.context().close()

@@ -22,7 +22,8 @@ import {
   createMemoryWal,
   loadLastHeight,
   openAppendOnlyFileDatabase,
-  openLevelDatabase,
+  openScrubbedLevelDatabase,
+  type ScrubListener,
   systemFiles,
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
@@ -125,7 +126,7 @@ export async function startDaemon(options: {
   const clock = systemClock
   const shares = computeConnectionLimitShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
-  const { close: closeNote, ...damage } = await openDamageRecorder(directory, clock)
+  const { close: closeNote, onDamagedTable, ...damage } = await openDamageRecorder(directory, clock)
 
   const close = async (hasFailed: boolean): Promise<void> => {
     history?.stop()
@@ -157,6 +158,13 @@ export async function startDaemon(options: {
       addresses: () => addresses,
       validators: () => validatorsForGossip(genesis.validators),
       isResting: () => node?.isResting() === true,
+      scrub: {
+        onDamagedTable: (table) => {
+          logger.error('a file of the database is damaged: check the disk', { table })
+          onDamagedTable(table)
+        },
+        onScrubFailure: (reason) => logger.warn('the files of the database were not checked', { reason }),
+      },
     }
     ports = await openNodeAdapters(home, daemonState, logger, fail, metrics)
 
@@ -298,6 +306,7 @@ function createDaemonFaultReader(
 interface DaemonState {
   readonly clock: Clock
   readonly socketShare: number
+  readonly scrub: ScrubListener
   addresses(): readonly string[]
   validators(): GossipValidators
   isResting(): boolean
@@ -317,7 +326,7 @@ type DaemonPorts = NodePorts &
  */
 async function openNodeAdapters(
   home: Home,
-  { clock, socketShare, addresses, validators, isResting }: DaemonState,
+  { clock, socketShare, addresses, validators, isResting, scrub }: DaemonState,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
@@ -334,7 +343,9 @@ async function openNodeAdapters(
   }
   try {
     const database = closeOnFailure(
-      await (isPractice ? openAppendOnlyFileDatabase : openLevelDatabase)(paths.database),
+      await (isPractice
+        ? openAppendOnlyFileDatabase(paths.database)
+        : openScrubbedLevelDatabase(paths.database, scrub)),
     )
     const homeGuards =
       home.keys.validator && (await HomeGuards.open(home.directory, await loadLastHeight(database), files))

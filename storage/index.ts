@@ -24,6 +24,7 @@ export {
   requireDatabaseUnlocked,
   requireWellFormedLevelTables,
 } from './level-database.ts'
+export { openScrubbedLevelDatabase, type ScrubListener } from './level-scrub.ts'
 export {
   MAX_BATCH_OPERATIONS,
   MAX_KEY_BYTES,

@@ -3,7 +3,7 @@
  * from the database's files.
  *
  * This relies on how LevelDB treats its files (LevelDB, doc/impl.md):
- * - A table file never changes once it is complete.
+ * - A table file never changes once it is complete. Only `level-scrub.ts` marks blocks that are damaged already.
  * - The MANIFEST lists the current tables and logs, and is append-only.
  * - Logs are append-only, and a log is complete once a newer one appears.
  * - LevelDB removes a file only after the MANIFEST records that the file is no longer needed.

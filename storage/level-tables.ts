@@ -20,7 +20,8 @@ const TAG_BYTES = 8
 /** Maximum ratio of Snappy's compression: three bytes stand for 64. */
 const MAX_EXPANSION = 22
 
-interface BlockHandle {
+/** The place of a block in its table, without the trailer. */
+export interface BlockHandle {
   readonly offset: number
   readonly size: number
 }
@@ -33,49 +34,95 @@ export async function findDamagedTables(
   sound?: ReadonlySet<string>,
 ): Promise<readonly string[]> {
   const damaged: string[] = []
-  try {
-    for (const name of await readdir(path)) {
-      const isTable = /^\d+\.(?:ldb|sst)$/.test(name)
-      if (!isTable || sound?.has(name)) continue
-      if (isDamagedTable(await readFile(join(path, name)))) damaged.push(name)
-    }
-  } catch (error) {
-    throw toStorageError(path, error)
+  for (const name of await listTables(path)) {
+    if (sound?.has(name)) continue
+    const table = await readTable(join(path, name))
+    if (table === undefined || isDamagedTable(table)) damaged.push(name)
   }
   return damaged
 }
 
-/** Whether a table's structure is broken. A file without a footer is not: LevelDB refuses or deletes it. */
-export function isDamagedTable(file: Buffer): boolean {
-  if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return false
-
+/** Returns the names of a database's tables. */
+export async function listTables(path: string): Promise<readonly string[]> {
   try {
-    checkTableStructure(file)
-    return false
+    return (await readdir(path)).filter((name) => /^\d+\.(?:ldb|sst)$/.test(name))
   } catch (error) {
-    if (error instanceof RangeError) return true
-    throw error
+    throw toStorageError(path, error)
   }
 }
 
-function checkTableStructure(file: Buffer): void {
+/**
+ * Reads a table. Returns undefined if the disk cannot read a sector, which would end the process too, because
+ * LevelDB maps tables into memory. A table that LevelDB has just deleted counts as empty.
+ */
+export function readTable(path: string): Promise<Buffer | undefined> {
+  return readFile(path).catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'EIO') return undefined
+    if (error.code === 'ENOENT') return Buffer.alloc(0)
+    throw toStorageError(path, error)
+  })
+}
+
+/** Whether a table's structure is broken. */
+export function isDamagedTable(file: Buffer): boolean {
+  return findMalformedBlocks(file)?.length !== 0
+}
+
+/**
+ * Returns the blocks of a table whose structure is broken, or undefined if its footer points outside the file.
+ * A file without a footer has none: LevelDB refuses or deletes it.
+ */
+export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | undefined {
+  if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return []
+
   const footer = new Cursor(file.subarray(-FOOTER_BYTES))
-  const [filtersHandle, indexHandle] = [footer.readBlockHandle(file), footer.readBlockHandle(file)]
-  for (const [, value] of decodeTableBlock(file, filtersHandle)) new Cursor(value).readBlockHandle(file)
+  const handles = unlessMalformed(() => ({
+    filters: footer.readBlockHandle(file),
+    index: footer.readBlockHandle(file),
+  }))
+  if (handles === undefined) return undefined
 
-  const index = decodeTableBlock(file, indexHandle)
-  requireAscendingKeys(index.map(([key]) => key))
+  const malformed: BlockHandle[] = []
+  if (unlessMalformed(() => decodeBlockOfHandles(file, handles.filters)) === undefined)
+    malformed.push(handles.filters)
+  const index = unlessMalformed(() => {
+    const entries = decodeBlockOfHandles(file, handles.index)
+    requireAscendingKeys(entries.map(([key]) => key))
+    return entries
+  })
+  if (index === undefined) return [...malformed, handles.index]
 
-  for (const [i, [upperLimit, value]] of index.entries()) {
-    const handle = new Cursor(value).readBlockHandle(file)
+  for (const [i, [upperLimit, handle]] of index.entries()) {
     if (hasValidChecksum(file, handle)) continue
 
-    // The index has a key between each two blocks, which may equal the last key of the first.
-    const keys = decodeTableBlock(file, handle).map(([key]) => key)
-    if (!keys.at(-1)?.equals(upperLimit)) keys.push(upperLimit)
-    const lowerLimit = index[i - 1]?.[0]
-    if (lowerLimit !== undefined) keys.unshift(lowerLimit)
-    requireAscendingKeys(keys)
+    const isWellFormed = unlessMalformed(() => {
+      // The index has a key between each two blocks, which may equal the last key of the first.
+      const keys = decodeTableBlock(file, handle).map(([key]) => key)
+      if (!keys.at(-1)?.equals(upperLimit)) keys.push(upperLimit)
+      const lowerLimit = index[i - 1]?.[0]
+      if (lowerLimit !== undefined) keys.unshift(lowerLimit)
+      requireAscendingKeys(keys)
+      return true
+    })
+    if (!isWellFormed) malformed.push(handle)
+  }
+  return malformed
+}
+
+/** Decodes a block whose values point to other blocks. */
+function decodeBlockOfHandles(
+  file: Buffer,
+  handle: BlockHandle,
+): readonly (readonly [Buffer, BlockHandle])[] {
+  return decodeTableBlock(file, handle).map(([key, value]) => [key, new Cursor(value).readBlockHandle(file)])
+}
+
+function unlessMalformed<T>(read: () => T): T | undefined {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof RangeError) return undefined
+    throw error
   }
 }
 

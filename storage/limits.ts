@@ -47,6 +47,9 @@ export const MAX_BATCH_OPERATIONS = 1_000_000
  */
 export const MAX_OPEN_FILES = 74
 
+/** How long a scrub in the background rests after each table (2 MB). It then reads a gigabyte in a minute. */
+export const SCRUB_PAUSE_MS = 100
+
 /** Maximum size of a WAL record. The limit is above the size of the largest network message. */
 export const MAX_WAL_RECORD_BYTES: number = 8 * 1024 * 1024
 

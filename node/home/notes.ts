@@ -55,6 +55,8 @@ export interface HomeNotes {
     readonly name?: string | undefined
     /** The heights of the damaged blocks that no peer has sent yet. */
     readonly blocks?: readonly number[] | undefined
+    /** The last damaged file of the database. */
+    readonly table?: string | undefined
   }
   /** What the clock showed when the operator confirmed it (`../safety/clock-check.ts`). */
   readonly clock: { readonly at: number }
@@ -98,6 +100,7 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
     uuid: z.string().optional(),
     name: z.string().optional(),
     blocks: z.array(COUNT).optional(),
+    table: z.string().optional(),
   }),
   clock: z.object({ at: z.number() }),
   certificate: z.object({
@@ -145,6 +148,7 @@ export interface DamageNote {
   readonly damagedBlocks: readonly number[]
   onDamage(election: { readonly uuid: string; readonly name: string }): void
   onDamagedBlocks(heights: readonly number[]): void
+  onDamagedTable(name: string): void
   /** Waits for the running write. */
   close(): Promise<void>
 }
@@ -162,7 +166,7 @@ export async function openDamageRecorder(home: string, clock: { now(): number })
   }
   const updateNote = (fields: Omit<HomeNotes['damage'], 'at'>): void => {
     const next = { ...note, ...fields, at: note?.at ?? clock.now() }
-    note = next.uuid === undefined && next.blocks?.length === 0 ? undefined : next
+    note = next.uuid === undefined && next.table === undefined && next.blocks?.length === 0 ? undefined : next
     writes.runExclusive(save).catch(() => undefined)
   }
 
@@ -170,6 +174,7 @@ export async function openDamageRecorder(home: string, clock: { now(): number })
     damagedBlocks: note?.blocks ?? [],
     onDamage: ({ uuid, name }) => updateNote({ uuid, name }),
     onDamagedBlocks: (blocks) => updateNote({ blocks }),
+    onDamagedTable: (table) => updateNote({ table }),
     close: () => writes.waitForUnlock(),
   }
 }

@@ -199,6 +199,14 @@ function listDamageTasks({ home, now, atHome }: Facts): Tasks {
   }
 
   const found = damage && `The node found damage ${durationText(now - damage.at)} ago in`
+  if (damage?.table !== undefined) {
+    const effect = 'It fetches damaged blocks from its peers, but stops once it must rewrite that file.'
+    return askForRepair(
+      `${found} the file ${damage.table} of its database. ${effect}`,
+      usableBackupOf(home)?.place,
+    )
+  }
+
   const [first, ...others] = damage?.blocks ?? []
   if (first !== undefined) {
     const blocks = `block ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`

@@ -1,14 +1,16 @@
 import { strict as assert } from 'node:assert'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { cpSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   openLevelDatabase,
+  openScrubbedLevelDatabase,
   repairLevelDatabase,
   requireWellFormedLevelTables,
 } from '../../../storage/index.ts'
 import { crc32c, isDamagedTable } from '../../../storage/level-tables.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
 /** Makes a database with one table. Its first block is plain, and the others are compressed. */
 async function aTable(directory: string): Promise<{ readonly path: string; readonly bytes: Buffer }> {
@@ -77,4 +79,84 @@ describe("the check of LevelDB's tables", () => {
       await assert.rejects(requireWellFormedLevelTables(directory), { code: 'locked' })
       await database.close()
     }))
+})
+
+describe('the scrub of a database', () => {
+  /** Opens a database. `found` resolves to the first table that the scrub reports. */
+  async function openAndListen(path: string) {
+    const reported: string[] = []
+    let report = (_: string): void => {}
+    const found = new Promise<string>((resolve) => {
+      report = resolve
+    })
+    const database = await openScrubbedLevelDatabase(path, {
+      onDamagedTable: (name) => {
+        reported.push(name)
+        report(name)
+      },
+      onScrubFailure: (reason) => report(reason),
+    })
+    return { database, reported, found }
+  }
+
+  /** Makes a database with one table, as a killed process leaves it. */
+  async function aKilledDatabase(directory: string) {
+    const [running, killed] = [join(directory, 'running'), join(directory, 'killed')]
+    const { path, bytes } = await aTable(running)
+    const { database } = await openAndListen(running)
+    cpSync(running, killed, { recursive: true })
+    await database.close()
+    return { killed, table: join(killed, basename(path)), bytes }
+  }
+
+  /** Without a scrub, LevelDB ends the process when it reads the first key of this table. */
+  const zeroed = (bytes: Buffer): Buffer => Buffer.from(bytes).fill(0, 0, 4096)
+
+  it('lets LevelDB refuse a malformed block after a clean stop, without holding up the start', () =>
+    inTemporaryDirectory(async (directory) => {
+      const { path, bytes } = await aTable(directory)
+      await (await openAndListen(directory)).database.close()
+      writeFileSync(path, zeroed(bytes))
+
+      const { database, reported, found } = await openAndListen(directory)
+      assert.deepEqual(reported, [])
+      assert.equal(await found, basename(path))
+      await assert.rejects(database.get(Uint8Array.of(1)), { code: 'damaged' })
+      await database.close()
+    }))
+
+  it('comes before the first read after an unclean end, and changes one byte', () =>
+    inTemporaryDirectory(async (directory) => {
+      const { killed, table, bytes } = await aKilledDatabase(directory)
+      const damaged = zeroed(bytes)
+      writeFileSync(table, damaged)
+
+      const { database, reported } = await openAndListen(killed)
+      assert.deepEqual(reported, [basename(table)])
+      await assert.rejects(database.get(Uint8Array.of(1)), { code: 'damaged' })
+      assert.deepEqual(await database.get(Uint8Array.of(60)), new Uint8Array(200).fill(59))
+      await database.close()
+
+      assert.equal(readFileSync(table).filter((byte, at) => byte !== damaged[at]).length, 1)
+      await assert.rejects(requireWellFormedLevelTables(killed), { code: 'damaged' })
+    }))
+
+  it('refuses every start after an unclean end while a footer points outside its table', () =>
+    inTemporaryDirectory(async (directory) => {
+      const { killed, table, bytes } = await aKilledDatabase(directory)
+      writeFileSync(table, Buffer.from(bytes).fill(0xff, bytes.length - 48, bytes.length - 44))
+      for (const _ of ['first', 'second']) await assert.rejects(openAndListen(killed), { code: 'damaged' })
+    }))
+
+  it('calls a table damaged if the disk cannot read it', function () {
+    skipWithout(this, LINUX)
+    return inTemporaryDirectory(async (directory) => {
+      const { killed } = await aKilledDatabase(directory)
+      // Linux answers a read of the process's own address 0 with EIO.
+      symlinkSync('/proc/self/mem', join(killed, '000099.ldb'))
+      await assert.rejects(openAndListen(killed), { code: 'damaged', message: /000099/ })
+      await repairLevelDatabase(killed)
+      await (await openAndListen(killed)).database.close()
+    })
+  })
 })

@@ -8,8 +8,8 @@ import { NodeError } from '../system/error.ts'
 export function createForkError(height: number): NodeError {
   return new NodeError(
     'fork',
-    `two different blocks of height ${height} are certified: more than a third of the validators is ` +
-      'faulty; stop and compare with other operators',
+    `two different blocks of height ${height} are certified, because more than a third of the validators are ` +
+      'faulty or have started from old disks; keep this home as evidence, and call the other operators',
   )
 }
 
@@ -22,7 +22,10 @@ export function createCheckpointConflictError(height: number): NodeError {
   )
 }
 
+/** Creates the error for a certified block that the ledger has refused with this code. */
 export function createDivergenceError(height: number, code: string): NodeError {
+  // The block certifies its parent too, and that is not this node's last block.
+  if (code === 'wrong-parent') return createForkError(height - 1)
   return new NodeError(
     'divergence',
     `the certified block of height ${height} does not execute here (${code}); this node stops: ` +

@@ -152,7 +152,7 @@ function describeOtherNodeChain(other: OtherNode, height: number): string {
     return other.is === 'silent' ? 'does not answer' : "shows no chain that fits this home's checkpoint"
   if (other.is === 'other-chain') return `has another block ${Math.min(other.height, height)} than this home`
   if (other.height !== height) return `has blocks up to ${other.height}, of ${formatUtcTime(other.time)}`
-  return 'ends with the same block; ballots are lost only if it had fallen behind'
+  return 'ends with the same block'
 }
 
 function describeNodeValidators({ validators }: RespondingNode): string {
@@ -203,7 +203,10 @@ function assessAndDescribeBlockLoss(context: RepairContext): Pick<RepairAdvice, 
   ]
   if (members.isJoinDecided) lines.push('This chain has decided that another validator joins.')
   if (others.length === 0) lines.push('No other node is known.')
-  lines.push(...describeOtherNodeChains(context), '', ...formatBlockLossWarning(loss))
+  lines.push(...describeOtherNodeChains(context))
+  if (others.some(({ is }) => is === 'same-chain'))
+    lines.push('A node that had fallen behind lacks later blocks too.')
+  lines.push('', ...formatBlockLossWarning(loss))
   return { lines, loss }
 }
 
@@ -351,6 +354,16 @@ const REFUSALS = {
     'the other validators are a quorum without this one, and may finalise what it voted for: repair ' +
     'without --alone, and they will finalise the height',
 } as const
+
+/** Describes a home that needs no step. Its own files cannot show that the other validators have its chain. */
+export function describeSoundHome({ others, members, database }: HomeState): string {
+  const isCompared = others.some(({ is }) => is === 'same-chain')
+  if (isCompared || members.isLone || databaseHeightOf(database) === 0) return 'Nothing has to be repaired.'
+  return (
+    'The files are sound, but no other node has confirmed their chain. If this node has stopped with "fork", ' +
+    'look again while another validator runs.'
+  )
+}
 
 /** Describes the steps of a plan. */
 export function describeRepairSteps(

@@ -1,7 +1,13 @@
 /** Exports the work on a home's data: backups, checks, repairs, and the database's maintenance. */
 
 export { openAndMigrateChainStore } from '../chain/migration.ts'
-export { describeRepairSteps, formatConsentWarning, type RepairAdvice, STOP_THE_OLD } from './advice.ts'
+export {
+  describeRepairSteps,
+  describeSoundHome,
+  formatConsentWarning,
+  type RepairAdvice,
+  STOP_THE_OLD,
+} from './advice.ts'
 export { type Backup, backupHome } from './backup.ts'
 export { loadCheckedState } from './check-chain.ts'
 export { type DataConditions, describeDataConditions } from './check-data.ts'

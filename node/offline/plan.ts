@@ -40,7 +40,7 @@ export interface KnownBackup {
 
 /** All that is known about a home. */
 export interface HomeState extends DataConditions {
-  readonly members: Omit<KnownValidators, 'addresses'>
+  readonly members: KnownValidators
   /** The nodes that were asked, without this one. */
   readonly others: readonly OtherNode[]
   /** The answers of a lone validator's live copies, which are also among `others`. */
@@ -297,13 +297,14 @@ export function findNodeAhead({ others, database }: HomeState): RespondingNode |
 }
 
 /**
- * Returns a node that has another chain. Former validators can sign a false chain, so such a node is ignored
- * if this validator is not lone and another node has its last block.
+ * Returns a node that has another chain. Former validators can sign a false chain. So if this validator is not
+ * lone and another node has its last block, only the nodes of present validators count.
  */
 export function findNodeOnOtherChain({ others, database, members }: HomeState): RespondingNode | undefined {
   const isBacked =
     !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= databaseHeightOf(database)
-  return isBacked ? undefined : findHighestNode(others, 'other-chain')
+  const counting = others.filter(({ address }) => !isBacked || members.addresses.includes(address))
+  return findHighestNode(counting, 'other-chain')
 }
 
 function findHighestNode(others: readonly OtherNode[], is: RespondingNode['is']): RespondingNode | undefined {

@@ -27,15 +27,15 @@ export interface RepairContextOptions {
   readonly backup?: KnownBackup | undefined
   /** Whether `psephos setup` must be given the passphrase of the keys. */
   readonly lacksPassphrase?: boolean
-  /** Whether to find out if another process runs at this node's published address. */
-  readonly asksOwnAddress: boolean
+  /** Whether to ask all known nodes in any case, and also whether another process runs at the own address. */
+  readonly asksEveryNode: boolean
   readonly onAsk?: (() => void) | undefined
 }
 
 /**
- * Returns the context of a repair. Asks the known nodes if the operator names one, if the home has live
- * copies or may have a twin, or if a validator that the network cannot spare has something to repair. In a
- * larger network the daemon asks (`safety/signing-recovery.ts`).
+ * Returns the context of a repair. Without `asksEveryNode`, it asks the known nodes only if the operator names
+ * one, if the home has live copies, or if the network cannot spare this validator. In a larger network the
+ * daemon asks (`safety/signing-recovery.ts`).
  */
 export async function gatherRepairContext(
   checked: CheckedHome,
@@ -74,11 +74,11 @@ export async function gatherRepairContext(
   const peers = members.isLone ? (files.settings?.peers ?? []) : []
   const self = { key: files.validator, peer: files.peerId }
   const copies = selectLiveCopyAddresses(peers, chain.state ?? files.trust, self).map(requirePeerIdInAddress)
-  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return context
+  if (!options.asksEveryNode && options.peers.length + copies.length === 0 && !isAtStake) return context
 
   const isOwn = (address: string): boolean => requirePeerIdInAddress(address) === files.peerId
   const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
-  const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
+  const asked = known.filter((address) => options.asksEveryNode || !isOwn(address))
   if (asked.length > 0) options.onAsk?.()
 
   const answers = await fetchOtherNodeHeads(files.trust, asked, chain.count === 0 ? chain.store : undefined)

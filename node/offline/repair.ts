@@ -110,7 +110,7 @@ async function checkHomeAndPlanRepair(options: RepairOptions): Promise<Repair> {
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
     const judged = await dropGenesisFaultIfSameInBackup(checked, choices.backup)
-    const context = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
+    const context = await gatherRepairContext(judged, { ...options, asksEveryNode: true })
 
     if (confirmBlock !== undefined && canOthersFormQuorum(context.members.count))
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')

@@ -176,7 +176,7 @@ async function markRestoredAndPlanRecovery(
   // The old node may still run, because a restore is also the way to look at a running node's database.
   const context = await gatherRepairContext(
     { ...checked, findings },
-    { ...options, backup, asksOwnAddress: false },
+    { ...options, backup, asksEveryNode: false },
   )
 
   const canAsk = (findNodeAhead(context)?.validators.length ?? members.count) > 1

@@ -11,6 +11,7 @@ import {
   type DataConditions,
   describeDataConditions,
   describeRepairSteps,
+  describeSoundHome,
   formatConsentWarning,
   loadPendingConsentRequest,
   prepareRepair,
@@ -221,7 +222,7 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   const { setAside } = outcome
   const kept =
     setAside.length === 0 ? '' : ` Kept, until you no longer need it:\n${indent(setAside.join('\n'))}`
-  const idle = plan.next === 'start' ? '\nNothing has to be repaired.' : ''
+  const idle = plan.next === 'start' ? `\n${describeSoundHome(found)}` : ''
   sayAdvice(context, steps.length === 0 ? idle : `\nDone.${kept}`, ...advice.way)
   context.end({ ...result, done: steps.length > 0, setAside })
 }

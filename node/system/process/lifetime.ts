@@ -74,7 +74,12 @@ export function rethrowAsNodeError(error: unknown): never {
   throw toNodeErrorWithAdvice(error)
 }
 
-const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing', 'key-in-use'])
+const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set([
+  'storage-damaged',
+  'storage-missing',
+  'key-in-use',
+  'fork',
+])
 
 function toNodeError(error: unknown): NodeError {
   if (error instanceof NodeError) return error

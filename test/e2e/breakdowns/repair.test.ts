@@ -25,6 +25,7 @@ const OTHER = 0
 interface Report {
   readonly found: Readonly<Record<'database' | 'journal' | 'lastSigned', string>>
   readonly steps: readonly string[]
+  readonly advice: string
   readonly done: boolean
   readonly setAside: readonly string[]
 }
@@ -106,7 +107,13 @@ describe('a validator', () => {
 async function breakAndRepair(town: RunningTown, home: string, one: Break): Promise<void> {
   const data = join(home, 'data')
   await town.kill(VICTIM)
-  assert.deepEqual((await repair(home)).steps, [], 'a kill alone is nothing to repair')
+  const { steps, advice } = await repair(home)
+  assert.deepEqual(steps, [], 'a kill alone is nothing to repair')
+  assert.equal(
+    advice.match(/has blocks up to|ends with the same block/g)?.length,
+    3,
+    'it asks the other three',
+  )
   one.break(data)
   await expectFailure(['start', '--home', home], one.code, /psephos repair --home /, { program: HERE })
   const before = contentsOf(data)

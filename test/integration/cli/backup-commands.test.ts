@@ -150,7 +150,10 @@ describe('psephos restore', () => {
       assert.deepEqual(readdirSync(dataPaths(restored).data).sort(), ['chain', 'restored'])
       assert.deepEqual(readdirSync(directory).sort(), ['copy', 'home', 'restored'])
       const repair = await runCommand(['repair', '--home', restored])
-      assert.match(repair.stdout, /restored from a backup.*\n\nNothing has to be repaired/)
+      assert.match(
+        repair.stdout,
+        /restored from a backup.*\n\nThe files are sound, but no other node has confirmed/,
+      )
       const taken = await runCommand(['restore', copy, '--home', home])
       assert.match(taken.stderr, /^error: file-exists: /)
     }))

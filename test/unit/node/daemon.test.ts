@@ -42,7 +42,15 @@ describe('a daemon', () => {
     }
   })
 
-  it('names the repair of a home whose storage is damaged or lost in part, and of no other', () => {
+  it('names the same command after both errors that a second chain can cause', () => {
+    for (const code of ['fork', 'key-in-use'] as const) {
+      const error = toNodeErrorWithAdvice(new NodeError(code, 'what happened'), '/srv/town')
+      assert.equal(error.code, code)
+      assert.match(error.message, /psephos repair --home \/srv\/town$/)
+    }
+  })
+
+  it('names the repair of a home whose storage is damaged or lost in part, but not if its disk fails', () => {
     for (const code of ['damaged', 'missing'] as const) {
       const error = toNodeErrorWithAdvice(new StorageError(code, 'the journal'), '/srv/town')
       assert.equal(error.code, `storage-${code}`)

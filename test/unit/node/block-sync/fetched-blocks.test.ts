@@ -63,6 +63,16 @@ describe('fetched empty blocks', () => {
     await other
   })
 
+  it('show a fork if they follow another block than the last one of this node', async () => {
+    const { node, blocks, parts } = await aScene()
+    const { block } = await node.chain.buildBlock([], node.clock.now() + 7)
+    await node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
+    await assert.rejects(commitNextBlockOrEmptyRun(blocks.slice(1), parts), {
+      code: 'fork',
+      message: /of height 1 /,
+    })
+  })
+
   it('are committed up to a block that does not execute, which stops the node', async () => {
     const { source, node, blocks, parts } = await aScene()
     const { header } = aForgedBlock(source.chain.state(), [], source.clock.now() + 1000)

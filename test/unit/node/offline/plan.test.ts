@@ -24,6 +24,7 @@ type PlanOptions = RepairChoices &
     readonly count?: number
     readonly isJoinDecided?: boolean
     readonly noted?: number
+    readonly addresses?: readonly string[]
   }
 
 const HEAD = 40
@@ -47,7 +48,7 @@ function planOf({ database, ...guards }: Findings, options: PlanOptions): Repair
     runsAt,
     noted,
   } = options
-  const members = { count, isLone: count === 1, isJoinDecided }
+  const members = { count, isLone: count === 1, isJoinDecided, addresses: options.addresses ?? [] }
   const backup = noted === undefined ? undefined : { place: 'backup', height: noted }
   return planRepair(
     { faults: [], database, guards, isRestored, members, others, hasRun, runsAt, backup },
@@ -298,5 +299,12 @@ describe('the plan of a lone validator', () => {
     assert.deepEqual(stepsOf(sound, { others }), [])
     assert.equal(refusalOf(sound, { ...lone, others }), 'fork')
     assert.deepEqual(stepsOf(sound, { ...lone, others, fetch: true }), [ASK, { act: 'leave-chain' }])
+  })
+
+  it('equals that of a member if a present validator has the other chain, whoever else has its own', () => {
+    const others = [at(99, 'other-chain'), at(HEAD)]
+    const addresses = others.map(({ address }) => address)
+    assert.equal(refusalOf(sound, { others, addresses }), 'fork')
+    assert.deepEqual(stepsOf(sound, { others, addresses, fetch: true }), [ASK, { act: 'leave-chain' }])
   })
 })

@@ -68,3 +68,10 @@ describe('the town of release 0.7', () => {
   it("goes on with its strikes, receipts of several papers, encrypted codes and the trustee's folder of records", () =>
     play('0.7', 'after'))
 })
+
+describe('the town of release 0.8', () => {
+  before(requireBuild)
+
+  it('goes on with a node and a desk that were killed during voting, a consent, and a replaced key', () =>
+    play('0.8', 'after'))
+})

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { IS_DEEP } from '../support/basics/depth.ts'
+import { byDepth, IS_DEEP } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -19,7 +19,7 @@ import {
 } from '../support/processes/processes.ts'
 import { statusOf, testnet } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { NEWEST_RELEASE, requireReleased } from '../support/releases/released.ts'
+import { NEWEST_RELEASE, type ReleaseName, requireReleased } from '../support/releases/released.ts'
 import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
 import { type DraftedIds, ReleaseStage } from './town/stage.ts'
 
@@ -38,30 +38,34 @@ interface Releases {
 /** The elections of the test. `early` ends before the upgrade. */
 type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
 
-describe(`release ${NEWEST_RELEASE} and this one`, () => {
-  it('hold elections together, and take over from each other in a home whose elections are under way', function () {
-    requireBuild()
-    requireBeleniosTool(this)
-    const released = requireReleased(this, NEWEST_RELEASE)
-    return inTemporaryDirectory((directory) =>
-      withShiftedClock(31, async (setHour) => {
-        const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
-        const both = { old, young, setHour }
-        try {
-          await startBoth(both)
-          const ids = await holdUntilDeclaration(both)
-          // Node 1 goes forward to this release, and node 2 goes back.
-          await Promise.all([old.stop(), young.stop()])
-          await Promise.all([young.start(`start ${HOME}`), old.start(`start ${SECOND}`)])
-          await endOnVersion6(both, ids)
-          await assertAccepted(young, ids)
-        } finally {
-          await Promise.all([old.stop(), young.stop()])
-        }
-      }),
-    )
+/** The releases that know the newest protocol version. */
+const RECENT_RELEASES = byDepth<readonly ReleaseName[]>([NEWEST_RELEASE], ['0.7', NEWEST_RELEASE])
+
+for (const release of RECENT_RELEASES)
+  describe(`release ${release} and this one`, () => {
+    it('hold elections together, and take over from each other in a home whose elections are under way', function () {
+      requireBuild()
+      requireBeleniosTool(this)
+      const released = requireReleased(this, release)
+      return inTemporaryDirectory((directory) =>
+        withShiftedClock(31, async (setHour) => {
+          const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
+          const both = { old, young, setHour }
+          try {
+            await startBoth(both)
+            const ids = await holdUntilDeclaration(both)
+            // Node 1 goes forward to this release, and node 2 goes back.
+            await Promise.all([old.stop(), young.stop()])
+            await Promise.all([young.start(`start ${HOME}`), old.start(`start ${SECOND}`)])
+            await endOnVersion6(both, ids)
+            await assertAccepted(young, ids)
+          } finally {
+            await Promise.all([old.stop(), young.stop()])
+          }
+        }),
+      )
+    })
   })
-})
 
 if (IS_DEEP)
   describe('release 0.5 and this one', () => {

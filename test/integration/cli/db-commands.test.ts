@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
-import { encodeTurnoutDbKey } from '../../../core/ledger/state/image.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, buildBucketKey, encodeUint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
+import { hasTurnout } from '../../support/storage/has-turnout.ts'
 import { aStoredHome } from '../../support/storage/stored-home.ts'
 
 type Report = Readonly<Record<string, unknown>>
@@ -26,14 +26,6 @@ async function db(command: string, home: string): Promise<Report> {
   const run = await runCommand(['db', command, '--home', home, '--json'])
   assert.equal(run.exitCode, 0, run.stderr)
   return JSON.parse(run.stdout) as Report
-}
-
-async function hasTurnout(home: string): Promise<boolean> {
-  const database = await openLevelDatabase(dataPaths(home).database)
-  const turnout = await database
-    .get(buildBucketKey(BUCKET.state, encodeTurnoutDbKey(0)))
-    .finally(() => database.close())
-  return turnout !== undefined
 }
 
 describe('psephos db', () => {

@@ -271,7 +271,7 @@ describe('the check of a home', () => {
       await done('backup --home ./home --out ./next')
     }))
 
-  for (const release of ['0.4', '0.5', '0.5-late', '0.6', '0.7'] as const)
+  for (const release of ['0.4', '0.5', '0.5-late', '0.6', '0.7', '0.8'] as const)
     it(`passes a home of release ${release}, and its backup`, () =>
       inTemporaryDirectory(async (directory) => {
         const [home, copy] = [

@@ -5,6 +5,8 @@ import { HOME, voting } from './plan.ts'
 import type { ReleaseStage } from './stage.ts'
 import { ADMINISTRATOR, codeOf, holdMotion, MOTION, SIGNED } from './version-4.ts'
 
+export const LANGUAGES: readonly string[] = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru']
+
 const ONE = { min: 1, max: 1 }
 const PEOPLE = ['Ida <&> "I"', 'يوسف', 'Kim']
 const SEAT = { question: 'Who?', answers: PEOPLE, ...ONE, seats: 1 }
@@ -212,7 +214,7 @@ export async function declareEachShape(
   })
   await Promise.all(ending)
   mkdirSync(stage.path('declarations'))
-  const writing = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru'].map(async (language) => {
+  const writing = LANGUAGES.map(async (language) => {
     for (const [name, id] of Object.entries(ids)) {
       const file = `./declarations/${name}-${language}.html`
       await stage.run(`records ${id} --declaration ${file} --language ${language} ${HOME}`, 'declaration')

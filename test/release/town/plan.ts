@@ -17,6 +17,7 @@ export const PORTS = {
   villagePages: 9377,
   school: 9378,
   schoolPages: 9379,
+  desk: 9380,
 } as const
 
 /** Returns the web address of a server of the town. */

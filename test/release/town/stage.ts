@@ -96,6 +96,11 @@ export class ReleaseStage {
     for (const one of this.#running.splice(0).reverse()) await one.stop()
   }
 
+  /** Ends all processes with SIGKILL. Those of this checkout stop in order, because they run in the test's. */
+  async kill(): Promise<void> {
+    await Promise.all(this.#running.splice(0).map((one) => one.kill()))
+  }
+
   /** Requests an address, which must answer with this status. Returns the text. */
   async get(name: string, address: string, status = 200, request: RequestInit = {}): Promise<string> {
     const answer = await fetch(address, { redirect: 'manual', ...request })

@@ -2,6 +2,16 @@
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import { carryOn } from './carry-on.ts'
 import { prepare } from './prepare.ts'
+import {
+  countAfterCrash,
+  declareByBallots,
+  killAfterConsent,
+  killDuringVoting,
+  putKeyAside,
+  readConsent,
+  takeKeyBack,
+  voteAfterCrash,
+} from './release-0.8.ts'
 import type { ReleaseStage } from './stage.ts'
 import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
 import { carryOnVersion5, prepareVersion5, saveAtTheDesk } from './version-5.ts'
@@ -17,7 +27,17 @@ export interface ReleaseStory {
   readonly after: readonly StoryPart[]
 }
 
-export type TownRelease = '0.5' | '0.5-late' | '0.6' | '0.7'
+export type TownRelease = '0.5' | '0.5-late' | '0.6' | '0.7' | '0.8'
+
+const VERSION_6: ReleaseStory = {
+  before: [
+    (stage, setHour) => prepareVersion5(stage, setHour, 6),
+    prepareVersion6,
+    (stage) => saveAtTheDesk(stage, 6),
+  ],
+  hour: 5,
+  after: [(stage, setHour) => carryOnVersion5(stage, setHour, 6), carryOnVersion6],
+}
 
 export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
   '0.5': { before: [prepare], hour: 4.5, after: [carryOn] },
@@ -27,13 +47,10 @@ export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
     after: [carryOnVersion4, carryOnVillage],
   },
   '0.6': { before: [prepareVersion5, (stage) => saveAtTheDesk(stage, 5)], hour: 5, after: [carryOnVersion5] },
-  '0.7': {
-    before: [
-      (stage, setHour) => prepareVersion5(stage, setHour, 6),
-      prepareVersion6,
-      (stage) => saveAtTheDesk(stage, 6),
-    ],
-    hour: 5,
-    after: [(stage, setHour) => carryOnVersion5(stage, setHour, 6), carryOnVersion6],
+  '0.7': VERSION_6,
+  '0.8': {
+    before: [killAfterConsent, ...VERSION_6.before, putKeyAside, declareByBallots, killDuringVoting],
+    hour: 5.6,
+    after: [readConsent, voteAfterCrash, ...VERSION_6.after, takeKeyBack, countAfterCrash],
   },
 }

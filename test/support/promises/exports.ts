@@ -9,8 +9,8 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   ledger: [],
   consensus: [],
   office: [],
-  client: ['FinalTransaction'],
-  'client (browser)': ['FinalTransaction'],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -39,6 +39,7 @@ export const RELEASES: Readonly<Record<ReleaseName, ReleasedSurface>> = {
   '0.5-late': listsOf('0.5-late'),
   '0.6': listsOf('0.6'),
   '0.7': listsOf('0.7'),
+  '0.8': listsOf('0.8'),
 }
 
 /** The first release. Every node serves its routes and metrics. */

@@ -13,7 +13,7 @@ import { ROOT } from '../source/source-files.ts'
 import { makeOnce } from './make-once.ts'
 import { NPM_FLAGS } from './package.ts'
 
-export type ReleaseName = '0.4' | '0.5' | '0.5-late' | '0.6' | '0.7'
+export type ReleaseName = '0.4' | '0.5' | '0.5-late' | '0.6' | '0.7' | '0.8'
 
 interface Recipe {
   readonly commit: string
@@ -70,9 +70,10 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
   },
   '0.5-late': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
   '0.6': { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
+  '0.7': { commit: 'f9d461529251dc111bb4cb62b51bd866c60533cd', ...WITH_LOCALES },
   // The tests under systemd make a Debian package of it, which also needs the pages and the licences.
-  '0.7': {
-    commit: 'f9d461529251dc111bb4cb62b51bd866c60533cd',
+  '0.8': {
+    commit: '76cbf7b2ae8ac2c96312f046bb3bc297f1ef6cf7',
     ...WITH_LOCALES,
     script: [
       '--input-type=module',
@@ -88,7 +89,7 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
 }
 
 /** The usual tests run this release and the oldest one. */
-export const NEWEST_RELEASE: ReleaseName = '0.7'
+export const NEWEST_RELEASE: ReleaseName = '0.8'
 
 export function commitOf(name: ReleaseName): string {
   return RECIPES[name].commit

@@ -1,6 +1,6 @@
 /**
  * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.7`.
+ * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.8`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -50,7 +50,7 @@ const TESTS = [
   'cli/{count-,mappings,paper-,offline-commands}',
   'desk/voters{,/}',
   'enrolment/{birth-dates,merge,name-parts,people,upgraded-server}',
-].map((pattern) => `test/unit/${pattern}*.test.ts`)
+].map((pattern) => `test/{unit,integration}/${pattern}*.test.ts`)
 
 /** This test replays the readings of earlier releases, which have their own files. */
 const EARLIER = '**/reading/released.test.ts'

@@ -1,5 +1,5 @@
 /**
- * Has a release play its story in `test/release/town/`: `npx tsx test/tools/pin/make-town.ts 0.7`. Packs
+ * Has a release play its story in `test/release/town/`: `npx tsx test/tools/pin/make-town.ts 0.8`. Packs
  * all its files halfway into `released-NAME.tar.gz`, and writes the parts of its answers into `test/fixtures/promises`.
  */
 import { execFileSync } from 'node:child_process'

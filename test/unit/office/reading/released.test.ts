@@ -18,6 +18,7 @@ import {
   type ReleaseReaders,
   readingsFile,
 } from '../../../support/promises/readings.ts'
+import { NEWEST_RELEASE } from '../../../support/releases/released.ts'
 
 const READERS: ReleaseReaders = {
   readVoterList,
@@ -46,16 +47,16 @@ function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.deepEqual(changed, [])
 }
 
-/** Release 0.7 has the oversized workbooks of release 0.6 again, with other dates. Each takes a second. */
+/** Each release has the same oversized workbooks, with other dates. Each takes a second. */
 function withoutOversized(readings: readonly RecordedReading[]): readonly RecordedReading[] {
   return readings.filter(({ outcome }) => !isDeepStrictEqual(outcome, { refused: 'file-too-large' }))
 }
 
-for (const release of ['0.6', '0.7'])
+for (const release of ['0.6', '0.7', '0.8'])
   describe(`the lists and sheets in the tests of release ${release}`, () => {
     it('are read or refused as in that release', () => {
       const readings = loadReadings(release)
-      assertUnchanged(release === '0.6' ? byDepth(withoutOversized(readings), readings) : readings)
+      assertUnchanged(release === NEWEST_RELEASE ? readings : byDepth(withoutOversized(readings), readings))
     })
   })
 

@@ -1,19 +1,14 @@
-/** Reads and writes the file with an election's `ArchiveStatus`, which is stored beside the archive. */
+/** Reads the file with an election's `ArchiveStatus`, which is stored beside the archive. */
 import { existsSync } from 'node:fs'
-import { type ArchiveStatus, statusFileOf } from '../../../../client/index.ts'
+import type { ArchiveStatus } from '../../../../client/index.ts'
 import { fromUtf8, jsonOf } from '../../../../core/base/index.ts'
-import { type ElectionRecord, MAX_ELECTORATES } from '../../../../core/ledger/index.ts'
+import { MAX_ELECTORATES } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
-import { pathBeside, writeBeside } from './sidecar-files.ts'
+import { pathBeside } from './sidecar-files.ts'
 
 /** Maximum size of the file, which has only a uuid, two flags and a number. */
 const MAX_FILE_BYTES = 1024
-
-/** Writes `NAME.status` beside `NAME.bel`, and returns its path; undefined if a count does not need it. */
-export function writeArchiveStatus(archive: string, record: ElectionRecord): Promise<string | undefined> {
-  return writeBeside(pathBeside(archive, 'status'), statusFileOf(record))
-}
 
 /** Loads the file beside the archive of the election `uuid`; undefined if there is none. */
 export async function loadArchiveStatus(archive: string, uuid: string): Promise<ArchiveStatus | undefined> {

@@ -5,12 +5,14 @@ import { archivedElectorate } from '../../../../client/archive/index.ts'
 import {
   type ArchiveSink,
   allRecords,
+  archiveStatusOf,
   asResult,
   type CertifiedExport,
   type Client,
   type ElectionGroup,
   type GroupMember,
   proofsFileOf,
+  statusFileOf,
 } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
 import { compareArchives, isNumbers } from '../../../../core/election/index.ts'
@@ -29,12 +31,11 @@ import { oneLine } from '../../format/text.ts'
 import type { ConnectionOptions } from '../../network/connection.ts'
 import { statusText } from '../chain/request-status.ts'
 import { fetchPublished, savePublished } from '../drafts/appearance/published.ts'
-import { writeArchiveStatus } from './archive-status.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
 import { writePollSize } from './poll-size.ts'
 import { writeProofs } from './proofs.ts'
-import { pathBeside } from './sidecar-files.ts'
+import { pathBeside, writeBeside } from './sidecar-files.ts'
 
 export interface ArchiveExportOptions extends ConnectionOptions {
   readonly out: string
@@ -129,7 +130,9 @@ async function exportTo(
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, poll)
-  const statusFile = await writeArchiveStatus(out, record)
+  const { isCancelled, hasPaper } = archiveStatusOf(record)
+  const isStated = pollSize !== undefined && !isCancelled && !hasPaper
+  const statusFile = await writeBeside(pathBeside(out, 'status'), isStated ? undefined : statusFileOf(record))
   return { archive: out, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }
 }
 

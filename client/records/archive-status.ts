@@ -6,8 +6,8 @@ import { turnoutFigures } from '../queries/record-figures.ts'
 
 export interface ArchiveStatus {
   readonly uuid: string
-  /** Whether the result was cancelled after the count. */
-  readonly isCancelled: boolean
+  /** Whether the registrars have voided the result. */
+  readonly isVoided: boolean
   /** Whether people voted on paper. */
   readonly hasPaper: boolean
   /** The number of electorates of the election's poll, from protocol version 5 on. */
@@ -19,7 +19,7 @@ export function archiveStatusOf(record: ElectionRecord): ArchiveStatus {
   const electorates = record.ending?.electorates
   return {
     uuid: record.draft.uuid,
-    isCancelled: isCancelledAfterCount(record),
+    isVoided: isCancelledAfterCount(record),
     hasPaper: (paper?.totals?.ballots ?? paper?.struck ?? 0) > 0,
     ...(electorates !== undefined && { electorates }),
   }
@@ -31,6 +31,6 @@ export function statusFileOf(record: ElectionRecord): Uint8Array<ArrayBuffer> | 
   if (!questions.some(isNumbers) || exchangeIn(questions) !== undefined) return undefined
 
   const status = archiveStatusOf(record)
-  const isNeeded = status.isCancelled || status.hasPaper || status.electorates !== undefined
+  const isNeeded = status.isVoided || status.hasPaper || status.electorates !== undefined
   return isNeeded ? utf8(`${JSON.stringify(status)}\n`).slice() : undefined
 }

@@ -125,9 +125,9 @@ describe('psephos count with several files and options', () => {
     assert.match((await count(files, 'town.pb --no-paper')).error.detail, /^--no-paper is not for a budget/)
   })
 
-  it('names no winner of an archive whose status has paper ballots, a cancellation or other electorates', async () => {
+  it('names no winner of an archive whose status has paper ballots, a voided result or other electorates', async () => {
     const countWith = (stated: object, line = 'a.bel') => {
-      const status = { uuid: 'aaaaaaaaaaaaaa', isCancelled: false, hasPaper: false, ...stated }
+      const status = { uuid: 'aaaaaaaaaaaaaa', isVoided: false, hasPaper: false, ...stated }
       return count({ ...FILES, 'a.status': JSON.stringify(status) }, line)
     }
 
@@ -135,7 +135,7 @@ describe('psephos count with several files and options', () => {
     assert.equal((await countWith({ hasPaper: true })).withheld, 'paper')
     assert.deepEqual((await countWith({ hasPaper: true }, 'a.bel paper.csv')).winners, ['Bob'])
     assert.equal((await countWith({ electorates: 2 })).withheld, 'part-of-poll')
-    assert.match((await countWith({ isCancelled: true })).error.detail, /result was cancelled/)
+    assert.match((await countWith({ isVoided: true })).error.detail, /have voided this result/)
     assert.match((await countWith({ uuid: 'bbbbbbbbbbbbbb' })).error.detail, /a.status is damaged/)
   })
 

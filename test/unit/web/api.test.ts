@@ -298,7 +298,7 @@ describe('the addresses of an election with rules and paper rankings', () => {
     const { rules, description } = JSON.parse(await read('.json'))
     assert.deepEqual([rules, description], [COMPANION.rules, aDraft().description])
     assert.equal(await read('/companion.json'), recordOf(chain, uuid).companion)
-    assert.deepEqual(JSON.parse(await read('/status.json')), { uuid, isCancelled: false, hasPaper: true })
+    assert.deepEqual(JSON.parse(await read('/status.json')), { uuid, isVoided: false, hasPaper: true })
     const { decision, questions } = JSON.parse(await read('/result.json'))
     assert.deepEqual(decision.questions[2].winners, [{ number: 1, name: 'Green' }])
     assert.deepEqual(questions[2].count.winners, ['Green'])

@@ -16,11 +16,11 @@ export async function loadArchiveStatus(archive: string, uuid: string): Promise<
   if (!existsSync(path)) return undefined
 
   const json = jsonOf(fromUtf8(await readInput(path, MAX_FILE_BYTES)) ?? '')
-  const { uuid: named, isCancelled, hasPaper, electorates } = Object(json)
+  const { uuid: named, isVoided, hasPaper, electorates } = Object(json)
   const isSize = Number.isInteger(electorates) && electorates > 1 && electorates <= MAX_ELECTORATES
-  const hasFlags = typeof isCancelled === 'boolean' && typeof hasPaper === 'boolean'
+  const hasFlags = typeof isVoided === 'boolean' && typeof hasPaper === 'boolean'
   if (named === uuid && hasFlags && (isSize || electorates === undefined))
-    return { uuid, isCancelled, hasPaper, ...(isSize && { electorates }) }
+    return { uuid, isVoided, hasPaper, ...(isSize && { electorates }) }
   throw new OfficeError(
     'rankings-invalid',
     `${path} is damaged or belongs to another archive; export the election again`,

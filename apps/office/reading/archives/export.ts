@@ -130,8 +130,8 @@ async function exportTo(
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, poll)
-  const { isCancelled, hasPaper } = archiveStatusOf(record)
-  const isStated = pollSize !== undefined && !isCancelled && !hasPaper
+  const { isVoided, hasPaper } = archiveStatusOf(record)
+  const isStated = pollSize !== undefined && !isVoided && !hasPaper
   const statusFile = await writeBeside(pathBeside(out, 'status'), isStated ? undefined : statusFileOf(record))
   return { archive: out, proofs, companion, files, pollSize, statusFile, bytes, record, isUpdate }
 }

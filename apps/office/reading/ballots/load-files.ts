@@ -203,11 +203,11 @@ async function withRules(
 ): Promise<FileRankings> {
   const { archived, method, settings } = read
   if (archived === undefined) return read
-  const { isCancelled, hasPaper, electorates } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
-  if (isCancelled)
+  const { isVoided, hasPaper, electorates } = (await loadArchiveStatus(file, archived.uuid)) ?? {}
+  if (isVoided)
     throw new OfficeError(
       'rankings-invalid',
-      `${file}: this election's result was cancelled; if a copy corrects it, give the archive of the copy`,
+      `${file}: the registrars have voided this result; if a copy corrects it, give the archive of the copy`,
     )
 
   const { status, companion } = checkCompanion(archived, await readCompanion(file))
@@ -241,9 +241,9 @@ async function withRules(
     account: [
       ...read.account,
       ...replaces.map((original) => `it corrects ${original.file}, which is not counted`),
-      ...(isPaperStated || companion?.provisions?.paper === false
-        ? []
-        : ['it has no paper ballots. If there are any, a count needs their file, too']),
+      ...(lacks.includes('paper') && !options.noPaper
+        ? ['it lacks the paper ballots; a count needs them, too']
+        : []),
     ],
   }
   if (method === undefined || settings === undefined) return part

@@ -47,7 +47,7 @@ describe('a town whose clerks make mistakes', () => {
     assert.equal(run!.end, 'the declaration differs from the counted ballots')
   })
 
-  it('finds that the plans of release 0.8 publish the vote of a late letter, and a weight, unannounced', async () => {
+  it('finds that release 0.8 warns neither of a late letter nor of a weight', async () => {
     const [letter, weight] = await runAll([25, 35], 'old-plans')
 
     assert.equal(letter!.end, 'unannounced: a vote is learned from a difference')

@@ -55,7 +55,7 @@ function typedTotals(town: TownModel, ward: TownWard): readonly [readonly Person
   return [votes]
 }
 
-/** Delivers letters after the totals are signed. The clerks strike the senders off, and count the box again. */
+/** Delivers letters after the totals are signed. The clerks strike the senders off, and count again. */
 async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
   const dice = town.dice.fork(`letters to ${ward.uuid}`)
   // The model does not remember who was removed.
@@ -78,7 +78,7 @@ async function addLateLetters(town: TownModel, ward: TownWard): Promise<void> {
   }
 }
 
-/** Sometimes cancels the vote after its totals, and holds it again with the same boxes. Says whether it did. */
+/** May cancel the vote after its totals, and hold it again with the same boxes. Says whether it did. */
 async function correctAfterTotals(town: TownModel): Promise<boolean> {
   const { network, wards, clerks, events } = town
   const event = 'a copy that keeps counted paper ballots'

@@ -124,7 +124,7 @@ export class WarningChecker {
     }
   }
 
-  /** Returns a line for each thing to count. A warning is needless if its act has revealed no further vote. */
+  /** Returns a line for each thing to count. A warning is needless if its act revealed no further vote. */
   listFindings(): readonly string[] {
     const warnings = this.#signatures.flatMap(({ problems, learned }) => {
       const revealing = REVEALING.filter((code) => problems.some((problem) => problem.code === code))

@@ -5,6 +5,7 @@
  * Remaining risks (docs/security/risks.md):
  * - An online result is unknown until it is public, so a unanimous or very lopsided one gets no warning.
  * - Statements are subtracted in pairs. The observer can learn more from the sum of several.
+ * - A miscount that late ballots cover up is not noticed. An observer who knows of it can learn more.
  * - The observer knows no vote in advance. Voters who pool their own votes learn more.
  */
 import { gcd, readableVotes, weightGroups } from '../../../../core/election/index.ts'
@@ -42,8 +43,9 @@ export function totalsRevealVotes(statement: PaperStatement): boolean {
 }
 
 /**
- * Whether the difference between two statements shows a vote. If some figures of a question rise and others fall,
- * the box was counted again. That shows nothing, unless `isRearranged` says that ballots or answers have moved.
+ * Whether the difference between two statements shows a vote. If a figure falls, or changes without a further
+ * ballot, the box was counted again. That is safe only if the box is the same, and its weights hide the corrected
+ * ballots. `isRearranged` says that ballots or answers may have moved.
  */
 export function differenceRevealsVotes(
   earlier: PaperStatement,
@@ -55,15 +57,17 @@ export function differenceRevealsVotes(
 
   const ballots = large.ballots - small.ballots
   const differences = large.questions.map((question, i) => subtractMarks(question, small.questions[i]))
-  const recounted = differences.filter(({ marks }) => [...marks.values()].some((votes) => votes < 0))
-  if (recounted.length > 0 && (isRearranged || movesRareWeight(recounted, large.weights))) return true
+  const corrections = differences
+    .flatMap(({ marks }) => [...marks.values()])
+    .filter((votes) => (ballots === 0 ? votes !== 0 : votes < 0))
+  if (corrections.length > 0)
+    return ballots > 0 || isRearranged || weightsEndangerRecount(corrections, large.weights)
 
   return figuresRevealVotes({
     ballots,
     weight:
       large.weight === undefined || small.weight === undefined ? undefined : large.weight - small.weight,
-    // A few late ballots are in danger even if the clerks correct a miscount with them.
-    questions: differences.filter((question) => ballots <= MAX_FEW_BALLOTS || !recounted.includes(question)),
+    questions: differences,
     weights: large.weights && withoutWeights(large.weights, small.weights ?? []),
   })
 }
@@ -89,10 +93,11 @@ function hasOddWeight(groups: WeightGroups): boolean {
   })
 }
 
-/** Whether a recount has moved as many votes as only one paper voter has. */
-function movesRareWeight(recounted: readonly QuestionFigures[], weights: readonly number[] = []): boolean {
-  const moved = recounted.flatMap(({ marks }) => [...marks.values()].map(Math.abs))
-  return weightGroups(weights).some(({ weight, voters }) => voters === 1 && moved.includes(weight))
+/** Whether the weights are few, or a recount has moved as many votes as only one paper voter has. */
+function weightsEndangerRecount(corrections: readonly number[], weights: readonly number[] = []): boolean {
+  const moved = corrections.map(Math.abs)
+  const isRare = weightGroups(weights).some(({ weight, voters }) => voters === 1 && moved.includes(weight))
+  return isRare || weightsEndangerVotes(weights)
 }
 
 /** Removes each of `others` once from `weights`. */

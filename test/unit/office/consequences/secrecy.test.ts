@@ -125,6 +125,22 @@ describe('the difference between two paper totals', () => {
     assert.deepEqual([reveals([13, 7]), reveals([14, 7]), reveals([13, 7], true)], [false, true, true])
   })
 
+  it('shows late letters that agree, also if a miscount is corrected with them', () => {
+    assert.equal(reveals([16, 7]), true)
+  })
+
+  it('shows a vote if a recount tells which weights make up a sum', () => {
+    // The recount shows that No has a ballot of weight 1, so No has no ballot of weight 3.
+    const box = [1, 1, 1, 2, 2, 2, 2, 3, 3]
+    assert.equal(differenceRevealsVotes(aStatement([15, 2], box), aStatement([14, 3], box), false), true)
+  })
+
+  it('shows a late letter that takes the place of a ballot that was counted twice', () => {
+    const box = [1, 1, 1, 2, 2, 2, 3, 3]
+    const twice = { ...aStatement([7, 9], [...box, 1]), struck: box }
+    assert.equal(differenceRevealsVotes(twice, aStatement([7, 10], [...box, 2]), false), true)
+  })
+
   it('shows a large holder among several late letters, or whose ballot was misread', () => {
     const box = [100, 100, 100, ...times(12, 1)]
     const first = aStatement([207, 105], box)

@@ -58,7 +58,11 @@ function separatorOf(text: string): Separator | undefined {
   // comma that occurs only inside names such as "Weiß, Jörg".
   const columns = readings.filter(({ separator, rows }) => {
     const wide = rows.filter(({ cells }) => cells.length > 1)
-    return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma))
+    // No name ends in a comma, but a row does if its mark is empty.
+    const hasEmptyCell =
+      rows.every(({ width }) => width === 2) &&
+      rows.some(({ cells }) => cells.length === 1 && !isHeading(cells))
+    return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma) && !hasEmptyCell)
   })
   // A semicolon in one cell must not win against commas that give every line the same three or more cells.
   const isRegular = (rows: readonly TableRow[]): boolean =>

@@ -254,6 +254,11 @@ describe('a marked list of a polling station', () => {
       assert.equal((await read(list, files, {}, { warn: assert.fail })).map(ownerOf).join(), 'Ada,Ben')
   })
 
+  it('sees marks without a heading, which look like the second half of a name', async () => {
+    for (const heading of ['Name,\n', ''])
+      await assert.rejects(owners(`${heading}Ada,x\nBen,`), /Column B.*--all-rows/)
+  })
+
   it('takes the numbers of only some voters for marks, unless they tell namesakes apart', async () => {
     const list = 'Name,Number\nAda,\nBen,12'
     await assert.rejects(owners(list), /Column B "Number".*--all-rows/)

@@ -3,11 +3,7 @@
  * randomness and logger. The daemon passes in the real implementations. Tests and simulators run the same
  * code with a manual clock and in-memory implementations.
  *
- * A validator signs only while three parts agree. Each tells the next through a callback:
- * 1. `BlockSync`: the node has all blocks that it knows of (`onMayVote`).
- * 2. `DoubleSignGate`: the node's disk is not older than its key's last signature (`onMayAct`).
- * 3. `ClockCheck`, if the node has one: the clock is plausible (`onMayAct`).
- * The last of them calls `setMayAct` on consensus and on the other parts that sign.
+ * `safety/` says whether the node may sign and decrypt. Its `onMayAct` turns all parts that sign on and off.
  */
 
 import { reasonOf, toHex } from '../core/base/index.ts'
@@ -57,11 +53,11 @@ import type { MonitoredNode } from './monitoring/metrics/monitored-node.ts'
 import { registerRpcHandlers } from './rpc/handlers.ts'
 import { loadLightBlock } from './rpc/light-blocks.ts'
 import { ClockCheck } from './safety/clock-check.ts'
-import { DoubleSignGate } from './safety/double-sign-gate.ts'
 import { createJumpGuardedClock } from './safety/guarded-clock.ts'
-import { LiveCopies } from './safety/live-copies.ts'
 import type { HomeGuards } from './safety/restored-home.ts'
+import { Safety } from './safety/safety.ts'
 import { createMemoryDecryptionRecords, type DecryptionRecords } from './safety/trustee-decryptions.ts'
+import { Witnesses } from './safety/witnesses.ts'
 import { NodeError } from './system/error.ts'
 import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
@@ -104,7 +100,7 @@ export interface NodePorts {
   readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
-   * The owner of `wal` and `lastSigned`, with which a validator recovers (`safety/double-sign-gate.ts`).
+   * The owner of `wal` and `lastSigned`, with which a validator recovers (`safety/safety.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
   readonly guards?: HomeGuards
@@ -252,7 +248,7 @@ async function createNodeComponents(
   const upgrades = new UpgradeWatch(chain, logger)
 
   // A node that doubts its clock must not tell voters that an election has closed.
-  const now = (): number => (clockCheck?.doubt === undefined ? clock.now() : chain.state().head.time)
+  const now = (): number => (safety.clockDoubt === undefined ? clock.now() : chain.state().head.time)
   const mempool = new Mempool(
     {},
     { chain, verifier, clock: guardedClock ? { ...guardedClock, now } : clock, meter, transport },
@@ -272,39 +268,39 @@ async function createNodeComponents(
     publish,
     ownTransactions,
     meter,
-    tryRecoverFrom: (slot) => doubleSignGate.tryRecoverFromUnknownVote(slot),
+    tryRecoverFrom: (slot) => safety.tryRecoverFromUnknownVote(slot),
   })
 
-  const lastStop = await ports.guards?.loadCleanStop()
-  const copies = new LiveCopies(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
+  const { guards, findRunning } = ports
+  const lastStop = await guards?.loadCleanStop(chain.height())
+  const witnesses = new Witnesses(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
   const { reviewer, trustee } = createReviewerAndTrustee(options, ports, {
     ...common,
     ballots,
     decryptions,
-    copies,
+    decideCount: (subject, count) => safety.decideCount(subject, count),
   })
 
-  const onMayAct = (mayAct: boolean): void => {
-    for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
-  }
-  const clockCheck: ClockCheck | undefined =
-    guardedClock &&
-    new ClockCheck(
-      { hasKeys: (keys.validator ?? keys.trusteeSeed) !== undefined },
-      { ...common, clock: guardedClock, machineTime, validatorSets, peers, onMayAct },
-    )
-  const doubleSignGate: DoubleSignGate = new DoubleSignGate(network, {
-    ...common,
-    guards: ports.guards,
-    findRunning: ports.findRunning,
-    decryptions: trustee && decryptions,
-    copies,
-    consensus,
-    random,
-    onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.setMayAct(mayAct),
-    onUnlocked: () => rest.wakeNetworkUntilHeight(),
-    onCopied: () => trustee?.refreshDuties(),
-  })
+  const clockCheck = guardedClock && new ClockCheck({ ...common, clock: guardedClock, machineTime })
+  const hasKeys = (keys.validator ?? keys.trusteeSeed) !== undefined
+  const safety: Safety = new Safety(
+    { ...network, hasKeys, lastStop },
+    {
+      ...common,
+      guards,
+      clockCheck,
+      findRunning,
+      decryptions: trustee && decryptions,
+      witnesses,
+      consensus,
+      random,
+      onMayAct: (mayAct) => {
+        for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
+      },
+      onUnlocked: () => rest.wakeNetworkUntilHeight(),
+      onWitnessed: () => trustee?.refreshDuties(),
+    },
+  )
 
   const recheck = new BallotRecheck({
     ...common,
@@ -337,9 +333,8 @@ async function createNodeComponents(
     sync,
     rest,
     consensus,
-    copies,
-    homeGuards: ports.guards,
-    doubleSignGate,
+    witnesses,
+    safety,
     clockCheck,
     trustee,
     sealer,
@@ -415,11 +410,10 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
     transactions,
   })
 
-  parts.clockCheck?.recheck()
+  parts.safety.reevaluate()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
-  parts.doubleSignGate.reevaluate()
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.
   parts.heights.afterCommit(committed)
@@ -433,17 +427,14 @@ function notifyComponentsOfCommit(parts: Parts, committed: CommittedBlock): void
 }
 
 async function startNodeComponents(parts: Parts): Promise<void> {
-  const { chain, consensus, ownTransactions, sync, rest, doubleSignGate, trustee, recheck, transport } = parts
-  const { clockCheck } = parts
-  const needsAnswers = (): boolean => doubleSignGate.needsPeerPolling || clockCheck?.doubt !== undefined
+  const { chain, consensus, ownTransactions, sync, rest, safety, trustee, recheck, transport } = parts
 
   chain.onCommit((committed) => notifyComponentsOfCommit(parts, committed))
   watchAndLogChainChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
   ownTransactions.start()
 
-  await clockCheck?.start()
-  await doubleSignGate.start()
+  await safety.start()
   await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
@@ -458,36 +449,31 @@ async function startNodeComponents(parts: Parts): Promise<void> {
   })
 
   sync.start({
-    // Tell the gate and `recheck` as soon as the node may vote. Do not wait until the node is considered
+    // Tell `safety` and `recheck` as soon as the node may vote. Do not wait until the node is considered
     // caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
-      doubleSignGate.setCaughtUp(mayVote)
+      safety.setCaughtUp(mayVote)
       recheck.setMayAct(mayVote)
     },
-    isResting: () => rest.isResting && !needsAnswers(),
+    isResting: () => rest.isResting && !safety.needsPeerPolling,
     areBlocksOnTime: () =>
-      parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
+      parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !safety.needsPeerPolling,
     onPoll: () => {
       parts.releases?.queryNewPeers()
-      clockCheck?.recheck()
-      doubleSignGate.reevaluate()
+      safety.reevaluate()
     },
-    onPeerStatus: (peer, status, signal) => {
-      clockCheck?.recordPeerTime(peer, status.time)
-      return doubleSignGate.queryPeerForOwnVotes(peer, status, signal)
-    },
+    onPeerStatus: (peer, status, signal) => safety.queryPeer(peer, status, signal),
   })
   trustee?.start()
 }
 
 async function stopNodeComponents(parts: Parts): Promise<void> {
-  parts.clockCheck?.stop()
   parts.rest.stop()
   parts.blocks.stop()
   await parts.trustee?.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()
-  await parts.doubleSignGate.stop()
+  await parts.safety.stop()
   await parts.recheck.stop()
   parts.ownTransactions.stop()
   await parts.consensus.stop()
@@ -495,7 +481,7 @@ async function stopNodeComponents(parts: Parts): Promise<void> {
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
-  await parts.homeGuards?.saveCleanStop(parts.copies.buildCleanStopRecord())
+  await parts.safety.saveCleanStop()
   await parts.lastSigned.close()
   await parts.wal.close()
   await downgradeStoredTurnouts(parts.store).catch((error: unknown) =>
@@ -545,7 +531,7 @@ function createReviewerAndTrustee(
     readonly mempool: Mempool
     readonly ballots: BoardArchive
     readonly decryptions: DecryptionRecords
-    readonly copies: LiveCopies
+    readonly decideCount: Safety['decideCount']
   },
 ): { readonly reviewer: CountReviewer; readonly trustee: Trustee | undefined } {
   const { validator, trusteeSeed: seed, trusteeMonths: months } = keys
@@ -555,10 +541,7 @@ function createReviewerAndTrustee(
     scratch,
     onChange: () => trustee?.refreshDuties(),
   })
-  const board = {
-    ...createLocalTrusteeBoard({ ...dependencies, reviewer }),
-    copied: (name: string) => dependencies.copies.checkCopiesCaughtUp(name),
-  }
+  const board = createLocalTrusteeBoard({ ...dependencies, reviewer })
   const trustee: Trustee | undefined =
     seed && new Trustee({ networkId, seed, months, minVoters }, { ...dependencies, random, board, mixer })
   // Pause the trustee until the node may sign (`onMayAct`).

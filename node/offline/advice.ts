@@ -101,10 +101,12 @@ export function formatConsentWarning(wait: ConsentWait): string {
     ...formatRecoveryPrecautions(validators),
     '',
     ...formatBlockLossWarning({ after: wait.height, upTo: wait.lostUpTo, elections }),
-    'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
+    ...(wait.keepsTrustee ? [] : [TRUSTEE_WILL_ASK]),
   ].join('\n')
 }
 
+const TRUSTEE_WILL_ASK =
+  'In any case, the trustee will ask you before it decrypts an election that may have closed by now.'
 const ALL_MUST_RUN =
   'Each node must be connected and have a right clock, unless it is lost for good.\nNo node or copy may have a later block.'
 

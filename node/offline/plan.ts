@@ -21,7 +21,7 @@
  * - A lone validator is a quorum, so it can sign a second chain. It goes on by itself only if its guards show
  *   that its database has every final block. Otherwise it fetches later blocks from any node that has them,
  *   and then needs consent to give up the rest. The consent names the block. If all its live copies
- *   answer, its node does that by itself (`safety/double-sign-gate.ts`).
+ *   answer, its node does that by itself (`safety/rules.ts`).
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'

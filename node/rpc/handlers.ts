@@ -34,8 +34,9 @@ import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
-import type { LiveCopies } from '../safety/live-copies.ts'
+import type { Safety } from '../safety/safety.ts'
 import { mayReportHeight } from '../safety/signing-recovery.ts'
+import type { Witnesses } from '../safety/witnesses.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
@@ -55,8 +56,8 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'listNodePeers'>
-  readonly copies: Pick<LiveCopies, 'recordMissingBlock'>
-  readonly doubleSignGate: { readonly mayAct: boolean }
+  readonly witnesses: Pick<Witnesses, 'recordMissingBlock'>
+  readonly safety: Pick<Safety, 'mayAct'>
   readonly envelopes: EnvelopeHandler
   /** Returns the report that peers may see. */
   readonly diagnostics: () => object
@@ -107,7 +108,7 @@ function serveBlocksAndTransactions(dependencies: RpcDependencies): void {
   transport.handle('blocks', async function* (peer, request, signal) {
     const { from, count } = requireWellFormed(decodeBlocksRequest(request))
     // A copy that asks for a single old block mends its disk, and is not behind.
-    if (count > 1) dependencies.copies.recordMissingBlock(peer, from)
+    if (count > 1) dependencies.witnesses.recordMissingBlock(peer, from)
 
     let bytesLeft = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
@@ -217,7 +218,7 @@ function serveNodeStatusAndVotes(dependencies: RpcDependencies): void {
     const { nonce } = requireWellFormed(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
     const self = validatorSets.ownSeatAt(head.height + 1)
-    const isCurrent = sync.isCaughtUp && dependencies.doubleSignGate.mayAct
+    const isCurrent = sync.isCaughtUp && dependencies.safety.mayAct
     if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.lastSlot(), head.height)) return
 
     // The certificate is missing while the last block is damaged.

@@ -1,18 +1,16 @@
 /**
- * Records in `data/stopped` how far each live copy had got when the only validator was shut down. A copy that
- * was shut down first is then not mistaken for one that has lost blocks.
+ * Records a validator's shutdown in `data/stopped`. A snapshot of a running machine has no record for its last
+ * block. The only validator also notes how far each live copy had got, so that a copy that was shut down first is
+ * not mistaken for one that has lost blocks.
  *
- * The record does not prove that the disk is the newest one, because a snapshot has it too. The copy does:
+ * The record does not prove that the disk is the newest one, because a later snapshot has it too. The copy does:
  *
  * 1. The trustee decrypts only after every copy has the blocks that fixed the tally
- *    (`./decryption-gate.ts`). So a copy that has kept its blocks knows of every decryption.
- * 2. A start takes the copies' blocks first (`double-sign-gate.ts`). If a decryption came after this disk, the
+ *    (`rules.ts`). So a copy that has kept its blocks knows of every decryption.
+ * 2. A start takes the copies' blocks first (`rules.ts`). If a decryption came after this disk, the
  *    node thus gets the same tally. It does not matter how far behind a copy is.
  * 3. A copy with fewer blocks than it once had is no such witness. The record tells how many it had. Without
  *    a record for the disk's height, as after a crash, the node expects all of the disk's blocks.
- *
- * The record never lets a validator sign sooner: it waits for the copies as always, and a home that is marked
- * as restored ignores the record.
  *
  * Assumptions, because no node can tell these cases from two shutdowns:
  * - The validator and its copies are not all put back to earlier disks.
@@ -29,9 +27,15 @@ export interface CleanStop {
   readonly height: number
   /** The height that each copy had last confirmed, by its peer id. */
   readonly copies: Readonly<Record<string, number>>
+  /** Whether counts still waited for a missing validator. A restart must not end that wait. */
+  readonly isUnchecked?: boolean | undefined
 }
 
-const STOP = z.object({ height: z.number(), copies: z.record(z.string(), z.number()) })
+const STOP = z.object({
+  height: z.number(),
+  copies: z.record(z.string(), z.number()),
+  isUnchecked: z.boolean().optional(),
+})
 
 /** Loads the record. A damaged one counts as missing. */
 export async function loadCleanStopRecord(path: string, files: DurableFiles): Promise<CleanStop | undefined> {

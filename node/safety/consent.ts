@@ -9,7 +9,7 @@ import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { type DataPaths, dataPaths } from '../home/home.ts'
-import { MAX_MARK_BYTES } from './limits.ts'
+import { MAX_MARK_BYTES, MAX_NAMED_ELECTIONS } from './limits.ts'
 
 const ELECTION = z.object({ uuid: z.string(), name: z.string(), ballots: z.number(), hasClosed: z.boolean() })
 
@@ -37,6 +37,8 @@ export interface ConsentWait {
   /** The last block that is known to have been final, if the chain lacks it. */
   readonly lostUpTo?: number | undefined
   readonly elections?: readonly LiveElection[] | undefined
+  /** Whether the consent leaves the trustee without a mark. */
+  readonly keepsTrustee?: boolean | undefined
 }
 
 const NAMES = z.array(z.string())
@@ -50,6 +52,7 @@ const WAIT = z.object({
   validators: NAMES.optional(),
   lostUpTo: z.number().optional(),
   elections: z.array(ELECTION).optional(),
+  keepsTrustee: z.boolean().optional(),
 })
 
 /** The command of release 0.7 writes only `run`. It names no block, so it cannot consent among several. */
@@ -65,6 +68,7 @@ export function formatShortBlockName(height: number, blockId: string): string {
 export function listElectionsTakingBallots(state: State, now: number): readonly LiveElection[] {
   return elections(state)
     .filter((record) => ['frozen', 'open', 'on-hold'].includes(statusOf(record)))
+    .slice(0, MAX_NAMED_ELECTIONS)
     .map((record) => {
       const { uuid, name } = record.draft
       return { uuid, name, ballots: record.ballots, hasClosed: closingOf(record) <= now }

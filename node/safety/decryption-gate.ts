@@ -1,25 +1,12 @@
 /**
- * Decides whether a trustee may decrypt a tally. All of these conditions must hold (T22):
+ * Asks `rules.ts` whether a trustee may decrypt (T22), and lists what waits for the operator.
  *
- * - The election is closed according to this machine's own clock. If the closing was moved, the new time
- *   and the earliest closing that the draft allows have both passed.
- * - This home has never decrypted a different tally for the election. Each decryption is recorded on disk
- *   before the partial decryption is created.
- * - The tally matches the valid ballots on the board. That is, the encrypted sum and the ciphertexts to be
- *   shuffled come from exactly the ballots that count. If trustees shuffle the ballots, each shuffle must be
- *   a valid shuffle of the previous one's output. The {@link GateBoard} checks all this on this machine.
- * - The number of voters who voted reaches the minimum in the operator's settings and the draft's
- *   `leastBallots`, or the operator has allowed this tally. After an early closing or an opening by hand,
- *   the draft's `leastVoters` applies too. No minimum applies to an empty tally.
- * - If the election can have closed before this home was marked as restored, the operator has allowed it.
- *   This is required because the home has no record of decryptions made after the backup. The question is
- *   whether a count began before the mark, which no later ballot changes. So the trustee asks it at once. An
- *   early permission names the mark, and so lapses if the disk is put back again.
- * - If this node is the only validator, its live copies have the blocks that fixed the tally, or the operator
- *   has allowed it. Otherwise an old disk could forget both the tally and the record of its decryption.
+ * The gate asks only about a tally that this machine has checked against the valid ballots and shuffles
+ * (`tally-checks.ts`), so that the operator sees the right number of voters. It records each decryption on
+ * disk before the partial decryption is created.
  *
- * All other questions come only after the tally has been checked, so that the number of voters shown to the
- * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
+ * A marked home has no record of the counts that began before the mark. No later ballot changes that, so the
+ * trustee asks at once. Such an early permission names the mark, and lapses if the disk is put back again.
  *
  * Remaining risks (docs/security/risks.md):
  * - A quorum of validators can hide an extension or cancellation from a trustee, or trick it into decrypting
@@ -32,7 +19,7 @@
  */
 
 import { type ElectionWithCeremony, leastToDecrypt, revealsVotes } from '../../client/index.ts'
-import { assert, concat, concatAll, Mutex, reasonOf, shell, toHex } from '../../core/base/index.ts'
+import { assert, concat, concatAll, Mutex, present, reasonOf, shell, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
@@ -42,19 +29,22 @@ import {
   hasEnded,
   isDraft,
   lacksCompanion,
+  maxCountDurationMsOf,
   provisionsOf,
   type Succession,
   statusOf,
   successionsOf,
   trusteePlace,
 } from '../../core/ledger/index.ts'
+import { MAX_CLOCK_STEP_MS } from '../system/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import type { GateBoard, OpenBatch } from './gate-board.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
+import { type CountFacts, decide } from './rules.ts'
+import type { Safety } from './safety.ts'
 import { TallyChecks } from './tally-checks.ts'
 import type {
-  DecryptionOf,
   DecryptionRecords,
   RecordedDecryption,
   TrusteeMark,
@@ -70,6 +60,7 @@ interface Options {
 interface Dependencies {
   readonly clock: Clock
   readonly board: GateBoard
+  readonly decideCount?: Safety['decideCount']
   readonly decryptions: DecryptionRecords
   readonly logger: Logger
   /**
@@ -79,8 +70,8 @@ interface Dependencies {
   readonly onChange: (administrator?: string) => void
 }
 
-/** A waiting decryption whose optional fields are still being filled in. */
-type WaitingDraft = { -readonly [K in keyof WaitingDecryption]: WaitingDecryption[K] }
+/** What the operator is told about a decryption, whatever it waits for. */
+type Request = Omit<WaitingDecryption, 'reason'>
 
 export class DecryptionGate {
   /** The checks of the tallies. A shuffle needs them, too. */
@@ -101,6 +92,8 @@ export class DecryptionGate {
   /** Makes reading and rewriting the list of waiting decryptions atomic. */
   readonly #waitingLock = new Mutex()
   #savedWaitingJson: string | undefined
+  /** When this run has first read an undated mark, on the monotonic clock. */
+  #datedAt = Number.NEGATIVE_INFINITY
   #isStopped = false
   /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
   #closingTimer: Timer | undefined
@@ -159,14 +152,8 @@ export class DecryptionGate {
     const early: WaitingDecryption[] = []
     for (const record of coming) {
       if (mark === undefined || !(await this.#isHeldByRestoreMark(mark, record).catch(() => true))) continue
-      const { uuid, name } = record.draft
-      const request = { hash: hashRestoreMark(mark), voters: 0, name, closedAt: '', cause: mark.cause }
-      early.push({
-        ...this.#buildDecryptionSubject(uuid, 'tally'),
-        ...request,
-        reason: 'restored',
-        isEarly: true,
-      })
+      const request = this.#buildRequest(record, 'tally', hashRestoreMark(mark))
+      early.push({ ...request, reason: 'restored', cause: mark.cause, isEarly: true })
     }
 
     if (early.length > this.#earlyRequests.length) {
@@ -176,26 +163,41 @@ export class DecryptionGate {
     this.#earlyRequests = early
   }
 
-  /** Only a node checks its clock, so a trustee that runs alone keeps the time of its restore. */
-  #loadRestoreMark(): Promise<TrusteeMark | undefined> {
+  /**
+   * A mark is written by an unchecked clock, and a time that is too early would allow a second count. So its first
+   * reading raises it to the clock's and the chain's time. Both may still be behind. So each later block of this
+   * run can show that this reading was later. A small difference must not let permissions lapse.
+   */
+  async #loadRestoreMark(): Promise<TrusteeMark | undefined> {
     const { decryptions, clock, board } = this.#dependencies
-    if (!board.isExecuted) return decryptions.loadRestoreMark()
-    return decryptions.dateAndLoadRestoreMark(Math.max(clock.wall?.() ?? 0, clock.now()))
+    const mark = await decryptions.loadRestoreMark()
+    if (mark === undefined) return undefined
+    if (mark.isUndated) this.#datedAt = clock.monotonic()
+
+    const byChain = Math.round(board.chainTime() - (clock.monotonic() - this.#datedAt))
+    if (mark.isUndated)
+      return decryptions.dateRestoreMark(mark, Math.max(byChain, clock.wall?.() ?? 0, clock.now()))
+    return byChain > mark.at + MAX_CLOCK_STEP_MS ? decryptions.dateRestoreMark(mark, byChain) : mark
   }
 
   /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
   async #isHeldByRestoreMark(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
     // Without the companion, the earliest closing is unknown.
     if (!lacksCompanion(record) && earliestClosingTimeOf(record) > mark.at) return false
-    return !(await this.#dependencies.decryptions.isAllowed(
-      this.#buildDecryptionSubject(record.draft.uuid, 'tally'),
-      hashRestoreMark(mark),
-    ))
+    const request = this.#buildRequest(record, 'tally', hashRestoreMark(mark))
+    return !(await this.#dependencies.decryptions.isAllowed(request, request.hash))
   }
 
-  #buildDecryptionSubject(election: string, kind: DecryptionOf['kind']): DecryptionOf {
-    const { networkId, publicKey } = this.#options
-    return { network: toHex(networkId), election, trustee: toHex(publicKey), kind }
+  #buildRequest(
+    { draft }: ElectionRecord,
+    kind: Request['kind'],
+    hash: string,
+    voters = 0,
+    closesAt?: number,
+  ): Request {
+    const [network, trustee] = [toHex(this.#options.networkId), toHex(this.#options.publicKey)]
+    const closedAt = closesAt === undefined ? '' : new Date(closesAt).toISOString()
+    return { network, election: draft.uuid, trustee, kind, hash, voters, name: draft.name, closedAt }
   }
 
   async #saveWaitingList(): Promise<void> {
@@ -216,8 +218,13 @@ export class DecryptionGate {
     }
   }
 
-  #addWaiting({ administrator }: ElectionRecord, waiting: WaitingDecryption): void {
+  #addWaiting({ administrator }: ElectionRecord, waiting: WaitingDecryption, fields: object = {}): void {
     this.#waitingInPass.get(toHex(administrator))?.push(waiting)
+
+    const { election, kind, reason, cause, missing } = waiting
+    const text = kind === 'tickets' && reason === 'restored' ? RESTORED_TICKETS_TEXT : WAITING_TEXTS[reason]
+    const command = shell`psephos trustee allow ${election} --home ${this.#dependencies.decryptions.home}`
+    this.#logOnce(election, 'warn', text, present({ ...fields, cause, missing, command }))
   }
 
   /**
@@ -227,25 +234,7 @@ export class DecryptionGate {
    */
   async checkAndRecordDecryption(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
     if (this.#isStopped) return undefined
-    const { clock, board, decryptions, onChange } = this.#dependencies
-    const { uuid } = election.record.draft
-
-    const closesAt = Math.max(closingOf(election.record), earliestClosingTimeOf(election.record))
-    const remainingMs = closesAt - clock.now()
-    if (remainingMs > 0) {
-      // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
-      const level = remainingMs > TRUSTEE_RETRY_MS ? 'warn' : 'info'
-      const fields = { closesAt: new Date(closesAt).toISOString() }
-      this.#logOnce(
-        uuid,
-        level,
-        'trustee: waits until the election is closed by the clock of this machine',
-        fields,
-      )
-      this.#closingTimer?.cancel()
-      this.#closingTimer = clock.setTimer(Math.min(remainingMs, TRUSTEE_RETRY_MS), onChange)
-      return undefined
-    }
+    const { board, clock, decryptions } = this.#dependencies
 
     const shuffledRows =
       election.record.mixing === undefined ? [] : this.checks.pollVerifiedCiphertexts(election)
@@ -253,69 +242,110 @@ export class DecryptionGate {
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
     if (board.isExecuted) this.checks.pollVerifiedCiphertexts(election)
 
-    const decryption = this.#buildDecryptionRecord(election, shuffledRows)
+    const { record } = election
+    const request = this.#buildRequest(
+      record,
+      'tally',
+      hashTally(record, shuffledRows),
+      record.voted,
+      closingOf(record),
+    )
     try {
-      const known = await decryptions.loadDecryption(decryption)
-      if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
-      if (
-        this.checks.pollVerifiedCiphertexts(election) === undefined ||
-        !(await this.#mayDecryptTally(election, decryption))
-      )
-        return undefined
-      await decryptions.recordDecryption(decryption)
+      const known = await decryptions.loadDecryption(request)
+      if (known === undefined && this.checks.pollVerifiedCiphertexts(election) === undefined) return undefined
+      if (!(await this.#mayDecryptTally(record, request, known))) return undefined
+
+      const { name: _, closedAt: __, ...decryption } = request
+      if (!known)
+        await decryptions.recordDecryption({ ...decryption, at: new Date(clock.now()).toISOString() })
       return shuffledRows
     } catch (error) {
-      const fields = { reason: reasonOf(error) }
-      this.#logOnce(
-        uuid,
-        'error',
-        'trustee: cannot use the record of decryptions, so it decrypts nothing',
-        fields,
-      )
+      this.#logOnce(request.election, 'error', UNUSABLE_TEXT, { reason: reasonOf(error) })
       return undefined
     }
   }
 
-  /**
-   * Whether the trustee may decrypt tickets from the batch's exchange. The trustee needs the operator's
-   * permission if its home was restored from a backup after the exchange closed, and if it has only the
-   * validators' word that a registrar has a successor, or if a live copy lacks the batch.
-   */
-  async mayDecryptTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
-    const { draft } = election
-    const { decryptions, board } = this.#dependencies
-    const { closesAt, uuid } = exchange.record.draft
-
+  async #mayDecryptTally(
+    record: ElectionRecord,
+    request: Request,
+    known?: RecordedDecryption,
+  ): Promise<boolean> {
+    const { hash, voters } = request
     const mark = await this.#loadRestoreMark()
-    const isRestored = mark !== undefined && closesAt <= mark.at
-    const successors = (board.isExecuted ? [] : listRegistrarSuccessions(election)).map(
-      ({ name, joining }) => ({
-        name,
-        publicKey: toHex(joining),
-      }),
+    const heldBy = mark && (await this.#isHeldByRestoreMark(mark, record)) ? mark : undefined
+    const minVoters = Math.max(this.#options.minVoters, leastToDecrypt(record))
+    const [now, earliestAt] = [this.#dependencies.clock.now(), earliestClosingTimeOf(record)]
+
+    const facts = {
+      closesInMs: Math.max(closingOf(record), earliestAt) - now,
+      closableMs: now - earliestAt,
+      decrypted: known && (known.hash === hash ? 'this' : 'another'),
+      isBeforeMark: heldBy !== undefined,
+      hasFewVoters: revealsVotes(voters, minVoters),
+    } as const
+    const fields = known
+      ? { decrypted: known.hash, decryptedAt: known.at, refused: hash }
+      : { voters, minVoters: facts.hasFewVoters ? minVoters : undefined }
+    return this.#ask(
+      record,
+      `${request.election} ${hash}`,
+      { ...request, cause: heldBy?.cause },
+      facts,
+      fields,
     )
-    const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
-    if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
+  }
 
-    const subject = this.#buildDecryptionSubject(draft.uuid, 'tickets')
+  /** Whether the trustee may decrypt tickets from the batch's exchange. */
+  async mayDecryptTickets({ election, batch, exchange }: OpenBatch): Promise<boolean> {
+    const { board, clock } = this.#dependencies
+    const { closesAt, uuid } = exchange.record.draft
+    const mark = await this.#loadRestoreMark()
+    const isBeforeMark = mark !== undefined && closesAt <= mark.at
+    const successions = board.isExecuted ? [] : listRegistrarSuccessions(election)
+    const successors = successions.map(({ name, joining }) => ({ name, publicKey: toHex(joining) }))
+
     // The hash does not name the batch, so that one permission covers all batches until the next mark.
-    const keys = successors.map(({ publicKey }) => publicKey)
-    const markTimes = isRestored ? [mark.at] : []
-    const hash = toHex(sha256([uuid, ...keys, ...markTimes].join(' ')))
-    if (await decryptions.isAllowed(subject, hash)) return true
-
-    const closedAt = new Date(closesAt).toISOString()
+    const named = [uuid, ...successors.map(({ publicKey }) => publicKey), ...(isBeforeMark ? [mark.at] : [])]
     const voters = batch.tickets.length
-    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'successors'
-    const waiting: WaitingDraft = { ...subject, hash, voters, name: draft.name, closedAt, reason }
-    if (successors.length > 0) waiting.successors = successors
-    if (isRestored) waiting.cause = mark.cause
-    this.#addWaiting(election, waiting)
+    const request = {
+      ...this.#buildRequest(election, 'tickets', toHex(sha256(named.join(' '))), voters, closesAt),
+      cause: isBeforeMark ? mark.cause : undefined,
+      successors: successors.length > 0 ? successors : undefined,
+    }
+    const facts = { closableMs: clock.now() - closesAt, isBeforeMark, hasSuccessors: successors.length > 0 }
+    return this.#ask(election, toHex(sha256(concatAll(batch.tickets))), request, facts, { voters })
+  }
 
-    const fields: Record<string, unknown> = { voters }
-    if (isRestored) fields.cause = mark.cause
-    fields.command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#logOnce(draft.uuid, 'warn', TICKETS_TEXTS[reason], fields)
+  /** Asks the rules about the data with this name. Logs the first wait, and lists it if the operator can end it. */
+  async #ask(
+    record: ElectionRecord,
+    name: string,
+    request: Request,
+    facts: Omit<CountFacts, 'isAllowed' | 'spareMs'>,
+    fields: object,
+  ): Promise<boolean> {
+    const { clock, decryptions, decideCount, onChange } = this.#dependencies
+    const { election, hash } = request
+    const isAllowed = await decryptions.isAllowed(request, hash)
+    const failsAt = record.ending?.count?.failsAt ?? Number.POSITIVE_INFINITY
+    const count = { ...facts, isAllowed, spareMs: failsAt - maxCountDurationMsOf(record) / 2 - clock.now() }
+    const wait = (decideCount?.(name, count) ?? decide({ count })).waits.find((one) => !one.isVoteOnly)
+    if (wait === undefined) return true
+
+    const { rule, leftMs, missing } = wait
+    if (rule === 'closing' && leftMs !== undefined) {
+      // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
+      this.#logOnce(election, leftMs > TRUSTEE_RETRY_MS ? 'warn' : 'info', CLOSING_TEXT, {
+        closesAt: request.closedAt,
+      })
+      this.#closingTimer?.cancel()
+      this.#closingTimer = clock.setTimer(Math.min(leftMs, TRUSTEE_RETRY_MS), onChange)
+    } else if (rule === 'second-tally') this.#logOnce(election, 'error', SECOND_TALLY_TEXT, { ...fields })
+    else if (wait.asks && rule in WAITING_TEXTS) {
+      const reason = rule as WaitingDecryption['reason']
+      const until = leftMs && Math.round((clock.now() + leftMs) / 1000) * 1000
+      this.#addWaiting(record, present({ ...request, reason, missing, until }), fields)
+    }
     return false
   }
 
@@ -324,76 +354,9 @@ export class DecryptionGate {
    * key ceremony. `hash` is the hash of the step's data (`view-hashes.ts`).
    */
   async mayUseLegacySecrets(record: ElectionRecord, hash: string): Promise<boolean> {
-    const { draft } = record
-    const { decryptions } = this.#dependencies
-    const subject = this.#buildDecryptionSubject(draft.uuid, 'ceremony')
-    if (await decryptions.isAllowed(subject, hash)) return true
-
-    this.#addWaiting(record, {
-      ...subject,
-      hash,
-      voters: 0,
-      name: draft.name,
-      closedAt: '',
-      reason: 'earlier-release',
-    })
-    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#logOnce(draft.uuid, 'warn', CEREMONY_TEXT, { command })
-    return false
-  }
-
-  #buildDecryptionRecord({ record }: ElectionWithCeremony, shuffledRows: FlatRows): RecordedDecryption {
-    const { draft, tally: encoded, voted } = record
-    assert(encoded !== undefined, 'an election that is being decrypted has a tally')
-    const tally = decodeTally(draft.questions, encoded)
-    assert(tally.ok, 'a finalised tally is well-formed')
-
-    const isMixed = record.mixing !== undefined
-    return {
-      ...this.#buildDecryptionSubject(draft.uuid, 'tally'),
-      hash: toHex(isMixed ? sha256(concat(encoded, ...shuffledRows)) : payloadHash(tallyJson(tally.value))),
-      voters: voted,
-      at: new Date(this.#dependencies.clock.now()).toISOString(),
-    }
-  }
-
-  #checkSameTally(known: RecordedDecryption, { election, hash }: RecordedDecryption): boolean {
-    if (known.hash === hash) return true
-    const fields = { decrypted: known.hash, decryptedAt: known.at, refused: hash }
-    this.#logOnce(election, 'error', 'trustee: refuses to decrypt a second tally of an election', fields)
-    return false
-  }
-
-  async #mayDecryptTally({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
-    const { draft } = record
-    const { decryptions } = this.#dependencies
-
-    const minVoters = Math.max(this.#options.minVoters, leastToDecrypt(record))
-    const { at: _, ...undated } = decryption
-    const { election, hash, voters } = decryption
-
-    const mark = await this.#loadRestoreMark()
-    const isRestored = mark !== undefined && (await this.#isHeldByRestoreMark(mark, record))
-    const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
-    if (copied === 'soon') return false
-
-    // The tally is checked by now.
-    const isRevealing = revealsVotes(voters, minVoters)
-    if (!isRevealing && !isRestored && copied === 'yes') return true
-    if (await decryptions.isAllowed(decryption, hash)) return true
-
-    // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
-    const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
-    const closedAt = new Date(closingOf(record)).toISOString()
-    const waiting: WaitingDraft = { ...undated, name: draft.name, closedAt, reason }
-    if (isRestored) waiting.cause = mark.cause
-    this.#addWaiting(record, waiting)
-
-    const fields: Record<string, unknown> = { voters }
-    if (isRestored) fields.cause = mark.cause
-    if (isRevealing) fields.minVoters = minVoters
-    fields.command = shell`psephos trustee allow ${election} --home ${decryptions.home}`
-    this.#logOnce(election, 'warn', WAITING_TEXTS[reason], fields)
+    const request = this.#buildRequest(record, 'ceremony', hash)
+    if (await this.#dependencies.decryptions.isAllowed(request, hash)) return true
+    this.#addWaiting(record, { ...request, reason: 'earlier-release' })
     return false
   }
 
@@ -427,29 +390,36 @@ function hasUpcomingDecryption(record: ElectionRecord): boolean {
   return statusOf(record) !== 'decrypting' || (record.mixing?.turn ?? 0) !== 0
 }
 
+function hashTally({ draft, tally: encoded, mixing }: ElectionRecord, shuffledRows: FlatRows): string {
+  assert(encoded !== undefined, 'an election that is being decrypted has a tally')
+  const tally = decodeTally(draft.questions, encoded)
+  assert(tally.ok, 'a finalised tally is well-formed')
+  return toHex(mixing ? sha256(concat(encoded, ...shuffledRows)) : payloadHash(tallyJson(tally.value)))
+}
+
 function hashRestoreMark({ at }: TrusteeMark): string {
   return toHex(sha256(`mark ${at}`))
 }
 
 const EARLY_TEXT = 'trustee: coming counts will wait for the permission of the operator, who can give it now'
-const CEREMONY_TEXT =
-  'trustee: an earlier release began this key ceremony and may have finished it; ' +
-  'waits until the operator allows it to go on'
-const NO_COPY_TEXT =
-  'trustee: decrypts nothing until the live copy has the latest blocks, or the operator allows it'
-const TICKETS_TEXTS = {
-  'no-copy': NO_COPY_TEXT,
-  restored:
-    'trustee: this home may have forgotten that it has opened other tickets; waits until ' +
-    'the operator allows it to strike off voters who voted on paper',
-  successors:
-    'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
-    'allows it to strike off voters who voted on paper',
-} as const
+const UNUSABLE_TEXT = 'trustee: cannot use the record of decryptions, so it decrypts nothing'
+const CLOSING_TEXT = 'trustee: waits until the election is closed by the clock of this machine'
+const SECOND_TALLY_TEXT = 'trustee: refuses to decrypt a second tally of an election'
+const RESTORED_TICKETS_TEXT =
+  'trustee: this home may have forgotten that it has opened other tickets; waits until ' +
+  'the operator allows it to strike off voters who voted on paper'
 const WAITING_TEXTS = {
-  'no-copy': NO_COPY_TEXT,
-  'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
+  'earlier-release':
+    'trustee: an earlier release began this key ceremony and may have finished it; ' +
+    'waits until the operator allows it to go on',
   restored:
     'trustee: this home may have forgotten that it has decrypted another tally of the election; ' +
     'waits until the operator allows this one',
+  'no-copy': 'trustee: decrypts nothing until the live copy has the latest blocks, or the operator allows it',
+  'missing-validator':
+    'trustee: waits a while for a missing validator, unless the operator allows it to decrypt',
+  'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
+  successors:
+    'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
+    'allows it to strike off voters who voted on paper',
 } as const

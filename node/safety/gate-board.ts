@@ -17,12 +17,9 @@ export interface OpenBatch {
   readonly isCounting: boolean
 }
 
-/** Whether the live copies have the blocks that a decryption rests on, or how long they have lacked them. */
-export type CopyStatus = 'yes' | 'soon' | 'overdue'
-
 export interface GateBoard {
-  /** Tells whether the data with this name would outlive this machine's disk. Default: `yes`. */
-  copied?(name: string): CopyStatus
+  /** Returns the time of the newest certified block that this machine has seen, or 0. */
+  chainTime(): number
   /** Returns the trustee's unfinished elections, and possibly others. */
   live?(): readonly ElectionRecord[]
   /**

@@ -5,7 +5,11 @@ export const QUERY_OTHERS_MS = 20_000
 /** How long a start waits for a twin's answer. Only a firewall that drops packets makes it wait so long. */
 export const FIND_TWIN_MS = 5000
 /** How long a validator waits for other nodes before it turns to the operator. */
-export const PATIENCE_MS = 10_000
+export const OVERDUE_MS = 10_000
+/** How long blocks wait for a missing validator after an unclean stop. Most machines boot in that time. */
+export const BLOCK_PATIENCE_MS = 120_000
+/** How long a count then waits at most. An operator can start the missing machine in that time. */
+export const COUNT_PATIENCE_MS = 3_600_000
 /** Maximum number of elections that are named before a consent. */
 export const MAX_NAMED_ELECTIONS = 100
 /** Maximum number of blocks that a running copy misses because its validator stops. */

@@ -152,15 +152,14 @@ export class HomeGuards implements Guards {
     )
   }
 
-  /** Loads the record of the last shutdown, unless the home is restored. */
-  async loadCleanStop(): Promise<CleanStop | undefined> {
-    return this.#isLocked ? undefined : loadCleanStopRecord(this.#paths.cleanStop, this.#files)
+  /** Loads the record of a shutdown at this height, unless the home is restored. */
+  async loadCleanStop(height: number): Promise<CleanStop | undefined> {
+    const stop = this.#isLocked ? undefined : await loadCleanStopRecord(this.#paths.cleanStop, this.#files)
+    return stop?.height === height ? stop : undefined
   }
 
-  /** Records a shutdown. A run without a signature may not have checked its copies, so it records nothing. */
-  async saveCleanStop(stop: CleanStop | undefined): Promise<void> {
-    if (this.#hasSigned && stop !== undefined)
-      await saveCleanStopRecord(this.#paths.cleanStop, stop, this.#files)
+  saveCleanStop(stop: CleanStop): Promise<void> {
+    return saveCleanStopRecord(this.#paths.cleanStop, stop, this.#files)
   }
 
   /** Keeps the validator from starting until `psephos repair` has run. */

@@ -46,7 +46,7 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import { assert, LruMap, listText, toHex } from '../../core/base/index.ts'
+import { assert, LruMap, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   decodeReached,
@@ -60,7 +60,6 @@ import {
 } from '../../network/index.ts'
 import type { SigningSlot } from '../../storage/index.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
-import type { Chain } from '../chain/chain.ts'
 import { PENALTY_BAD_STATEMENT } from '../chain/limits.ts'
 import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -90,10 +89,24 @@ export function planVotingAfterBlock(block: number, signed: readonly SigningSlot
   return { recorded: { slot, hash: new Uint8Array(32) }, height, isSilent: false }
 }
 
-interface Dependencies {
-  readonly chain: Pick<Chain, 'height'>
-  /** Whether the operator has run `repair --first`. */
+/** Returns the start that needs no consent, if there is one. */
+export function planVotingAfterProof(node: {
+  readonly height: number
+  readonly signed: readonly SigningSlot[]
   readonly goesFirst: boolean
+  readonly others: readonly { readonly height: number | undefined }[]
+}): VotingStart | undefined {
+  const n = node.others.length + 1
+  const heights = node.others.flatMap(({ height }) => height ?? [])
+  const highest = Math.max(node.height, ...heights)
+  if (heights.length >= quorum(n)) return planVotingAfterSkippingHeight(createSigningBarrier(highest + 2))
+
+  const isEnough = (node.goesFirst || n === 2) && heights.length > 0 && heights.length === quorum(n) - 1
+  const isAhead = node.signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)
+  return isEnough && !isAhead ? planVotingAfterBlock(highest, node.signed) : undefined
+}
+
+interface Dependencies {
   readonly transport: Transport
   readonly random: Random
   readonly logger: Logger
@@ -114,49 +127,8 @@ export class SigningRecovery {
     this.#dependencies = dependencies
   }
 
-  #countHeightReports(): {
-    readonly n: number
-    readonly answered: number
-    readonly missing: readonly string[]
-  } {
-    const { validatorSets } = this.#options
-    const { validators } = validatorSets.currentAmendedGenesis()
-    const self = validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
-    const missing = validators
-      .filter(({ publicKey }, index) => index !== self && !this.#heights.has(toHex(publicKey)))
-      .map(({ name }) => name)
-    return { n: validators.length, answered: validators.length - 1 - missing.length, missing }
-  }
-
-  /** The highest height that is known to be final. */
-  get highestFinalHeight(): number {
-    return Math.max(this.#dependencies.chain.height(), ...this.#heights.values())
-  }
-
-  /** Says which answers are missing. */
-  get waitReason(): string {
-    const { n, answered, missing } = this.#countHeightReports()
-    if (n === 1) return 'this home was restored, and no other validator can tell whether later blocks exist'
-    const needed = Math.min(quorum(n), n - 1)
-    return (
-      `this home was restored, and needs the heights of ${needed} other validators that may vote: it has ` +
-      `${answered}, and none from ${listText(missing)}`
-    )
-  }
-
-  /** Returns the start that needs no consent, if there is one. `signed` has this key's known slots. */
-  findVotingStart(signed: readonly SigningSlot[]): VotingStart | undefined {
-    const { goesFirst } = this.#dependencies
-    const { n, answered } = this.#countHeightReports()
-    const { highestFinalHeight } = this
-    if (answered >= quorum(n))
-      return planVotingAfterSkippingHeight(createSigningBarrier(highestFinalHeight + 2))
-
-    const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1
-    const isAhead = signed.some(
-      ({ height, round }) => height + Number(round === MAX_ROUND) > highestFinalHeight + 1,
-    )
-    return isEnough && !isAhead ? planVotingAfterBlock(highestFinalHeight, signed) : undefined
+  heightOf(publicKey: Uint8Array): number | undefined {
+    return this.#heights.get(toHex(publicKey))
   }
 
   async fetchPeerHeight(peer: PeerName, signal: AbortSignal): Promise<void> {
@@ -168,8 +140,9 @@ export class SigningRecovery {
           transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false height')
       }
 
-      const { n, answered } = this.#countHeightReports()
-      if (this.#asked.has(peer) && answered < quorum(n))
+      const { validators } = this.#options.validatorSets.currentAmendedGenesis()
+      const answered = validators.filter(({ publicKey }) => this.heightOf(publicKey) !== undefined)
+      if (this.#asked.has(peer) && answered.length < quorum(validators.length))
         await this.#fetchHeightsThroughRelay(peer, nonce, signal)
       this.#asked.set(peer, true)
     } catch (error) {

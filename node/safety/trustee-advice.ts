@@ -1,5 +1,6 @@
 /** Words the trustee's requests for permission, so that the tasks and `psephos trustee allow` agree. */
-import type { MarkCause } from './trustee-decryptions.ts'
+import { durationText, listText } from '../../core/base/index.ts'
+import type { MarkCause, WaitingDecryption } from './trustee-decryptions.ts'
 
 /** One trustee's decryption can already give the tally, so a missing result proves nothing. */
 export const SECOND_COUNT_WARNING =
@@ -15,4 +16,17 @@ const CAUSES: Readonly<Record<MarkCause, string>> = {
 /** Says why a home may have forgotten decryptions. Older releases recorded no cause. */
 export function describeRestoreMarkCause(cause: MarkCause | undefined): string {
   return (cause && CAUSES[cause]) ?? 'this home was restored, or could not rule out an old disk'
+}
+
+/** Ends a sentence about a decryption with the reason `missing-validator`. */
+export function describeCountPatience(
+  { missing = [], until }: Pick<WaitingDecryption, 'missing' | 'until'>,
+  now: number,
+): string {
+  const why =
+    until === undefined
+      ? `waits because ${listText(missing)} may have another chain, and this disk may be an old one`
+      : `waits another ${durationText(Math.max(0, until - now))} for ${listText(missing)}, which may have later ` +
+        'blocks, because a run of this node ended uncleanly'
+  return `${why}. Your permission ends the wait. ${SECOND_COUNT_WARNING}`
 }

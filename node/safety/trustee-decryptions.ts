@@ -84,6 +84,8 @@ export interface TrusteeMark {
   /** Milliseconds since 1970. Each new mark of a home has a later time. */
   readonly at: number
   readonly cause: MarkCause | undefined
+  /** Whether no running trustee has checked that time yet. */
+  readonly isUndated: boolean
 }
 
 export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
@@ -97,9 +99,18 @@ export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
    * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
    * the minimum. `restored`: this home was marked after the election could close.
    * `earlier-release`: an older release of psephos began the key ceremony. `successors`: see that field.
-   * `no-copy`: a live copy of the only validator lacks the blocks.
+   * `no-copy`: a live copy of the only validator lacks the blocks. `missing-validator`: see `missing`.
    */
-  readonly reason: 'few-voters' | 'restored' | 'earlier-release' | 'successors' | 'no-copy'
+  readonly reason:
+    | 'few-voters'
+    | 'restored'
+    | 'earlier-release'
+    | 'successors'
+    | 'no-copy'
+    | 'missing-validator'
+  /** The validators for which the trustee waits after an unclean stop, and when it gives up, in ms since 1970. */
+  readonly missing?: readonly string[] | undefined
+  readonly until?: number | undefined
   /** For the reason `restored`: why this home was marked. */
   readonly cause?: MarkCause | undefined
   /**
@@ -108,7 +119,7 @@ export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
    */
   readonly isEarly?: true
   /** For tickets: the registrars whom the draft does not name, but who may have signed for the tickets. */
-  readonly successors?: readonly { readonly name: string; readonly publicKey: string }[]
+  readonly successors?: readonly { readonly name: string; readonly publicKey: string }[] | undefined
 }
 
 type ElectionOf = Omit<DecryptionOf, 'kind'>
@@ -268,22 +279,18 @@ export class DecryptionRecords {
   }
 
   async loadRestoreMark(): Promise<TrusteeMark | undefined> {
-    const { restoredAt, cause } = await this.#loadDecryptionsFile()
+    const { restoredAt, cause, isUndated = false } = await this.#loadDecryptionsFile()
     if (restoredAt === undefined) return undefined
-    return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined }
+    return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined, isUndated }
   }
 
-  /**
-   * Returns the mark for a node that believes its clock. A mark is written before the clock is checked, and
-   * a time that is too early would allow a second count. So the first call after it raises its time to `now`.
-   */
-  dateAndLoadRestoreMark(now: number): Promise<TrusteeMark | undefined> {
+  /** Raises the time of this mark, unless a newer mark has replaced it. Returns the home's mark. */
+  dateRestoreMark(mark: TrusteeMark, at: number): Promise<TrusteeMark | undefined> {
     return this.#changes.runExclusive(async () => {
-      const { isUndated, ...file } = await this.#loadDecryptionsFile()
-      if (isUndated && file.restoredAt !== undefined) {
-        const restoredAt = new Date(Math.max(now, Date.parse(file.restoredAt))).toISOString()
+      const { isUndated: _, ...file } = await this.#loadDecryptionsFile()
+      const restoredAt = new Date(Math.max(mark.at, at)).toISOString()
+      if ((await this.loadRestoredAt()) === mark.at)
         await this.#writeJsonFile(DECRYPTED_PATH, { ...file, restoredAt })
-      }
       return this.loadRestoreMark()
     })
   }

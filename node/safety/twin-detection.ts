@@ -5,7 +5,7 @@
  * home directory is later than the recorded one. Suppose a statement has our valid signature, but is later
  * than the recorded one or contradicts it. Then either another process is using our key, or this home was
  * restored from a backup that is older than the statement. In both cases the validator would equivocate if it
- * continued. Before its first signature it recovers (`./double-sign-gate.ts`), and later it stops.
+ * continued. Before its first signature it recovers (`safety.ts`), and later it stops.
  *
  * The node checks every statement that is signed with its key and appears in gossip or in a certificate.
  * Before it signs its first statement, it also asks its peers for the last statement that they have received

@@ -80,6 +80,7 @@ export function createLocalTrusteeBoard({
 
   return {
     isExecuted: true,
+    chainTime: () => chain.state().head.time,
     elections: async () =>
       listByStatus(areProofsVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
         ({ record }) =>

@@ -22,6 +22,7 @@ import type { TrusteeKeys } from '../home/keys/trustee-months.ts'
 import { deriveTrusteePublicKey } from '../home/keys/trustee-secrets.ts'
 import { DecryptionGate } from '../safety/decryption-gate.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_RETRY_MS } from '../safety/limits.ts'
+import type { Safety } from '../safety/safety.ts'
 import type { DecryptionRecords } from '../safety/trustee-decryptions.ts'
 import { JobLanes } from '../system/job-lanes.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -48,6 +49,8 @@ export interface TrusteeDependencies {
   readonly board: TrusteeBoard
   readonly decryptions: DecryptionRecords
   readonly logger: Logger
+  /** Adds a node's facts to those of a count. A trustee that runs alone has none. */
+  readonly decideCount?: Safety['decideCount']
   /** Shuffles and decrypts ballots. By default, a worker thread does this work. */
   readonly mixer?: Mixer
   /** Called once for a fatal error, such as a damaged disk or a fork. */

@@ -108,6 +108,8 @@ const REPORT = z.looseObject({
     .optional(),
   liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })).optional(),
   awaitsConsent: FLAG.optional(),
+  patienceMs: NUMBER.optional(),
+  isUnchecked: FLAG.optional(),
   nearLimits: listOf(
     z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
   ).optional(),

@@ -6,11 +6,13 @@
 import { shell, toHex } from '../../../core/base/index.ts'
 import { createSettingsReloader, readHomeWithOptionalGenesis } from '../../../node/home/index.ts'
 import {
+  describeCountPatience,
   describeRestoreMarkCause,
   openDecryptionRecords,
   SECOND_COUNT_WARNING,
   type WaitingDecryption,
 } from '../../../node/safety/index.ts'
+import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { knownPeers, trustOf } from '../../office/network/connection.ts'
@@ -95,6 +97,10 @@ function markText({ cause }: WaitingDecryption): string {
   )
 }
 
+function patienceText(waiting: WaitingDecryption): string {
+  return oneLine(`The trustee ${describeCountPatience(waiting, systemClock.now())}`)
+}
+
 function waitingText(waiting: WaitingDecryption): string {
   const { kind, election, name, voters, closedAt, hash, reason } = waiting
   if (kind === 'ceremony')
@@ -105,13 +111,15 @@ function waitingText(waiting: WaitingDecryption): string {
     ].join('\n')
   if (kind === 'tickets') return ticketsText(waiting)
   if (waiting.isEarly) return `${oneLine(name)} (${election}): the coming count\n  ${markText(waiting)}`
+  const reasons: Partial<Record<typeof reason, string>> = {
+    restored: `${markText(waiting)} Check the number of voters, too: your permission also lifts trusteeMinVoters.`,
+    'no-copy': `${NO_COPY} Your permission also lifts trusteeMinVoters.`,
+    'missing-validator': `${patienceText(waiting)} Your permission also lifts trusteeMinVoters.`,
+  }
   const why =
-    reason === 'restored'
-      ? `${markText(waiting)} Check the number of voters, too: your permission also lifts trusteeMinVoters.`
-      : reason === 'no-copy'
-        ? `${NO_COPY} Your permission also lifts trusteeMinVoters.`
-        : 'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
-          'The fewer voters there are, the more the result reveals about each of them.'
+    reasons[reason] ??
+    'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
+      'The fewer voters there are, the more the result reveals about each of them.'
   return [
     `${oneLine(name)} (${election}), closed at ${closedAt}`,
     `  voters whose votes are in the sum: ${voters}`,
@@ -120,14 +128,8 @@ function waitingText(waiting: WaitingDecryption): string {
   ].join('\n')
 }
 
-function ticketsText({
-  election,
-  name,
-  closedAt,
-  reason,
-  cause,
-  successors = [],
-}: WaitingDecryption): string {
+function ticketsText(waiting: WaitingDecryption): string {
+  const { election, name, closedAt, reason, cause, successors = [] } = waiting
   const lines = [
     `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
   ]
@@ -138,6 +140,7 @@ function ticketsText({
         'Do not allow it if a strike may have begun in blocks that are now lost.',
     )
   if (reason === 'no-copy') lines.push(`  ${NO_COPY}`)
+  if (reason === 'missing-validator') lines.push(`  ${patienceText(waiting)}`)
   if (successors.length > 0)
     lines.push(
       '  The validators state that these registrars have joined the election as successors. Check their ' +

@@ -1,5 +1,5 @@
 /** Judges whether the live copies of a network's only validator protect it. */
-import type { LiveCopy } from '../../safety/live-copies.ts'
+import type { LiveCopy } from '../../safety/witnesses.ts'
 import { COPY_DELAY_MS, MAX_BLOCKS_BEHIND } from './limits.ts'
 import type { Vitals } from './vitals.ts'
 

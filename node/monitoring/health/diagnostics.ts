@@ -32,7 +32,8 @@ import type { ProtocolStatus, UpgradeWatch } from '../../chain/protocol-upgrade.
 import { isPeerOfValidator } from '../../chain/validators/validator-peers.ts'
 import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
-import type { DoubleSignGate } from '../../safety/double-sign-gate.ts'
+import type { Safety } from '../../safety/safety.ts'
+import type { Witnesses } from '../../safety/witnesses.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
 import { listNodeProblems, type NodeCondition } from './conditions.ts'
 import { assessLiveCopySync, type CopyReport } from './copies.ts'
@@ -156,6 +157,10 @@ export interface Diagnostics {
   readonly liveCopies?: readonly CopyReport[]
   /** Whether the validator signs nothing until further nodes answer or the operator confirms its last block. */
   readonly awaitsConsent?: boolean
+  /** How long that wait lasts at most, if it is for a missing validator after an unclean stop. */
+  readonly patienceMs?: number
+  /** Whether counts wait for a missing validator, which could show that this node's disk is an old one. */
+  readonly isUnchecked?: boolean
   /** The limits over the network's life of which most is used. Older releases report none. */
   readonly nearLimits?: readonly LifetimeUsage[]
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
@@ -188,7 +193,8 @@ interface Sources extends VitalsSources {
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
-  readonly doubleSignGate: DoubleSignGate
+  readonly safety: Safety
+  readonly witnesses: Witnesses
 }
 
 const NO_ELECTIONS: Readonly<Record<Phase, number>> = {
@@ -217,18 +223,31 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
 }
 
 export function buildDiagnostics(sources: Sources): Diagnostics {
-  const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, doubleSignGate } =
-    sources
+  const {
+    genesis,
+    self,
+    clock,
+    chain,
+    mempool,
+    consensus,
+    sync,
+    transport,
+    heights,
+    wal,
+    safety,
+    witnesses,
+  } = sources
   const state = chain.state()
   const heightReport = consensus.buildHeightReport()?.report
   const waitingElections = listElectionsAwaitingTrustees(state)
   const vitals = measureVitals(sources)
 
+  const wait = safety.answer.waits.find(({ text }) => text !== undefined)
   const slow = heights.slow()
   const situations = listNodeProblems({
     timing: genesis.parameters,
     vitals,
-    restored: doubleSignGate.waitReason,
+    restored: wait?.text,
     report: heightReport,
     isBehindWal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
@@ -264,8 +283,10 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: doubleSignGate.listLiveChainCopies().map((copy) => assessLiveCopySync(copy, vitals)),
-    awaitsConsent: doubleSignGate.awaitsConsent,
+    liveCopies: witnesses.listCopies().map((copy) => assessLiveCopySync(copy, vitals)),
+    awaitsConsent: safety.awaitsConsent,
+    patienceMs: wait?.leftMs,
+    isUnchecked: safety.isUnchecked,
     nearLimits: measureNetworkLifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifyingCount },
     ...summariseElections(state),

@@ -13,7 +13,11 @@ import type { HomeNotes, NotedBackup } from '../../home/notes.ts'
 import { buildPackageInstallCommand } from '../../home/service.ts'
 import { formatShortBlockName } from '../../safety/consent.ts'
 import { NTP_WAIT_MS } from '../../safety/limits.ts'
-import { describeRestoreMarkCause, SECOND_COUNT_WARNING } from '../../safety/trustee-advice.ts'
+import {
+  describeCountPatience,
+  describeRestoreMarkCause,
+  SECOND_COUNT_WARNING,
+} from '../../safety/trustee-advice.ts'
 import type { WaitingDecryption } from '../../safety/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../../system/limits.ts'
 import { describeClosedPort } from '../../web/closed-port.ts'
@@ -68,7 +72,7 @@ export interface HomeFacts {
   readonly stop?: string | undefined
   readonly waiting: readonly Pick<
     WaitingDecryption,
-    'election' | 'name' | 'kind' | 'reason' | 'cause' | 'isEarly'
+    'election' | 'name' | 'kind' | 'reason' | 'cause' | 'isEarly' | 'until' | 'missing'
   >[]
   readonly damage?: HomeNotes['damage'] | undefined
   readonly backup?: HomeNotes['backup'] | undefined
@@ -96,6 +100,7 @@ export type NodeFacts = Pick<
   | 'faults'
   | 'liveCopies'
   | 'awaitsConsent'
+  | 'patienceMs'
   | 'nearLimits'
 >
 
@@ -146,21 +151,18 @@ function isReportFromHomeNode({ peerId, name }: HomeFacts, report: NodeFacts): b
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
-function listDecryptionApprovalTasks({ home, atHome }: Facts): Tasks {
+function listDecryptionApprovalTasks({ home, now, atHome }: Facts): Tasks {
   return (home?.waiting ?? []).map((waiting) => ({
-    urgency: waiting.isEarly ? 'soon' : 'now',
-    text: describeWaitingDecryption(waiting),
+    urgency: waiting.isEarly || waiting.until !== undefined ? 'soon' : 'now',
+    text: describeWaitingDecryption(waiting, now),
     command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
 
-function describeWaitingDecryption({
-  name,
-  kind,
-  reason,
-  cause,
-  isEarly,
-}: HomeFacts['waiting'][number]): string {
+function describeWaitingDecryption(waiting: HomeFacts['waiting'][number], now: number): string {
+  const { name, kind, reason, cause, isEarly } = waiting
+  if (reason === 'missing-validator')
+    return `A decryption for "${name}" ${describeCountPatience(waiting, now)}`
   if (kind === 'ceremony')
     return (
       `The key ceremony of "${name}" waits for your permission, because an earlier release began it. ` +
@@ -378,13 +380,18 @@ function describeCopyFault(state: CopyReport['state']): readonly [fault: string,
 function listRecoveryTasks({ node, atHome }: Facts): Tasks {
   if (node?.awaitsConsent === true) {
     const block = formatShortBlockName(node.height, node.blockId)
+    const command = shell`psephos repair ${atHome} --confirm-block ${block}`
+    const why =
+      node.patienceMs === undefined
+        ? `The validator signs nothing, because it cannot prove that block ${block} is the last one.`
+        : `The validator goes on by itself after block ${block} in ${durationText(node.patienceMs)}.`
     const text =
-      `The validator signs nothing, because it cannot prove that block ${block} is the last one. Start every ` +
-      'other node that still has a disk, and compare the last blocks by telephone. Only if none has a later one:'
-    return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --confirm-block ${block}` }]
+      `${why} Start every other node that still has a disk, and compare the last blocks by telephone. ` +
+      'Only if none has a later one:'
+    return [{ urgency: node.patienceMs === undefined ? 'now' : 'soon', text, command }]
   }
 
-  if (!node?.situations.some(({ code }) => code === 'restored')) return []
+  if (node?.patienceMs !== undefined || !node?.situations.some(({ code }) => code === 'restored')) return []
   const text = 'The validator has no vote yet, because its home was restored. If this lasts, look again:'
   return [{ urgency: 'now', text, command: shell`psephos status ${atHome}` }]
 }

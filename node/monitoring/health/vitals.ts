@@ -19,6 +19,7 @@ import type { RestScheduler } from '../../consensus/idle/rest-scheduler.ts'
 import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { ClockCheck } from '../../safety/clock-check.ts'
+import type { Safety } from '../../safety/safety.ts'
 import type { Clock } from '../../system/time/clock.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
@@ -101,7 +102,8 @@ export interface VitalsSources {
   readonly chain: Pick<Chain, 'height' | 'lastCommittedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifyingCount'>
   readonly machine?: MachineMonitor | undefined
-  readonly clockCheck?: Pick<ClockCheck, 'pollDoubtAndJump'> | undefined
+  readonly clockCheck?: Pick<ClockCheck, 'pollJump'> | undefined
+  readonly safety?: Pick<Safety, 'clockDoubt'>
 }
 
 export function measureVitals(sources: VitalsSources): Vitals {
@@ -136,11 +138,12 @@ export function measureVitals(sources: VitalsSources): Vitals {
   })
 }
 
-function collectMachineReadings({ machine, clockCheck }: VitalsSources): MachineReadings {
+function collectMachineReadings({ machine, clockCheck, safety }: VitalsSources): MachineReadings {
   const readings = machine?.readings() ?? {}
   if (clockCheck === undefined) return readings
   const { faults = { closedPorts: [], isShortOfFiles: false } } = readings
-  return { ...readings, faults: { ...faults, ...clockCheck.pollDoubtAndJump() } }
+  const clockFaults = present({ clockDoubt: safety?.clockDoubt, clockJump: clockCheck.pollJump() })
+  return { ...readings, faults: { ...faults, ...clockFaults } }
 }
 
 function measureValidatorPresences(

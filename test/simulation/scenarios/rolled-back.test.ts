@@ -2,20 +2,23 @@
 import { strict as assert } from 'node:assert'
 import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
+import type { OperatorTask } from '../../../node/monitoring/health/operator-tasks.ts'
 import { formatConsentWarning } from '../../../node/offline/advice.ts'
 import { OperatorConsent } from '../../../node/safety/consent.ts'
+import { BLOCK_PATIENCE_MS } from '../../../node/safety/limits.ts'
 import { markHomeRestored } from '../../../node/safety/restored-home.ts'
 import { openDecryptionRecords } from '../../../node/safety/trustee-decryptions.ts'
 import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
-import { blockToConfirm } from '../../tools/simulate/rollbacks/operators.ts'
+import { blockToConfirm, releaseCount, tasksAt } from '../../tools/simulate/rollbacks/operators.ts'
 import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'
 import {
   addressOf,
   aWorld,
   HOME,
+  OPEN_MS,
   RollbackMachine,
   type RollbackWorld,
 } from '../../tools/simulate/rollbacks/world.ts'
@@ -105,6 +108,91 @@ describe('T31 a node whose disk was put back', () => {
       first.start()
       const { highest } = world.checkers
       await world.until(() => (second.node!.vitals().validators[0]!.lastHeard?.height ?? 0) > highest + 1)
+    }),
+  )
+})
+
+describe('T31 three of four validators', () => {
+  /** Restarts three validators while the fourth is off. Returns them, and their height. */
+  const restartThree = async (world: RollbackWorld, stop: (machine: RollbackMachine) => void) => {
+    const three = world.machines.slice(0, 3)
+    for (const machine of world.machines) stop(machine)
+    await world.run(OPEN_MS)
+    const height = Math.max(...(await Promise.all(three.map((machine) => machine.heightOnDisk()))))
+    for (const machine of three) machine.start()
+    return { three, height }
+  }
+
+  it(
+    'with snapshots wait for the fourth, which has the later blocks',
+    inWorld(4, async (world, first) => {
+      const snapshots = world.machines.slice(0, 3).map(({ writes }) => [...writes])
+      await world.until(() => world.machines.every(({ election }) => election?.phase === 'tallied'))
+      const { height } = await restartThree(world, (machine) => {
+        machine.kill()
+        machine.writes = snapshots[world.machines.indexOf(machine)] ?? machine.writes
+      })
+      await world.run(BLOCK_PATIENCE_MS - 10_000)
+      assert.equal(first.height, height)
+      const [{ urgency, text, command }] = tasksAt(first).filter(({ code }) => code === 'recovery') as [
+        OperatorTask,
+      ]
+      assert.equal(urgency, 'soon')
+      assert.match(`${text} ${command}`, /goes on by itself after block \S+ in 1\d s.* --confirm-block/)
+
+      world.machines[3]!.start()
+      await world.until(() => first.election?.phase === 'tallied')
+    }),
+  )
+
+  it(
+    'T22 make blocks two minutes after a power cut, but count only when the fourth is back, also after restarts',
+    inWorld(4, async (world, first, second) => {
+      const { height } = await restartThree(world, (machine) => machine.kill())
+      await world.run(BLOCK_PATIENCE_MS)
+      await world.until(() => first.height > height + 1)
+      releaseCount(world, first)
+      await world.until(() => first.election?.phase === 'decrypting')
+
+      await shutDown(world, first)
+      for (const machine of [first, second]) machine.start()
+      const restartedAt = world.machines[2]!.height
+      await world.run(20_000)
+      assert.ok(first.height > restartedAt)
+      for (const machine of [first, second]) assert.deepEqual(await reasonsOf(machine), ['missing-validator'])
+
+      world.machines[3]!.start()
+      await world.until(() => first.election?.phase === 'tallied')
+    }),
+  )
+
+  it(
+    'go on at once after a power cut if their operators confirm the block, and keep their trustees unmarked',
+    inWorld(4, async (world, first) => {
+      const { three, height } = await restartThree(world, (machine) => machine.kill())
+      await world.until(() => three.every(blockToConfirm))
+      for (const { files } of three) {
+        const consent = new OperatorConsent(HOME, files)
+        await consent.confirmLastBlock((await consent.loadRequest())!)
+      }
+      await world.run(20_000)
+      assert.ok(first.height > height)
+      assert.deepEqual(await reasonsOf(first), ['missing-validator'])
+    }),
+  )
+
+  it(
+    'count at once after clean stops, and go on at once after the crash of one of them',
+    inWorld(4, async (world, first, second) => {
+      await restartThree(world, (machine) => void machine.node!.stop().then(() => machine.kill()))
+      await world.run(15_000)
+      assert.equal(first.election?.phase, 'tallied')
+
+      const { height } = first
+      second.start()
+      await world.run(30_000)
+      assert.ok(first.height > height + 1)
+      assert.equal(second.node?.diagnostics().isUnchecked, false)
     }),
   )
 })

@@ -85,7 +85,7 @@ describe('a trustee whose home is marked during the voting', () => {
     ]
     for (const home of [inside, alone]) await home.markRestored(EARLIEST, 'copy-behind')
     await unaffected.markRestored(EARLIEST - 1)
-    await unaffected.dateAndLoadRestoreMark(EARLIEST - 1)
+    await unaffected.dateRestoreMark((await unaffected.loadRestoreMark())!, EARLIEST - 1)
     const trustee = startTrusteeOn(on, 'City', { decryptions: inside })
     await on.clock.settle()
     await trustee.stop()
@@ -107,6 +107,29 @@ describe('a trustee whose home is marked during the voting', () => {
     assert.equal(await decryptsAt(on, LATE, { decryptions: inside }), false)
     const waiting = (await inside.loadAwaitingPermission()).map(({ cause, voters }) => [cause, voters])
     assert.deepEqual(waiting, [['rolled-back', 3]])
+  })
+
+  it('T22 dates the mark by a later block, if its clock and its first block were both behind', async () => {
+    const on = await opened()
+    const [decryptions, begunAt] = [createMemoryDecryptionRecords(), on.clock.now()]
+    let aheadMs = 0
+    await decryptions.markRestored(0)
+    const trustee = startTrusteeOn(on, 'City', {
+      decryptions,
+      adversary: ({ board }) => ({ ...board, chainTime: () => on.clock.now() + aheadMs }),
+    })
+
+    for (const [ms, expected] of [
+      [0, 0],
+      [1000, 0],
+      [60 * MINUTE_MS, 60 * MINUTE_MS],
+    ] as const) {
+      aheadMs = ms
+      await on.clock.settle()
+      await on.clock.advance(10_000)
+      assert.equal(await decryptions.loadRestoredAt(), begunAt + expected)
+    }
+    await trustee.stop()
   })
 })
 

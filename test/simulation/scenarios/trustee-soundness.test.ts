@@ -216,21 +216,20 @@ describe('trustees that run alone', () => {
     assert.equal(shown.decryptions.length, 1, 'one trustee was allowed to')
   })
 
-  it('T22 ask about elections that closed before their home was restored, since another tally may have been decrypted', async () => {
+  it('T22 ask about elections that closed before their home was restored, whatever its clock showed then', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, closesAt, ballots } = stage
     await network.extend(casts(ballots.slice(0, 2)))
     await passTo(network, closesAt)
-    const clock = createManualClock(closesAt + 1)
-    const [early, late] = [createMemoryDecryptionRecords(), createMemoryDecryptionRecords()]
-    await early.markRestored(closesAt - 1)
-    await late.markRestored(closesAt)
     const shown = await showChain(network)
-    for (const line of await look(shown, stage, clock, { decryptions: late }))
-      assert.match(line, /may have forgotten that it has decrypted/)
+    const decryptions = createMemoryDecryptionRecords()
+    await decryptions.markRestored(closesAt - 7_200_000)
+    await look(shown, stage, createManualClock(closesAt - 7_200_000), { decryptions })
+
+    const lines = await look(shown, stage, createManualClock(closesAt + 1), { decryptions })
+    assert.equal(lines.length, NAMES.length)
+    for (const line of lines) assert.match(line, /may have forgotten that it has decrypted/)
     assert.equal(shown.decryptions.length, 0)
-    assert.deepEqual(await look(shown, stage, clock, { decryptions: early }), [])
-    assert.equal(shown.decryptions.length, NAMES.length)
   })
 })
 

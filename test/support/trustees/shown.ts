@@ -27,6 +27,7 @@ export async function responsesTo(
     adversary: ({ board }) => ({
       elections: async () => shown,
       batches: async () => [],
+      chainTime: board.chainTime,
       checkTally: board.checkTally,
       transaction: async (id) =>
         transactions.find((one) => toHex(transactionId(one)) === toHex(id)) ?? (await board.transaction(id)),

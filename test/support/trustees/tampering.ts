@@ -41,6 +41,7 @@ export function tampering(
 ): TrusteeBoard {
   return {
     isExecuted: board.isExecuted === true,
+    chainTime: () => board.chainTime(),
     elections: () => board.elections(),
     batches: () => board.batches(),
     checkTally: (standing, options) => board.checkTally(standing, options),

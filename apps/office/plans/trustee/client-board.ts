@@ -84,6 +84,7 @@ export function createClientBoard(
   const takeOwn = inTurn(MAX_OWN_READS, ownReads)
   const takeNew = inTurn(MAX_NEW_READS, newReads)
   let areThere = true
+  let chainTime = 0
 
   const tell = (now: boolean, reason: string): void => {
     if (now !== areThere) onPeers(now, reason)
@@ -104,6 +105,7 @@ export function createClientBoard(
 
   const keep = (read: CertifiedElection): void => {
     const { draft } = read.record
+    chainTime = Math.max(chainTime, read.time)
     unread.delete(draft.uuid)
     const isOurs = allTrustees(draft).some((trustee) => equalBytes(trustee.publicKey, publicKey))
     if (!isOurs || hasEnded(read.record)) {
@@ -217,6 +219,7 @@ export function createClientBoard(
       if (await look()) tell(true, '')
       return [...own.values()].filter(({ record }) => mayHaveDuty(record))
     },
+    chainTime: () => chainTime,
     live: ownRecords,
     resting: () => ownRecords().filter((one) => !isDraft(one)),
     batches: async () => {

@@ -40,6 +40,7 @@ export function rushingDealer(plan: 'reveal' | 'choose', told: SubmitOutcome[] =
     }
     return {
       batches: () => board.batches(),
+      chainTime: () => board.chainTime(),
       checkTally: (standing, options) => board.checkTally(standing, options),
       transaction: (id) => board.transaction(id),
       isWaiting: (id) => board.isWaiting(id),

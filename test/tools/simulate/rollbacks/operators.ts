@@ -39,7 +39,7 @@ export class Operators {
     this.#setClocks(machines)
     await this.#confirm(machines)
     for (const machine of machines) await this.#allow(machine)
-    this.#release(machines[0]!)
+    releaseCount(this.#world, machines[0]!)
   }
 
   /** Does what a plain `psephos repair` does after `key-in-use`, once, and starts the node. */
@@ -70,8 +70,9 @@ export class Operators {
     }
   }
 
-  /** Compares the last blocks by telephone. One operator confirms at a time. */
+  /** Compares the last blocks by telephone. One operator confirms at a time, and none ends a node's patience. */
   async #confirm(machines: readonly RollbackMachine[]): Promise<void> {
+    if (machines.some(({ node }) => node?.diagnostics().patienceMs !== undefined)) return
     if (this.#confirming !== undefined && blockToConfirm(this.#confirming) !== undefined) return
     const machine = machines.find(blockToConfirm)
     this.#confirming = undefined
@@ -94,14 +95,14 @@ export class Operators {
     this.notes.add(hasLostCount ? 'refused a second count' : 'trustee allow')
     if (!hasLostCount) void decryptions.allow(waiting, waiting.hash)
   }
+}
 
-  /** Lets the registrars release a count that the ledger holds after an outage. */
-  #release(machine: RollbackMachine): void {
-    const { election, node } = machine
-    if (node === undefined || election === undefined || statusOf(election) !== 'closed') return
-    const chain = { networkId: this.#world.networkId, state: node.chain.state() }
-    const act = { kind: 'release', figures: releaseFigures(election) } as const
-    for (const name of ['registrar 1', 'registrar 2'])
-      machine.submit(anAct(chain, election.draft.uuid, name, act))
-  }
+/** Lets the registrars release a count that the ledger holds after an outage. */
+export function releaseCount({ networkId }: RollbackWorld, machine: RollbackMachine): void {
+  const { election, node } = machine
+  if (node === undefined || election === undefined || statusOf(election) !== 'closed') return
+  const chain = { networkId, state: node.chain.state() }
+  const act = { kind: 'release', figures: releaseFigures(election) } as const
+  for (const name of ['registrar 1', 'registrar 2'])
+    machine.submit(anAct(chain, election.draft.uuid, name, act))
 }

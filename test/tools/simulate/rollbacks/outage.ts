@@ -108,11 +108,11 @@ async function findBroken(
       complete.push(planned)
   if (complete.length === 0) return 'no disk has every final block'
 
-  // The only validator waits for its copy, however late that starts.
+  // A disk without a block looks like that of a new validator, which waits for no other.
   const firstMs = Math.min(...complete.map(({ startsAfterMs }) => startsAfterMs))
-  const unaware = plan.filter(
-    ({ fate, startsAfterMs }) => fate !== 'lost' && fate !== 'backup' && startsAfterMs + GRACE_MS < firstMs,
-  )
-  const hasSnapshot = unaware.some(({ fate }) => fate === 'snapshot')
-  return n > 1 && hasSnapshot && unaware.length >= quorum(n) ? 'a quorum started unaware' : undefined
+  let unaware = 0
+  for (const { machine, fate, startsAfterMs } of plan)
+    if (fate === 'snapshot' && startsAfterMs + GRACE_MS < firstMs && (await machine.heightOnDisk()) === 0)
+      unaware++
+  return n > 1 && unaware >= quorum(n) ? 'a quorum started unaware' : undefined
 }

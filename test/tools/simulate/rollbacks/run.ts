@@ -5,6 +5,7 @@
 import { MAX_ROUND } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { choiceElectionOf } from '../../../../core/ledger/index.ts'
+import { BLOCK_PATIENCE_MS } from '../../../../node/safety/limits.ts'
 import { openDecryptionRecords } from '../../../../node/safety/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
@@ -31,7 +32,7 @@ export const PROFILES: readonly string[] = [
 ]
 
 /** How long the nodes have to return, and how often their operators look at them. */
-const RETURN_MS = 180_000
+const RETURN_MS = BLOCK_PATIENCE_MS + 180_000
 const LOOK_MS = 500
 
 export interface RollbackOutcome extends JudgedSeed {

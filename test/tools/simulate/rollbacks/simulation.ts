@@ -4,14 +4,14 @@ import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
 import { PROFILES, type RollbackOutcome, runRollback } from './run.ts'
 
-const GATE = 'node/safety/double-sign-gate.ts'
+const RULES = 'node/safety/rules.ts'
 const FIRST = { from: 1, count: 40 }
 
 const BUGS: readonly PlantedBug[] = [
   {
     name: 'start-without-copy',
     rule: 'the only validator signs nothing until its live copy has answered',
-    edits: [{ file: GATE, find: 'this.#listChainCopiesYetToConfirm().some(isAwaited)', replace: 'false' }],
+    edits: [{ file: RULES, find: "['copies', awaitCopies],", replace: '' }],
     convictedBy: ['one-chain'],
     profile: 'copy-late',
     seeds: FIRST,
@@ -20,8 +20,8 @@ const BUGS: readonly PlantedBug[] = [
     name: 'decryption-without-copy',
     rule: 'its trustee decrypts only a tally that the live copy has, and asks after a consent',
     edits: [
-      { file: 'node/safety/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
-      { file: GATE, find: 'if (hasConsent) await this.#markTrusteeRestored(', replace: 'void (' },
+      { file: RULES, find: "['no-copy', awaitCopiedTally],", replace: '' },
+      { file: RULES, find: "['mark', markTrustee],", replace: '' },
     ],
     convictedBy: ['one-tally'],
     profile: 'copy-lost',

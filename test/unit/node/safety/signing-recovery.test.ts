@@ -5,11 +5,14 @@ import { sign } from '../../../../core/crypto/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
 import { SILENT } from '../../../../node/index.ts'
+import type { VotingStart } from '../../../../node/safety/restored-home.ts'
 import {
   mayReportHeight,
   planVotingAfterBlock,
+  planVotingAfterProof,
   SigningRecovery,
 } from '../../../../node/safety/signing-recovery.ts'
+import type { SigningSlot } from '../../../../storage/index.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -32,7 +35,9 @@ interface Answer {
 }
 
 interface Scene {
-  readonly recovery: SigningRecovery
+  /** The heights that the recovery has accepted, and the start that follows from them. */
+  heights(): readonly (number | undefined)[]
+  plan(...signed: SigningSlot[]): VotingStart | undefined
   readonly transport: Transport
   /** Has a peer of its own give this answer. */
   answer(answer: Answer): Promise<void>
@@ -45,8 +50,6 @@ async function aScene(goesFirst = false): Promise<Scene> {
   const recovery = new SigningRecovery(
     { networkId, validatorSets: fixedValidatorSets(genesis, privateKeyOf(nameOf(SELF))) },
     {
-      chain: { height: () => 0 },
-      goesFirst,
       transport,
       random: seededRandom('nonces'),
       logger: SILENT,
@@ -54,8 +57,11 @@ async function aScene(goesFirst = false): Promise<Scene> {
     },
   )
   let peers = 0
+  const heights = () => genesis.validators.slice(0, SELF).map(({ publicKey }) => recovery.heightOf(publicKey))
   return {
-    recovery,
+    heights,
+    plan: (...signed) =>
+      planVotingAfterProof({ height: 0, signed, goesFirst, others: heights().map((height) => ({ height })) }),
     transport,
     answer: async (answer) => {
       const peer = hub.transport(`peer ${peers++}`)
@@ -85,14 +91,13 @@ function certificateAt(height: number, signers: readonly number[] = [0, 1, 2]): 
 
 describe('the recovery of a restored validator', () => {
   it('T31 is known when a quorum of the others has answered: two above the highest', async () => {
-    const { recovery, transport, answer } = await aScene()
-    assert.match(recovery.waitReason, /heights of 3 other validators.*it has 0/)
+    const { plan, transport, answer } = await aScene()
     await answer({ validator: 0, height: 7 })
     await answer({ validator: 1, height: 9 })
     await answer({ validator: 1, height: 9 })
-    assert.equal(recovery.findVotingStart([]), undefined, 'who answers twice counts once')
+    assert.equal(plan(), undefined, 'who answers twice counts once')
     await answer({ validator: 2, height: 0 })
-    const { recorded, height, isSilent } = recovery.findVotingStart([])!
+    const { recorded, height, isSilent } = plan()!
     assert.deepEqual([recorded.slot, height, isSilent], [{ height: 11, round: MAX_ROUND, step: 3 }, 12, true])
     assert.equal(transport.peers().length, 4)
   })
@@ -107,20 +112,20 @@ describe('the recovery of a restored validator', () => {
     ['a validator that there is not', { validator: 4, key: nameOf(4) }],
   ] as const)
     it(`T32 takes no answer with ${what}, and lets go of who gives it`, async () => {
-      const { recovery, transport, answer } = await aScene()
+      const { heights, transport, answer } = await aScene()
       await answer({ validator: 0, height: 9, ...lie })
-      assert.match(recovery.waitReason, /it has 0/)
+      assert.deepEqual(heights(), [undefined, undefined, undefined])
       assert.deepEqual(transport.peers(), [])
     })
 
   it('T31 needs an answer less after --first, unless it has signed at a height that no other has reached', async () => {
-    const { recovery, answer } = await aScene(true)
+    const { plan, answer } = await aScene(true)
     await answer({ validator: 0, height: 9 })
-    assert.equal(recovery.findVotingStart([]), undefined)
+    assert.equal(plan(), undefined)
     await answer({ validator: 1, height: 7 })
-    assert.deepEqual(recovery.findVotingStart([]), planVotingAfterBlock(9, []))
-    assert.equal(recovery.findVotingStart([{ height: 11, round: 0, step: 1 }]), undefined)
-    assert.equal(recovery.findVotingStart([{ height: 10, round: MAX_ROUND, step: 3 }]), undefined)
+    assert.deepEqual(plan(), planVotingAfterBlock(9, []))
+    assert.equal(plan({ height: 11, round: 0, step: 1 }), undefined)
+    assert.equal(plan({ height: 10, round: MAX_ROUND, step: 3 }), undefined)
   })
 
   it('T31 resumes after a confirmed block, above every round in which it was heard', () => {

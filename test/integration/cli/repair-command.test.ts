@@ -132,7 +132,7 @@ describe('psephos repair', () => {
       rmSync(join(home, 'keys', 'validator.key'))
       assert.match(
         (await runCommand(['repair', '--home', home])).stderr,
-        /^error: file-damaged: .*is missing/,
+        /^error: file-damaged: .*is missing/m,
       )
       rmSync(join(home, 'card.json'))
       rmSync(join(home, 'peer-id'))

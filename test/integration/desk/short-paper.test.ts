@@ -10,6 +10,7 @@ import { atADesk, type DeskScene } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { duePages } from '../../support/desk/ending.ts'
 import { aCouncilVote, type CouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
 import {
   agreeOn,
   CANCEL,
@@ -89,7 +90,8 @@ describe('the page that counts the other ballot papers', () => {
 describe('the reopening of a vote with too few ballots', () => {
   it('stays a choice beside a colleague’s cancellation, which is then no task and cannot be signed', () =>
     atADesk(
-      async ({ chain, browser, restart }) => {
+      async (scene) => {
+        const { chain, browser, restart } = scene
         const vote = aCouncilVote(chain, 3)
         const [, , library = ''] = vote.uuids
         castCouncilBallots(chain, vote)
@@ -112,6 +114,16 @@ describe('the reopening of a vote with too few ballots', () => {
           assert.match(text, /Cancellation of the election.*is out of date.*Closing on .* instead of/s)
           assert.doesNotMatch(text, /Check and sign|name="plan"/)
         }
+        await withFrontEnds(scene, async ({ sign, registrar }) => {
+          const message = /is out of date.*Closing on .* instead of/s
+          const network = ['--genesis', join(scene.folder, 'genesis.json'), '--peer', scene.peer]
+          assert.match((await runCommand(['change', 'list', library, ...network])).stdout, message)
+          assert.match((await sign('change', 'sign', vote.id, cancellation, '--yes')).stderr, message)
+          await assert.rejects(registrar.planSignature(vote.id, cancellation), {
+            code: 'change-invalid',
+            message,
+          })
+        })
       },
       { registrars: 3 },
     ))

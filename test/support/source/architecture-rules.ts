@@ -254,6 +254,7 @@ const OFFICE_FOLDERS: readonly string[] = Object.entries({
   register: ['codes', 'rolls', 'turnout'],
   plans: [
     'founding',
+    'consequences',
     'changes',
     'drafts',
     'paper',

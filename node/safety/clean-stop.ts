@@ -1,9 +1,10 @@
 /**
- * Records a validator's shutdown in `data/stopped`. A snapshot of a running machine has no record for its last
- * block. The only validator also notes how far each live copy had got, so that a copy that was shut down first is
- * not mistaken for one that has lost blocks.
+ * Records a validator's shutdown in `data/stopped`. A snapshot of a running machine has no record for its
+ * last block. The only validator also notes how far each live copy had got, so that a copy that was shut down
+ * first is not mistaken for one that has lost blocks.
  *
- * The record does not prove that the disk is the newest one, because a later snapshot has it too. The copy does:
+ * The record does not prove that the disk is the newest one, because a later snapshot has it too. The copy
+ * does:
  *
  * 1. The trustee decrypts only after every copy has the blocks that fixed the tally
  *    (`rules.ts`). So a copy that has kept its blocks knows of every decryption.

@@ -1,4 +1,6 @@
-/** Collects the evidence for the rules of `clock-rule.ts`, and says when the guarded clock believes a jump. */
+/**
+ * Collects the evidence for the rules of `clock-rule.ts`, and says when the guarded clock believes a jump.
+ */
 import { present } from '../../core/base/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { INCIDENT_MEMORY_MS } from '../system/limits.ts'
@@ -56,7 +58,9 @@ export class ClockCheck {
     this.#onChange = onChange
   }
 
-  /** Returns undefined once the node believes its clock. The witnesses' offsets are from the monotonic clock. */
+  /**
+   * Returns undefined once the node believes its clock. The witnesses' offsets are from the monotonic clock.
+   */
   collectEvidence(witnessOffsets: readonly number[]): ClockEvidence | undefined {
     if (this.#isBelieved) return undefined
     const { clock, chain } = this.#dependencies

@@ -4,7 +4,8 @@
  * their closing. A clock is least reliable after a power cut, so it is checked before the first signature.
  *
  * 1. The clock is right at the moment when the operator confirms it. Nothing below can then make the node
- *    wait. The system's word that NTP has synchronised it proves less: chrony says so while it slews by hours.
+ *    wait. The system's word that NTP has synchronised it proves less: chrony says so while it slews by
+ *    hours.
  * 2. Otherwise a starting node signs nothing while there is a *doubt*:
  *    a. The clock is before the last block. Other clocks cannot excuse that, because they may be wrong alike.
  *    b. At most half of the known clocks agree with it. These are its own and those of its *witnesses*: the
@@ -14,9 +15,9 @@
  *    The length of an outage is no doubt, nor is a machine without NTP, nor a witness that has never
  *    answered. A witness's last answer stays in force.
  * 3. Until the node believes the clock, it follows each step at once, and applies rule 2 to the new time.
- * 4. Afterwards it holds a jump forward (`guarded-clock.ts`), until rule 1 applies, NTP sets the clock for the
- *    first time, a final block has the new time, or the jump has lasted for `CLOCK_HOLD_MS`. Witnesses end no
- *    hold: they may share the wrong step.
+ * 4. Afterwards it holds a jump forward (`guarded-clock.ts`), until rule 1 applies, NTP sets the clock for
+ *    the first time, a final block has the new time, or the jump has lasted for `CLOCK_HOLD_MS`. Witnesses
+ *    end no hold: they may share the wrong step.
  *
  * Consensus has its own rules for the times of other validators' blocks (consensus/README.md, [T1] to [T4]).
  *

@@ -164,9 +164,10 @@ export class DecryptionGate {
   }
 
   /**
-   * A mark is written by an unchecked clock, and a time that is too early would allow a second count. So its first
-   * reading raises it to the clock's and the chain's time. Both may still be behind. So each later block of this
-   * run can show that this reading was later. A small difference must not let permissions lapse.
+   * A mark is written by an unchecked clock, and a time that is too early would allow a second count. So its
+   * first reading raises it to the clock's and the chain's time. Both may still be behind. So each later
+   * block of this run can show that this reading was later. A small difference must not let permissions
+   * lapse.
    */
   async #loadRestoreMark(): Promise<TrusteeMark | undefined> {
     const { decryptions, clock, board } = this.#dependencies
@@ -316,7 +317,10 @@ export class DecryptionGate {
     return this.#ask(election, toHex(sha256(concatAll(batch.tickets))), request, facts, { voters })
   }
 
-  /** Asks the rules about the data with this name. Logs the first wait, and lists it if the operator can end it. */
+  /**
+   * Asks the rules about the data with this name. Logs the first wait, and lists it if the operator can end
+   * it.
+   */
   async #ask(
     record: ElectionRecord,
     name: string,

@@ -30,7 +30,9 @@ export const MIN_JUMP_DURATION_MS = 500
 export const NTP_WAIT_MS = 300_000
 /** How long after its boot a machine can expect NTP. If NTP has failed for longer, a start does not wait. */
 export const RECENT_BOOT_MS = 900_000
-/** How often a node that is unsure of its clock asks the system, and looks for the operator's confirmation. */
+/**
+ * How often a node that is unsure of its clock asks the system, and looks for the operator's confirmation.
+ */
 export const CLOCK_QUERY_INTERVAL_MS = 1000
 /** How often it asks otherwise, until the first synchronisation. Each question starts a process. */
 export const SLOW_CLOCK_QUERY_INTERVAL_MS = 600_000

@@ -3,8 +3,9 @@
  * `consensus/step.ts`: `safety.ts` and `decryption-gate.ts` collect the facts, and carry out the answer.
  * README.md has the fault model.
  *
- * Every start is a recovery, because the disk may have been put back to an earlier moment. Each rule names one
- * thing that the node waits for. Only `answers`, `patience` and `missing-validator` give up on a validator.
+ * Every start is a recovery, because the disk may have been put back to an earlier moment. Each rule names
+ * one thing that the node waits for. Only `answers`, `patience` and `missing-validator` give up on a
+ * validator.
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'
 import { listText } from '../../core/base/index.ts'
@@ -20,7 +21,9 @@ import type { LiveCopy } from './witnesses.ts'
 
 export interface OtherValidator {
   readonly name: string
-  /** Whether its last block is in this node's chain. Undefined until it has answered, and they are compared. */
+  /**
+   * Whether its last block is in this node's chain. Undefined until it has answered, and they are compared.
+   */
   readonly isOnChain: boolean | undefined
   /** The height that it has signed for this node's recovery. */
   readonly height: number | undefined
@@ -37,7 +40,9 @@ export interface NodeFacts {
    * `unchecked`: it was unclean, and has gone on without a validator.
    */
   readonly disk: 'new' | 'clean' | 'unclean' | 'unchecked' | 'restored'
-  /** Whether the WAL forbids a vote at the next height, and the height at which it listens for a twin, or 0. */
+  /**
+   * Whether the WAL forbids a vote at the next height, and the height at which it listens for a twin, or 0.
+   */
   readonly isBarred: boolean
   readonly silentHeight: number
   /** The last slots in which this key is known to have signed. */
@@ -136,7 +141,9 @@ const NODE_RULES: readonly (readonly [RuleName, (node: NodeFacts) => Finding | f
   ['clock', awaitClock],
 ]
 
-/** The rules that ask the operator are named as the reasons in `trustee/waiting.json`. The gravest is first. */
+/**
+ * The rules that ask the operator are named as the reasons in `trustee/waiting.json`. The gravest is first.
+ */
 const COUNT_RULES: readonly (readonly [RuleName, (count: CountFacts, facts: Facts) => Finding | false])[] = [
   ['closing', ({ closesInMs = 0 }) => closesInMs > 0 && { leftMs: closesInMs }],
   ['second-tally', ({ decrypted }) => decrypted === 'another' && {}],
@@ -187,7 +194,9 @@ export function consentMarksTrustee({ isOnlyValidator, isBarred, disk }: NodeFac
   return isOnlyValidator || isBarred || disk === 'restored'
 }
 
-/** The only validator waits for the blocks of all its copies. A consent gives up no block that a copy offers. */
+/**
+ * The only validator waits for the blocks of all its copies. A consent gives up no block that a copy offers.
+ */
 function awaitCopies({ isStarting, copies, hasConsent }: NodeFacts): Finding | false {
   const awaited = copies.filter(({ height, isAhead, silentMs }) =>
     hasConsent ? isAhead && silentMs < OVERDUE_MS : isAhead || height === undefined,
@@ -201,7 +210,9 @@ function awaitCopies({ isStarting, copies, hasConsent }: NodeFacts): Finding | f
   return faults.length === 0 ? {} : { text, asks: true }
 }
 
-/** A validator that every block needs cannot skip a height to listen for a twin. It waits for a standstill. */
+/**
+ * A validator that every block needs cannot skip a height to listen for a twin. It waits for a standstill.
+ */
 function awaitStandstill(node: NodeFacts): Finding | false {
   if (node.disk !== 'restored' || node.hasConsent || canOthersFormQuorum(node.others.length + 1)) return false
   if (findProvedStart(node) === undefined) return false
@@ -288,8 +299,8 @@ function awaitCopiedTally(count: CountFacts, { node, wanted }: Facts): Finding |
 }
 
 /**
- * A fork can be repaired, but a second count reveals votes for good. So a count has more patience. If a missing
- * validator turns up with another chain, the count waits for the operator as long as it can.
+ * A fork can be repaired, but a second count reveals votes for good. So a count has more patience. If a
+ * missing validator turns up with another chain, the count waits for the operator as long as it can.
  */
 function delayCount(count: CountFacts, { node }: Facts): Finding | false {
   const missing = node ? listMissingValidators(node) : []
@@ -300,8 +311,8 @@ function delayCount(count: CountFacts, { node }: Facts): Finding | false {
 }
 
 /**
- * Lists the validators that could still show that this disk is an old one. A lasting witness would have shown it,
- * unless it has only heard a run that had itself gone on without them.
+ * Lists the validators that could still show that this disk is an old one. A lasting witness would have shown
+ * it, unless it has only heard a run that had itself gone on without them.
  */
 export function listMissingValidators(node: NodeFacts): readonly string[] {
   if (node.disk !== 'unclean' && node.disk !== 'unchecked') return []

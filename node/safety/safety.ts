@@ -3,8 +3,8 @@
  * only reads. It has no timer: the node calls `reevaluate` at each poll of its peers, and after each commit.
  *
  * It also acts on two signs of a second machine with this key:
- * - If the node learns of a later signature of its key before its own first one, it marks its home as restored.
- *   That happens at most once in a run. Any further one stops the node (`twin-detection.ts`).
+ * - If the node learns of a later signature of its key before its own first one, it marks its home as
+ *   restored. That happens at most once in a run. Any further one stops the node (`twin-detection.ts`).
  * - The rule `twin` misses a resting twin. Twins also share a peer id, so a live copy may get the blocks of
  *   neither. So the only validator with a copy or a restored home dials its own addresses before it listens.
  */
@@ -163,7 +163,9 @@ export class Safety {
     return this.#answer.verdict !== 'wait'
   }
 
-  /** Whether the node has gone on without a validator that could show its disk to be old. Counts then wait. */
+  /**
+   * Whether the node has gone on without a validator that could show its disk to be old. Counts then wait.
+   */
   get isUnchecked(): boolean {
     return this.#lastStop === 'unchecked'
   }
@@ -414,7 +416,9 @@ export class Safety {
     await this.#removeRequest(guards)
   }
 
-  /** Keeps the request on disk up to date, and looks for the consent. The request also remembers the copies. */
+  /**
+   * Keeps the request on disk up to date, and looks for the consent. The request also remembers the copies.
+   */
   async #exchangeConsent(guards: HomeGuards): Promise<void> {
     const { chain, clock, random } = this.#dependencies
     if (this.#hasPassedDiskRules) return this.#removeRequest(guards)

@@ -53,8 +53,8 @@ export interface DecryptionOf {
  *   instead the SHA-256 of the sums and the shuffled ciphertexts.
  * - `ceremony`: it is the hash of the step's data (`./view-hashes.ts`).
  * - `tickets`: it is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is the
- *   SHA-256 of the exchange's uuid, the keys of any `successors` and the time of any mark, because the operator
- *   allows all batches of an exchange at once.
+ *   SHA-256 of the exchange's uuid, the keys of any `successors` and the time of any mark, because the
+ *   operator allows all batches of an exchange at once.
  */
 export interface RecordedDecryption extends DecryptionOf {
   readonly hash: string
@@ -108,7 +108,9 @@ export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
     | 'successors'
     | 'no-copy'
     | 'missing-validator'
-  /** The validators for which the trustee waits after an unclean stop, and when it gives up, in ms since 1970. */
+  /**
+   * The validators for which the trustee waits after an unclean stop, and when it gives up, in ms since 1970.
+   */
   readonly missing?: readonly string[] | undefined
   readonly until?: number | undefined
   /** For the reason `restored`: why this home was marked. */

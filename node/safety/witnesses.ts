@@ -6,8 +6,8 @@
  * validators. No quorum protects such a validator from its own old disk, so it relies on them (`rules.ts`).
  *
  * Remaining risks (docs/security/risks.md):
- * - A witness's word is not signed. A dishonest one can end the patience of a start. A dishonest copy can also
- *   hide blocks, claim blocks that it lacks, or delay each start until the operator removes it.
+ * - A witness's word is not signed. A dishonest one can end the patience of a start. A dishonest copy can
+ *   also hide blocks, claim blocks that it lacks, or delay each start until the operator removes it.
  * - A copy that was rolled back together with the validator confirms the old disk.
  * - A node that has once been a validator never counts as a copy. It needs a new home for that.
  */
@@ -36,7 +36,9 @@ export interface Witness {
   /** Its last block that was found in this node's chain during this run. */
   height?: number | undefined
   hasOtherChain?: boolean
-  /** Whether it had fewer blocks than expected (`clean-stop.ts`). It cannot tell what came after this disk. */
+  /**
+   * Whether it had fewer blocks than expected (`clean-stop.ts`). It cannot tell what came after this disk.
+   */
   hasLagged?: boolean
   /** Whether it has heard an earlier run of this validator since its own start. */
   hasLasted?: boolean
@@ -111,7 +113,9 @@ export class Witnesses {
     return [...this.#known.values()].filter(({ peer }) => this.#isWitness(peer))
   }
 
-  /** The list is empty unless this node is the only validator. `lagged` has the findings of an earlier run. */
+  /**
+   * The list is empty unless this node is the only validator. `lagged` has the findings of an earlier run.
+   */
   listCopies(lagged: readonly string[] = []): readonly LiveCopy[] {
     if (!this.isOnlyValidator) return []
 

@@ -1,17 +1,17 @@
 /**
  * A small model of a network after an outage, in which each machine does what `decide` answers.
  *
- * Before the outage, the chain grew from block 10 to block 20, and an election was counted in those blocks. Old
- * disks end at block 10. Afterwards all running machines hear each other at once. Whenever a block is made, an
- * election closes that could have closed before the outage. Operators act only after five hours.
+ * Before the outage, the chain grew from block 10 to block 20, and an election was counted in those blocks.
+ * Old disks end at block 10. Afterwards all running machines hear each other at once. Whenever a block is
+ * made, an election closes that could have closed before the outage. Operators act only after five hours.
  */
 import { quorum } from '../../../../consensus/index.ts'
 import type { CountFacts, Facts, NodeFacts, RuleName } from '../../../../node/safety/rules.ts'
 import { decide, listMissingValidators, summariseWaits } from '../../../../node/safety/rules.ts'
 
 /**
- * `behind` was shut down at block 10. `snapshot` is the old disk of a running machine, and `cold` that of a machine
- * that was shut down. `late` was killed, and starts after the others.
+ * `behind` was shut down at block 10. `snapshot` is the old disk of a running machine, and `cold` that of a
+ * machine that was shut down. `late` was killed, and starts after the others.
  */
 export const FATES = [
   'running',
@@ -131,7 +131,10 @@ class World {
     return this.#factsOf(this.#validators[0]!)
   }
 
-  /** Lets all machines act. Restored ones come last, because a recovery needs the heights of those that may act. */
+  /**
+   * Lets all machines act. Restored ones come last, because a recovery needs the heights of those that may
+   * act.
+   */
   runAt(now: number): void {
     this.#now = now
     const running = this.#machines.filter(({ startMs }) => startMs <= now)

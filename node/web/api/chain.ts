@@ -125,7 +125,7 @@ export function buildCertifiedProofJson(chunk: Uint8Array): ApiCertificate {
 }
 
 /** Returns the height of the block whose header certifies a node's response. */
-export function decodeCertifiedHeight(chunk: Uint8Array): number {
+export function certifiedHeightOf(chunk: Uint8Array): number {
   const { head } = unwrap(decodeCertifiedResponse(chunk))
   return unwrap(decodeSignedHead(head)).header.height
 }

@@ -30,7 +30,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
-import { buildCertifiedProofJson, decodeCertifiedHeight } from './chain.ts'
+import { buildCertifiedProofJson, certifiedHeightOf } from './chain.ts'
 import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
 import { buildElectionTimesJson, buildPlansAndChangesJson } from './changes.ts'
@@ -273,7 +273,7 @@ function findElectionCertificate(
   height?: number,
 ): ApiCertificate | undefined {
   const isShown = (chunks: readonly Uint8Array[]): boolean =>
-    height === undefined || chunks.some((chunk) => decodeCertifiedHeight(chunk) === height)
+    height === undefined || chunks.some((chunk) => certifiedHeightOf(chunk) === height)
   const [chunk] = proven.answerTo('election', encodeUuid(uuid), isShown)
   return chunk && buildCertifiedProofJson(chunk)
 }

@@ -28,6 +28,8 @@ export interface YamlFields {
   readonly verbatim?: string
   /** The fields whose lists have numbers, each with whether [1,500, 300] may well mean three numbers. */
   readonly amounts?: ReadonlyMap<string, boolean>
+  /** Whether the value under these nested fields is free text. In any other value, each slip is plausible. */
+  readonly isFreeText?: (fields: readonly string[]) => boolean
 }
 
 const QUOTE = 'put the whole text in quotation marks'
@@ -36,14 +38,19 @@ const QUOTE = 'put the whole text in quotation marks'
 export function findSlips(
   document: Document,
   yaml: string,
-  { verbatim, amounts }: YamlFields,
+  { verbatim, amounts, isFreeText }: YamlFields,
 ): readonly YamlSlip[] {
   const found: (readonly YamlSlip[])[] = []
+  const rate = (slips: readonly YamlSlip[], path: readonly unknown[]): readonly YamlSlip[] =>
+    slips.length === 0 || isFreeText?.(path.filter(isPair).map(({ key }) => String(key)))
+      ? slips
+      : slips.map((slip) => ({ ...slip, isPlausible: true }))
+
   visit(document, {
     Pair: (_, { key }) => (String(key) === verbatim ? visit.SKIP : undefined),
     Scalar(key, node, path) {
       if (key !== 'key' && isPlain(node))
-        found.push(findCuts(node, yaml), findJoins(node, yaml, isSeq(path.at(-1))))
+        found.push(rate(findCuts(node, yaml), path), findJoins(node, yaml, isSeq(path.at(-1))))
     },
     Seq(_, node, path) {
       if (!node.flow) return
@@ -51,7 +58,9 @@ export function findSlips(
       const field = path.filter(isPair).find(({ key }) => amounts?.has(String(key)))
       const hasNumbers = node.items.every((item) => !isPlain(item) || !/\p{L}/u.test(item.source ?? ''))
       found.push(
-        field && hasNumbers ? findSplitAmounts(commas, amounts!.get(String(field.key))!) : findSplits(commas),
+        field && hasNumbers
+          ? findSplitAmounts(commas, amounts!.get(String(field.key))!)
+          : rate(findSplits(commas), path),
       )
     },
     Map(_, { flow, items }) {

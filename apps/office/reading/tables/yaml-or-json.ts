@@ -26,10 +26,16 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'randomOrder',
 ])
 
+/** The fields whose texts voters read. A slip in any other field only gets a warning. */
+const FREE_TEXTS =
+  /^(?:name|description|question|answers|statement|grades|electorates|paperPlace|administrator|credentialAuthority)$/
+
 /** `extra` holds arbitrary JSON for Belenios. */
 const FIELDS = {
   verbatim: 'extra',
   amounts: new Map(Object.entries({ costs: false, result: true, invalid: true, weights: true, for: true })),
+  isFreeText: (fields: readonly string[]): boolean =>
+    FREE_TEXTS.test(fields.at(-1) ?? '') || fields.includes('lists') || fields[0] === 'translations',
 }
 
 /**

@@ -103,8 +103,14 @@ function listDecisions(records: readonly ElectionRecord[], asked: Kind): readonl
         return time === undefined ? [] : [{ record, kind, time }]
       }),
     ])
-    .filter(({ kind }) => kinds.includes(kind))
+    .filter((decision) => kinds.includes(decision.kind) && !(asked === 'totals' && isMoveWhileOpen(decision)))
     .sort((one, other) => one.time - other.time)
+}
+
+/** Whether a decision has moved a closing that was still to come. No totals can precede it without a reopening. */
+function isMoveWhileOpen(decision: Decision): boolean {
+  const change = 'made' in decision ? decision.made.request.change : undefined
+  return change?.kind === 'move' && decision.time < change.from
 }
 
 /** Describes decisions in the words of an election's history. A decision for several elections has one line. */

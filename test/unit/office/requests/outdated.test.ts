@@ -1,13 +1,14 @@
 /** A request waits while the registrars decide something else. */
 
 import { strict as assert } from 'node:assert'
+import { REQUEST_MS } from '../../../../apps/office/limits.ts'
 import {
   changePlan,
   planChange,
   planCosigning,
   planRetraction,
 } from '../../../../apps/office/plans/changes/plan.ts'
-import { planRequests } from '../../../../apps/office/plans/changes/requests.ts'
+import { newRequest, planRequests } from '../../../../apps/office/plans/changes/requests.ts'
 import { dormantRequests, idOf, waitingActs } from '../../../../apps/office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../../apps/office/reading/chain/requests.ts'
 import { statedTotals } from '../../../../apps/office/reading/chain/totals-status.ts'
@@ -63,14 +64,15 @@ function aReopenedCouncil() {
   return { ...council, id }
 }
 
-function aClosedPaperVote() {
+function aClosedPaperVote(whileOpen?: typeof laterClosing) {
   const chain = aChain()
   const { closesAt } = aDraft()
   const closing = { earliest: closesAt, latest: closesAt + 10 * LATER_MS, reopenMs: 0, leastVoters: 3 }
   const uuid = frozenWith(chain, aDraftWith({ provisions: { paper: true, release: true, closing } }))
   extend(chain, [], recordOf(chain, uuid).draft.opensAt)
   strikeOff(chain, uuid, 0, 1)
-  extend(chain, [], closesAt)
+  if (whileOpen) agreeOn(chain, uuid, whileOpen(chain, uuid))
+  extend(chain, [], closingOf(recordOf(chain, uuid)))
   return { chain, uuid }
 }
 
@@ -137,6 +139,20 @@ describe('a later decision', () => {
   })
 
   const TOTALS = noOnPaper(2) as WholeAct
+
+  it('is no move from before the closing, which the rounded expiry of release 0.8 can hide', () => {
+    const { chain, uuid } = aClosedPaperVote(laterClosing)
+    const step = REQUEST_MS / 12
+    const expiresAt = Math.ceil((chain.state.head.time + REQUEST_MS) / step) * step
+    signPlan(
+      chain,
+      changePlan(newRequest([{ record: recordOf(chain, uuid), change: TOTALS }], '', expiresAt)),
+      1,
+    )
+
+    assert.equal(statedTotals(recordOf(chain, uuid), chain.state.head.time).length, 1)
+  })
+
   const REMOVAL = { kind: 'remove', credential: credentialOf(3) } as const
   const DECISIONS = {
     'a reopening': laterClosing,

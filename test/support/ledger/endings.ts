@@ -1,5 +1,5 @@
 /** Builds what the end of an election needs from protocol version 5 on: groups, releases and declarations. */
-import type { ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
+import type { ElectionRules, ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type Act,
@@ -177,8 +177,12 @@ export function meetingDraft(
   number: number,
   provisions: Provisions = {},
   officers: Partial<ElectionDraft> = {},
+  rules?: ElectionRules,
 ): AccompaniedDraft {
   const series: ElectionSeries = { kind: 'meeting', ...NAMED, motions: 8 }
   const uuid = memberUuidOf(chain, series, aDraft(officers), number)
-  return aDraftWith({ series, provisions: { ...provisions, opensByHand: true } }, { ...officers, uuid })
+  return aDraftWith(
+    { series, provisions: { ...provisions, opensByHand: true }, ...(rules && { rules }) },
+    { ...officers, uuid },
+  )
 }

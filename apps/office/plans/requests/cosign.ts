@@ -3,6 +3,8 @@
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import {
   canResultBeVoided,
+  type ElectionRecord,
+  hasUnmatchedOrSealedBallots,
   isDeclarationAcceptingDifference,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
@@ -63,9 +65,11 @@ export function planSignature(
     record.draft.uuid,
     'lots' in change ? change.lots : [],
   ])
-  // Before protocol version 6, the declaration itself accepts.
+  // The declaration itself accepts the ballots of revoked codes, and before protocol version 6 all others, too.
+  const needsAcceptance = (record: ElectionRecord): boolean =>
+    takesAcceptance(record) && (group.kind === 'poll' || hasUnmatchedOrSealedBallots(record))
   const accepted = parts.flatMap(({ record, request }) =>
-    isDeclarationAcceptingDifference(request.change) || !takesAcceptance(record) ? [record] : [],
+    isDeclarationAcceptingDifference(request.change) || !needsAcceptance(record) ? [record] : [],
   )
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)

@@ -1,10 +1,13 @@
 /** A code is revoked in one election of a series, and stays valid in another. */
 import { strict as assert } from 'node:assert'
+import { planSignature } from '../../../../apps/office/plans/requests/cosign.ts'
+import { idOf, pendingIn } from '../../../../apps/office/reading/chain/request-status.ts'
 import { recordFigures } from '../../../../client/index.ts'
 import { addRevokedBallots } from '../../../../client/queries/revoked-codes.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { type Act, closingOf } from '../../../../core/ledger/index.ts'
+import { aGroup } from '../../../support/groups.ts'
 import { credentialOf, frozenPoll, frozenWith, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {
@@ -15,10 +18,14 @@ import {
   meetingDraft,
   paperDrafts,
   releaseAndCount,
+  requestedBy,
 } from '../../../support/ledger/endings.ts'
 import { aChain, aDraft, extend, recordOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import { atTimeOf } from '../../../support/office/chain-time.ts'
+import { registrar } from '../../../support/office/plans.ts'
 
 const SPARES = [5, 6]
+const ONE_SEAT: ElectionRules = { questions: [{ kind: 'seats', seats: 1 }] }
 const PROVISIONS = { spares: SPARES.length, release: true } as const
 
 const removing = (voter: number): Act => ({ kind: 'remove', credential: credentialOf(voter) })
@@ -35,11 +42,11 @@ async function revokedIn(chain: TestChain, uuid: string): Promise<number | undef
 type Step = (ids: { readonly chain: TestChain; readonly here: string; readonly other: string }) => void
 
 /** Holds a motion with three ballots. `other` is the roster. */
-function aCountedMotion(steps: Partial<Record<'before' | 'during' | 'after', Step>>) {
+function aCountedMotion(steps: Partial<Record<'before' | 'during' | 'after', Step>>, rules?: ElectionRules) {
   const chain = aChain()
   const terms = { closesAt: aDraft().closesAt + 5000 }
   const other = frozenWith(chain, meetingDraft(chain, 0, PROVISIONS, terms), SPARES)
-  const here = frozenWith(chain, meetingDraft(chain, 1, { release: true }))
+  const here = frozenWith(chain, meetingDraft(chain, 1, { release: true }, {}, rules))
   const ids = { chain, here, other }
   steps.before?.(ids)
   agreeOn(chain, here, { kind: 'open' })
@@ -122,6 +129,23 @@ describe('a code that is revoked on the roster', () => {
       [statusOf([3n, 0n], 2), statusOf([2n, 1n], 2), statusOf([3n, 0n], 3)],
       ['elected', 'withheld', 'withheld'],
     )
+  })
+
+  it('is accepted by any declaration, also by one of release 0.8, which does not say so', async () => {
+    const removeAll: Step = ({ chain, other }) => {
+      for (const voter of [0, 1, 2]) agreeOn(chain, other, removing(voter))
+    }
+    const { chain, here } = aCountedMotion({ during: removeAll }, ONE_SEAT)
+    extend(chain, [requestedBy(chain, 'registrar 1', here, declaring())])
+    const record = await addRevokedBallots({}, async (uuid) => recordOf(chain, uuid), recordOf(chain, here))
+
+    await atTimeOf(chain, () => {
+      const { problems } = planSignature(aGroup([record]), idOf(pendingIn(record)[0]!), registrar(2))
+      assert.deepEqual(
+        problems.map(({ code }) => code),
+        ['declares-difference'],
+      )
+    })
   })
 
   it('leaves a declared result as it is', async () => {

@@ -287,6 +287,16 @@ describe('the desk while people vote', () => {
       }
     }))
 
+  it('names the voters whose electronic ballots a strike discards', () =>
+    atADesk(async (scene) => {
+      const vote = await anOpenVote(scene)
+      vote(2)
+      const browser = await scene.restart()
+      await choose(browser, 'paper', 'ben', '13')
+
+      assert.match((await browser.open(`strike?election=${election}`)).text, /stop counting: [^.]*Ben/)
+    }))
+
   it('says who may have voted twice if the strike came too late', () =>
     atADesk(async (scene) => {
       const { chain } = scene

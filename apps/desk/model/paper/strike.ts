@@ -96,7 +96,7 @@ export async function planTicks(
 export function paperVoterOf(tick: KnownVoter, isUnconfirmed = false): PaperVoter {
   return {
     name: tick.name,
-    label: tick.about,
+    label: labelOf(tick),
     credential: fromHex(tick.credential)!,
     isCode: tick.code !== undefined,
     isUnconfirmed,

@@ -68,6 +68,7 @@ describe('the page "Who keeps this record"', () => {
       const { state, blocks } = await readKeepers(page)
       assert.equal(state, 'working')
       assert.deepEqual(blocks[0], { height: 29, signers: ['validator 2', 'validator 3', HTML] })
+      assert.equal(await page.locator('.marks .proposed').count(), blocks.length)
       const text = (await page.locator('main').innerText()).replace(/\p{Bidi_Control}/gu, '')
       for (const part of [
         '3 of them must sign',
@@ -85,11 +86,13 @@ describe('the page "Who keeps this record"', () => {
     })
   })
 
-  it('fits 31 resting validators on a telephone, and sends them nothing that would wake them', async () => {
+  it('fits 31 validators on a telephone, and neither claims their rest nor wakes them', async () => {
     const chain = aChain(aGenesis({ validators: 31 }))
     addEmptyBlocks(chain, 3)
     const protocols = await visiting({ chain, ageMs: 120_000 }, async (page) => {
-      assert.equal((await readKeepers(page)).state, 'resting')
+      assert.equal((await readKeepers(page)).state, 'quiet')
+      // The same answers come from a network whose validators have failed.
+      assert.match(await page.locator('.condition b').innerText(), /^No new entry since .*\d:\d\d/)
       await page.getByText('So 10 may fail').waitFor()
       await assertLanguages(page, 'resting keepers')
     })

@@ -64,13 +64,13 @@ async function conditionsAt(visit: Visit, ...ages: readonly number[]): Promise<r
 }
 
 describe('the condition of a network', () => {
-  it('is working, then resting, and stopped once the rest must have ended', async () => {
+  it('is working, then quiet while it may rest, and stopped once the rest must have ended', async () => {
     const chain = aQuietChain()
     const visit = await aVisitTo(chain)
     assert.deepEqual(await conditionsAt(visit, 21_000, 21_001, 10 * MINUTE + 15_000, 10 * MINUTE + 15_001), [
       'working',
-      'resting',
-      'resting',
+      'quiet',
+      'quiet',
       'stopped',
     ])
     assert.equal((await visit.readAt(MINUTE)).restEnd, restsUntil(chain.state))
@@ -111,7 +111,7 @@ describe('the condition of a network', () => {
     },
   }
   for (const [title, build] of Object.entries(AWAKE))
-    it(`is never resting if the network ${title}`, async () => {
+    it(`is never quiet if the network ${title}`, async () => {
       const chain = build()
       assert.equal(restsUntil(chain.state), undefined)
       assert.deepEqual(await conditionsAt(await aVisitTo(chain), MINUTE, 2 * MINUTE), ['late', 'stopped'])

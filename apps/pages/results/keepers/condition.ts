@@ -1,12 +1,12 @@
 /**
- * Judges whether the network works, rests or has stopped.
+ * Judges whether the network works or has stopped.
  *
  * A certified block proves that the network worked at the block's time. Nothing proves that no newer block
  * exists, and a rest leaves no signed trace. So the page compares the newest block with the time at which the
  * next one is due. That time follows from certified data, never from a node's report about itself.
  *
  * Remaining risks:
- * - A network that fails during a rest looks resting until the rest must end.
+ * - A failure during a rest shows only when the rest must end.
  * - If all servers that answer are behind, or the device's clock is fast, a network can look stopped.
  */
 import type { CertifiedGovernance } from '../../../../client/index.ts'
@@ -23,11 +23,12 @@ import {
 } from '../../../../core/ledger/index.ts'
 
 /**
+ * - `quiet`: a block is overdue, but a rest is allowed. No signature tells a rest from a failure.
  * - `late`: a block is overdue, but the page has not yet watched for long enough to rule out a fast clock.
  * - `unconfirmed`: a block is overdue, but only one server says so.
  * - `mistimed`: the blocks' times contradict the device's clock.
  */
-export type NetworkCondition = 'working' | 'resting' | 'late' | 'stopped' | 'unconfirmed' | 'mistimed'
+export type NetworkCondition = 'working' | 'quiet' | 'late' | 'stopped' | 'unconfirmed' | 'mistimed'
 
 /** The newest block's time, and the rules under which the next block is made. */
 export interface Pace {
@@ -96,7 +97,7 @@ export function judgeCondition(sighting: Sighting): NetworkCondition {
   const { time, now, restEnd, version, parameters } = sighting
   if (time - sighting.receivedAt > MIN_STANDSTILL_MS || sighting.hasArrivedOld) return 'mistimed'
   if (!isOverdue(sighting, now)) return 'working'
-  if (restEnd !== undefined && now <= restEnd + MIN_STANDSTILL_MS) return 'resting'
+  if (restEnd !== undefined && now <= restEnd + MIN_STANDSTILL_MS) return 'quiet'
   if (sighting.watchedMs < longestAwakeBlockGapMs(parameters, version) + parameters.roundTimeoutMs)
     return 'late'
   return sighting.isConfirmed ? 'stopped' : 'unconfirmed'

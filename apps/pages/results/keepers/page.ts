@@ -13,6 +13,7 @@ import { type ObserverLocale, ways } from '../parts.ts'
 import { NetworkFollower, type NetworkView } from './follower.ts'
 import { OUTDATED_MS, REFRESH_MS } from './limits.ts'
 import {
+  describeCondition,
   drawChanges,
   drawCondition,
   drawGrid,
@@ -62,7 +63,8 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
     shown.isPaused = !shown.isPaused
     frame.redraw()
   }
-  const draw = (): HTMLElement => drawContent({ ...words(), keepers: texts() }, shown, height, togglePause)
+  const locale = (): KeepersLocale => ({ ...words(), keepers: texts() })
+  const draw = (): HTMLElement => drawContent(locale(), shown, height, togglePause)
   // A redraw takes a screen reader's place in the text away, so it happens only if the text has changed.
   const update = (): void => {
     const drawn = document.querySelector('.keepers')?.textContent
@@ -78,7 +80,7 @@ export async function showKeepers(options: KeepersOptions): Promise<void> {
       const before = shown.view.condition
       await refresh(shown, follower, height)
       update()
-      if (isShown() && shown.view.condition !== before) frame.say(texts().conditions[shown.view.condition])
+      if (isShown() && shown.view.condition !== before) frame.say(describeCondition(locale(), shown.view))
     }
   } finally {
     clearInterval(timer)

@@ -20,25 +20,31 @@ export interface KeepersLocale extends ObserverLocale {
 /** A shape for each condition, so that its colour is never the only sign. */
 const SIGNS: Readonly<Record<NetworkCondition, string>> = {
   working: '✓',
-  resting: '☾',
+  quiet: '…',
   late: '…',
   stopped: '✕',
   unconfirmed: '?',
   mistimed: '?',
 }
 
-/** Draws the sentence that says whether the network works, and its reason. */
-export function drawCondition(
-  locale: KeepersLocale,
-  { condition, restEnd, offices }: NetworkView,
-): HTMLElement {
-  const { conditions, reasons } = locale.keepers
+/** Returns the sentence that says what the page knows of the network's condition. */
+export function describeCondition(locale: KeepersLocale, { condition, offices }: NetworkView): string {
+  const { conditions } = locale.keepers
+  return condition === 'quiet'
+    ? conditions.quiet({ time: writeTime(locale, offices.time) })
+    : conditions[condition]
+}
+
+/** Draws that sentence, and its reason. */
+export function drawCondition(locale: KeepersLocale, view: NetworkView): HTMLElement {
+  const { condition, restEnd, offices } = view
+  const { reasons } = locale.keepers
   const time = writeTime(locale, offices.time)
   // Round up, because times are written without seconds.
   const until = writeTime(locale, (restEnd ?? 0) + 60_000)
   const reason = {
     working: () => reasons.working({ time }),
-    resting: () => reasons.resting({ until }),
+    quiet: () => reasons.quiet({ until }),
     late: () => reasons.late({ time }),
     stopped: () => reasons.stopped({ time }),
     unconfirmed: () => reasons.unconfirmed({ time }),
@@ -49,7 +55,7 @@ export function drawCondition(
   return element(
     'div',
     { class: 'panel condition', 'data-condition': condition },
-    element('p', {}, sign, element('b', {}, conditions[condition])),
+    element('p', {}, sign, element('b', {}, describeCondition(locale, view))),
     element('p', {}, reason),
   )
 }
@@ -137,8 +143,8 @@ export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }
 }
 
 function markOf({ members, signers, proposer }: SignedBlock, name: string): string {
+  if (proposer === name) return signers.includes(name) ? 'signed proposed' : 'proposed'
   if (signers.includes(name)) return 'signed'
-  if (proposer === name) return 'proposed'
   return members.includes(name) ? 'unsigned' : 'outside'
 }
 

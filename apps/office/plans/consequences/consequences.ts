@@ -156,7 +156,7 @@ function changesCount(
   if (!hasFault(record.voted - discarded.length)) return false
   // While the voting runs, strikes and new codes are routine, and more ballots will come.
   const isLasting = awaitsCount(record) || act.kind === 'remove'
-  return leadsToCount(planned) || (isLasting && !hasFault(record.voted))
+  return (leadsToCount(planned) && act.kind !== 'move') || (isLasting && !hasFault(record.voted))
 }
 
 /** Fetches the running votes in which a revoked code stays valid. */
@@ -197,7 +197,10 @@ async function fetchReadableVotes(
   if (changesCount(planned, discarded, needsPermission)) return [{ code: 'count-needs-permission', record }]
 
   const restored = await fetchRestoredWeights(client, planned, reporter)
-  if (!leadsToCount(planned) && !(awaitsCount(record) && discarded.length + restored.length > 0)) return []
+  // Without a release, this can be the last signature before the count.
+  const mayBeLast = awaitsCount(record) || !provisionsOf(record).release
+  if (!leadsToCount(planned) && !(mayBeLast && discarded.length + restored.length > 0)) return []
+
   const voted = record.voted - discarded.length + restored.length
   if (voted === 0 || isShort(record, voted)) return []
 

@@ -34,6 +34,7 @@ interface Setting {
   readonly leastVoters?: number
   readonly original?: EndingScene
   readonly isOpen?: boolean
+  readonly hasRelease?: boolean
 }
 
 function anElection({ online = [], struck = [], weights = EQUAL, ...setting }: Setting): EndingScene {
@@ -41,10 +42,11 @@ function anElection({ online = [], struck = [], weights = EQUAL, ...setting }: S
   const { opensAt = 0, ...terms } = soon(chain)
   const closesAt = opensAt + 60_000
   const { leastVoters } = setting
+  const release = setting.hasRelease === false ? {} : { release: true as const }
   const closing = leastVoters && {
     closing: { earliest: closesAt - 1000, latest: closesAt, reopenMs: 0, leastVoters },
   }
-  const provisions: Provisions = { release: true, paper: true, ...closing, ...setting.provisions }
+  const provisions: Provisions = { ...release, paper: true, ...closing, ...setting.provisions }
   const copy = corrects && { uuid: createUuid(seededRandom('copy')) }
   const draft = aDraftWith(
     { ...ONE_SEAT, provisions, ...(corrects && { corrects }) },
@@ -131,6 +133,19 @@ describe('the consequences of a signature', () => {
       'ballots-struck',
       'count-revealing',
     ])
+  })
+
+  it('have that vote while the voting runs only if no release follows', async () => {
+    const running = { online: [0, 1, 2], isOpen: true }
+    const withoutRelease = anElection({ ...running, hasRelease: false })
+
+    assert.deepEqual(await codesOf(anElection(running), striking(1, 2)), ['ballots-struck'])
+    assert.deepEqual(await codesOf(withoutRelease, striking(1, 2)), ['ballots-struck', 'count-revealing'])
+  })
+
+  it('do not call the ballots too few if the voting only gets shorter', async () => {
+    const scene = anElection({ online: [0], provisions: { leastBallots: 3 }, isOpen: true })
+    assert.deepEqual(await codesOf(scene, { kind: 'move', from: 2, to: 1 }), [])
   })
 
   it('have the vote of a large holder, online or on paper, only if that holder has voted', async () => {

@@ -57,9 +57,16 @@ export type FairScheduler = (peer: PeerName, work: PeerWorkKind, signal?: AbortS
 
 export interface Peer {
   readonly id: PeerName
+  /** The address at the far end of the connection. If the peer has dialled, nobody listens at its port. */
   readonly addresses: readonly string[]
   /** When its newest connection opened, if the transport knows. It changes when the peer restarts. */
   readonly connectedAt?: number
+}
+
+/** Why a peer was not reached at one of its addresses. */
+export interface DialFailure {
+  readonly address: string
+  readonly reason: string
 }
 
 /** Validates a gossip message. `from` is the peer that delivered the message, not its author. */
@@ -92,6 +99,8 @@ export interface Transport {
   peers(): readonly Peer[]
   /** Tells which peers this host stays connected to. If absent, there are no such peers. */
   readonly isPersistent?: IsPersistentPeer
+  /** Returns why the last dial of a persistent peer has failed. Undefined once the peer is connected. */
+  readonly dialFailuresOf?: (peer: PeerName) => readonly DialFailure[] | undefined
   /**
    * Waits for a peer's turn on the main thread (`fair-scheduler.ts`). A handler already has a turn when it
    * starts. After any wait, the handler must take a new turn before it does costly work.

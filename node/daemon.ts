@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises'
 import os from 'node:os'
 import { interleaveValidatorAddresses, multiaddrToPageUrl } from '../client/index.ts'
-import { assert, equalBytes } from '../core/base/index.ts'
+import { assert, equalBytes, present } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
 import {
@@ -28,7 +28,7 @@ import {
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { createStartCacheFile } from './chain/start-cache-file.ts'
-import { validatorsForGossip } from './chain/validators/validator-peers.ts'
+import { isPeerOfValidator, validatorsForGossip } from './chain/validators/validator-peers.ts'
 import { createVerifierPool } from './chain/verifier/verifier-pool.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { readHttpToken } from './home/keys/keys.ts'
@@ -157,6 +157,7 @@ export async function startDaemon(options: {
       socketShare: shares.peers,
       addresses: () => addresses,
       validators: () => validatorsForGossip(genesis.validators),
+      validatorNameOf: (peer: string) => genesis.validators.find((one) => isPeerOfValidator(one, peer))?.name,
       isResting: () => node?.isResting() === true,
       scrub: {
         onDamagedTable: (table) => {
@@ -309,6 +310,7 @@ interface DaemonState {
   readonly scrub: ScrubListener
   addresses(): readonly string[]
   validators(): GossipValidators
+  validatorNameOf(peer: string): string | undefined
   isResting(): boolean
 }
 
@@ -326,7 +328,7 @@ type DaemonPorts = NodePorts &
  */
 async function openNodeAdapters(
   home: Home,
-  { clock, socketShare, addresses, validators, isResting, scrub }: DaemonState,
+  { clock, socketShare, addresses, validators, validatorNameOf, isResting, scrub }: DaemonState,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
@@ -363,7 +365,9 @@ async function openNodeAdapters(
       validators,
       log: (message, fields, level) => {
         const loggedFields = stripClientIdsFromLogFields(fields, addresses())
-        logger[loggedFields.peer === undefined ? 'debug' : level](message, loggedFields)
+        const { peer } = loggedFields
+        if (typeof peer !== 'string') logger.debug(message, loggedFields)
+        else logger[level](message, present({ validator: validatorNameOf(peer), ...loggedFields }))
       },
       ...metrics?.host,
     })

@@ -5,6 +5,7 @@ import {
   createHttpAndLibp2pTransport,
   createLibp2pTransport,
   type Fetch,
+  loadFailureExplainer,
   type Transport,
 } from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
@@ -126,5 +127,6 @@ export async function createClientTransport(networkId: Uint8Array, send?: Fetch)
     networkId,
     () => createLibp2pTransport({ networkId, listen: [], bootstrap: [], gossip: false }),
     send,
+    await loadFailureExplainer(),
   )
 }

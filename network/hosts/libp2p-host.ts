@@ -4,9 +4,9 @@
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
-import { assert } from '../../core/base/index.ts'
+import { assert, reasonOf } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
-import type { toStartNetworkError } from '../errors.ts'
+import type { explainStartError } from '../errors.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import type { Libp2pTransports } from '../patches/web-sockets.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
@@ -26,6 +26,7 @@ import { isProtocolViolation, yieldChunksInFairTurns } from '../rpc/response-fra
 import { hostOfMultiaddr } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, tunedLimitsOf } from '../tuning.ts'
 import {
+  type DialFailure,
   type FairScheduler,
   type GossipHandler,
   type IsPersistentPeer,
@@ -44,9 +45,9 @@ export interface HostPlatform {
   readonly transports: Libp2pTransports
   readonly resolvers?: DnsResolvers
   /**
-   * Converts the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
+   * Explains the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
    */
-  readonly explainStartError?: typeof toStartNetworkError
+  readonly explainStartError?: typeof explainStartError
   /** The functions that set up gossip. Absent if hosts on this platform take no part in gossip. */
   readonly gossip?:
     | { readonly createService: typeof createGossipService; readonly createGossip: typeof createGossip }
@@ -92,6 +93,8 @@ class Libp2pHost implements Libp2pTransport {
    */
   readonly #persistentPeers = new Map<PeerName, AbortController>()
   readonly isPersistent: IsPersistentPeer = (peer) => this.#persistentPeers.has(peer)
+  readonly dialFailuresOf = (peer: PeerName): readonly DialFailure[] | undefined =>
+    this.#connections.dialFailuresOf(peer)
   /**
    * Waits until it is a peer's turn to use the main thread. A host without gossip is a client, and never
    * waits.
@@ -169,7 +172,8 @@ class Libp2pHost implements Libp2pTransport {
     } catch (error) {
       await this.stop()
       const explained = this.#platform.explainStartError?.(error, this.#options.listen)
-      throw explained ?? new NetworkError('stopped', 'the host does not run', error)
+      const [code, reason] = explained ?? ['stopped', 'the host does not run']
+      throw new NetworkError(code, reason, error)
     }
 
     this.#stopPings = startPingingPeers(this.#node.libp2p, (connection) =>
@@ -211,8 +215,10 @@ class Libp2pHost implements Libp2pTransport {
       dial: (cancel: AbortSignal): Promise<Connection> => this.#connections.connect(peer, cancel),
       sleep,
       nextCheck: () => this.#waitForNextCheck(),
-      onFailure: (error: unknown) =>
-        this.#log('peer unreachable, dialling on', { peer, reason: String(error) }, 'info'),
+      onFailure: (error: unknown) => {
+        const reason = reasonOf(error).replace(`${peer}: `, '')
+        this.#log('peer unreachable, dialling on', { peer, reason }, 'info')
+      },
     }
     return keepConnected(persistentPeer, AbortSignal.any([removed, this.#stopping.signal]))
   }

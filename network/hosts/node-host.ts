@@ -2,7 +2,7 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './polyfills.ts'
 import { tcp } from '@libp2p/tcp'
-import { toStartNetworkError } from '../errors.ts'
+import { explainStartError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
 import { createLimitedWebSockets } from '../patches/web-sockets.ts'
 import { createDnsaddrResolvers } from '../peers/dnsaddr.ts'
@@ -22,7 +22,7 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   return createLibp2pHost(options, {
     transports: [tcp({ dialOpts }), createLimitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
     resolvers: createDnsaddrResolvers(),
-    explainStartError: toStartNetworkError,
+    explainStartError,
     gossip: gossip && { createService: gossip.createGossipService, createGossip: gossip.createGossip },
   })
 }

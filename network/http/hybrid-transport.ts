@@ -4,7 +4,7 @@
  */
 import { NetworkError, type Transport } from '../types.ts'
 import { type Fetch, isWebAddress } from './requests.ts'
-import { createHttpTransport } from './transport.ts'
+import { createHttpTransport, type ExplainFailure } from './transport.ts'
 
 /**
  * Creates a transport that uses HTTP for web addresses. For other addresses it starts and uses the transport
@@ -14,8 +14,9 @@ export function createHttpAndLibp2pTransport(
   networkId: Uint8Array,
   load: () => Promise<Transport>,
   send?: Fetch,
+  explain?: ExplainFailure,
 ): Transport {
-  const web = createHttpTransport(networkId, send)
+  const web = createHttpTransport(networkId, send, explain)
   let loading: Promise<Transport> | undefined
   let loaded: Transport | undefined
   const loadLibp2p = (): Promise<Transport> =>

@@ -5,6 +5,7 @@
  */
 
 import { createDeadline, type RestartableDeadline, toAbortError } from '../deadline.ts'
+import type { ExplainedFault } from '../errors.ts'
 import { buildProtocolUrlPath } from '../protocol-ids.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
@@ -29,8 +30,17 @@ export function isBusyStatus(status: number): boolean {
   return status === TOO_BUSY || status === 429
 }
 
+export type ExplainFailure = (error: unknown) => ExplainedFault
+
+/** Browsers hide the cause, so pages do not load the table of `errors.ts`. */
+const omitCause: ExplainFailure = () => ['unreachable', 'no connection to the server']
+
 /** Creates a transport that reaches the peers at web addresses. */
-export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
+export function createHttpTransport(
+  networkId: Uint8Array,
+  send: Fetch = fetch,
+  explain: ExplainFailure = omitCause,
+): Transport {
   const dialledPeers = new Set<string>()
   const postTo = createFormPostSender(send)
   /**
@@ -72,6 +82,7 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
           postTo(peer, buildProtocolUrlPath(networkId, protocol), request, deadline.signal),
           protocol,
           deadline,
+          explain,
         )
       } finally {
         underWay.delete(deadline.end)
@@ -119,6 +130,7 @@ async function* readHttpResponseChunks(
   answer: Promise<Response>,
   protocol: Protocol,
   deadline: RestartableDeadline,
+  explain: ExplainFailure,
 ): AsyncGenerator<Uint8Array> {
   const limits = PROTOCOL_LIMITS[protocol]
   const { signal } = deadline
@@ -157,7 +169,8 @@ async function* readHttpResponseChunks(
   } catch (error) {
     if (error instanceof NetworkError) throw error
     if (signal.aborted) throw toAbortError(signal, protocol)
-    throw new NetworkError('unreachable', `${protocol}: no connection to the server`, error)
+    const [code, reason] = explain(error)
+    throw new NetworkError(code, `${protocol}: ${reason}`, error)
   }
 }
 

@@ -11,16 +11,15 @@
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { awaitUnlessAborted, createDeadline, sleep, toAbortError } from '../deadline.ts'
-import { toDialNetworkError } from '../errors.ts'
+import { type ExplainedFault, explainConnectionError } from '../errors.ts'
 import * as limits from '../limits.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { hostOfMultiaddr, isOpen, pickConnectionToPrune } from '../sockets/connection-pruning.ts'
 import { monotonicNowMs, scaleSocketLimit, type TransportTuning } from '../tuning.ts'
-import { NetworkError, type Peer, type PeerName } from '../types.ts'
+import { type DialFailure, NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import {
   appendPeerId,
-  findDialablePeerId,
   parseAddress,
   peerIdOfMultiaddr,
   requirePeerIdInAddress,
@@ -42,6 +41,8 @@ export interface ConnectionManagerOptions {
   readonly log: NonNullable<Libp2pOptions['log']>
 }
 
+const NO_ANSWER: ExplainedFault = ['timeout', 'no answer in time']
+
 export class ConnectionManager {
   readonly #options: ConnectionManagerOptions
   readonly #dial: Dial
@@ -49,6 +50,7 @@ export class ConnectionManager {
   readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
   /** When each connected peer last sent a request, a response or new gossip; see connection-pruning.ts. */
   readonly #usedAt = new Map<PeerName, number>()
+  readonly #failures = new Map<PeerName, readonly DialFailure[]>()
   readonly #leaving = new WeakSet<Connection>()
 
   constructor(options: ConnectionManagerOptions) {
@@ -75,6 +77,10 @@ export class ConnectionManager {
     return [...this.#members.values()].map(({ peer }) => peer)
   }
 
+  dialFailuresOf(peer: PeerName): readonly DialFailure[] | undefined {
+    return this.#failures.get(peer)
+  }
+
   forgetAllPeers(): void {
     this.#members.clear()
   }
@@ -91,6 +97,7 @@ export class ConnectionManager {
 
   disconnect(peer: PeerName): void {
     this.#forget(peer)
+    this.#failures.delete(peer)
     for (const connection of this.#connectionsTo(peer)) abortStreamsAndClose(connection, 'the peer is let go')
   }
 
@@ -126,7 +133,8 @@ export class ConnectionManager {
 
   /**
    * Connects to whichever of these addresses answers first. If `awaitsIdentity` is true, also waits until the
-   * peer has identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
+   * peer has identified itself. On failure, rejects with a NetworkError whose message begins with `what`,
+   * and has the reason for each address.
    */
   async dialFastestAddress(
     targets: Multiaddr[],
@@ -140,12 +148,22 @@ export class ConnectionManager {
     if (peer !== undefined) this.#assertNotDenied(peer, what)
 
     const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
+    /** The addresses that were tried. Those that have not failed are still silent. */
+    const faults = new Map<Multiaddr, ExplainedFault>()
     const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
       const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
       if (open !== undefined) return [open]
       // Restart the deadline, so that each address gets the full time from the start of its own attempt.
       deadline.restart()
-      return [await this.#dial(target, ended), target]
+      faults.set(target, NO_ANSWER)
+      try {
+        return [await this.#dial(target, ended), target]
+      } catch (error) {
+        // A NetworkError comes from a deadline.
+        if (!ended.aborted && !(error instanceof NetworkError))
+          faults.set(target, explainConnectionError(error))
+        throw error
+      }
     }
 
     try {
@@ -155,14 +173,33 @@ export class ConnectionManager {
         deadline.signal,
         dial,
       )
-      deadline.restart()
-      if (awaitsIdentity) await this.waitForIdentity(connection, what, deadline.signal)
+      // Identification has its own time limit.
+      deadline.pause()
+      if (awaitsIdentity)
+        await awaitUnlessAborted(this.#identify(connection), deadline.signal).catch((error: unknown) => {
+          faults.clear()
+          faults.set(answered ?? connection.remoteAddr, explainIdentifyError(error))
+          throw error
+        })
 
       const name = connection.remotePeer.toString()
       if (answered !== undefined) book.add(name, appendPeerId(answered, name))
       return connection
     } catch (error) {
-      throw deadline.signal.aborted ? deadline.signal.reason : toDialNetworkError(error, what)
+      const [first] = faults.values()
+      if (first === undefined || stopping.aborted || signal?.aborted)
+        throw toAbortError(deadline.signal, what)
+
+      const failures = [...faults].map(([target, [, reason]]) => ({
+        address: `${target}`.replace(/\/p2p\/\w+$/, ''),
+        reason,
+      }))
+      if (peer !== undefined && this.#options.isPersistent(peer) && !this.has(peer))
+        this.#failures.set(peer, failures)
+      const reasons = failures.map(({ address, reason }) =>
+        what === peer ? `${address}: ${reason}` : reason,
+      )
+      throw new NetworkError(first[0], `${what}: ${reasons.join('; ')}`, error)
     } finally {
       deadline.stop()
     }
@@ -239,11 +276,8 @@ export class ConnectionManager {
       await awaitUnlessAborted(this.#identify(connection), signal)
     } catch (error) {
       if (signal.aborted) throw toAbortError(signal, what)
-      throw new NetworkError(
-        'refused',
-        `${what}: the peer does not belong to this network, or it refuses this host`,
-        error,
-      )
+      const [code, reason] = explainIdentifyError(error)
+      throw new NetworkError(code, `${what}: ${reason}`, error)
     }
   }
 
@@ -258,12 +292,9 @@ export class ConnectionManager {
           return identity
         },
         (error: unknown) => {
-          this.#options.log(
-            'connection not of this network',
-            { address: String(connection.remoteAddr) },
-            'debug',
-          )
-          abortStreamsAndClose(connection, 'not of this network')
+          const [, reason] = explainIdentifyError(error)
+          this.#options.log('peer not identified', { reason }, 'debug')
+          abortStreamsAndClose(connection, reason)
           throw error
         },
       )
@@ -273,7 +304,12 @@ export class ConnectionManager {
 
   #registerIdentifiedPeer(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    this.#members.set(peer, { peer: buildPeerFromIdentify(identity), identity })
+    const addresses = [appendPeerId(connection.remoteAddr, peer)]
+    this.#members.set(peer, {
+      peer: { id: peer, addresses, connectedAt: connection.timeline.open },
+      identity,
+    })
+    this.#failures.delete(peer)
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
     if (this.#options.isPersistent(peer)) this.updatePriority(peer)
   }
@@ -288,18 +324,14 @@ export class ConnectionManager {
   }
 }
 
-/**
- * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
- * because the peer can report any text and these addresses are shown to operators.
- */
-function buildPeerFromIdentify({ listenAddrs, connection }: IdentifyResult): Peer {
-  const id = connection.remotePeer.toString()
-  const reported = listenAddrs
-    .slice(0, limits.MAX_ADDRESSES_PER_PEER)
-    .map((address) => appendPeerId(address, id))
-    .filter((address) => /^[!-~]{1,512}$/.test(address) && findDialablePeerId(address) === id)
-  const addresses = reported.length > 0 ? reported : [appendPeerId(connection.remoteAddr, id)]
-  return { id, addresses, connectedAt: connection.timeline.open }
+/** Says why a peer has not identified itself, although its handshake has succeeded. */
+function explainIdentifyError(error: unknown): ExplainedFault {
+  const [code, reason] = explainConnectionError(error)
+  if (code === 'refused') return [code, reason]
+  // The handshake has only small packets.
+  if (code === 'timeout')
+    return [code, 'no answer after the handshake; large packets may get lost on the way']
+  return ['refused', 'the connection ended after the handshake; the peer may refuse this host']
 }
 
 /** Closes a connection without waiting for the other side. */

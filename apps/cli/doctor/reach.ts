@@ -104,6 +104,11 @@ const TLS_FAULTS: readonly (readonly [code: RegExp, text: string, advice: string
     'has a certificate whose issuer is unknown here',
     'serve the whole chain of a public authority, or name your own root in NODE_EXTRA_CA_CERTS',
   ],
+  [
+    /^no answer$/,
+    'does not finish the TLS handshake',
+    'check whether large packets get lost on the way (MTU)',
+  ],
   [/^/, 'shows no usable certificate', `set pages.acme or pages.certificate; ${SEE_LOG}`],
 ]
 

@@ -4,6 +4,8 @@ import {
   createHttpTransport,
   encodeUuid,
   encodeVoterRequest,
+  type Fetch,
+  loadFailureExplainer,
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
@@ -34,12 +36,13 @@ export async function checkRequests(
     large,
   ]
   const last = { status: 0 }
-  const transport = createHttpTransport(networkId, async (url, request) => {
+  const send: Fetch = async (url, request) => {
     last.status = 0
     const response = await fetch(url, request)
     last.status = response.status
     return response
-  })
+  }
+  const transport = createHttpTransport(networkId, send, await loadFailureExplainer())
   const peer = await transport.dial(address)
   for (const probe of probes) {
     const [name, protocol, request] = probe

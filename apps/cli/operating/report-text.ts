@@ -52,13 +52,17 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
   return parts.join('\n')
 }
 
-/** Describes risks, rounds, contradictions and waiting elections, each after an empty line. */
+/** Describes risks, rounds, failed dials, contradictions and waiting elections, each after an empty line. */
 export function detailLines(report: StatusReport, { time }: Wording): readonly string[] {
   const parts: string[] = []
   const risks = risksText(report.protocol.version)
   if (risks !== undefined) parts.push('', `At risk: ${risks}`)
   const rounds = roundsTable(report)
   if (rounds !== undefined) parts.push('', rounds)
+  const failures = report.validators.flatMap(({ name, dialFailures = [] }) =>
+    dialFailures.map(({ address, reason }) => `No connection to ${name} at ${address}: ${reason}.`),
+  )
+  if (failures.length > 0) parts.push('', ...failures)
   const contradictions = report.validators.flatMap(contradictionLine)
   if (contradictions.length > 0) parts.push('', ...contradictions)
   if (report.waitingElections.length > 0)

@@ -52,6 +52,7 @@ const REPORT = z.looseObject({
       ...RELEASE,
       pulseAgoMs: NUMBER.optional(),
       standsAt: NUMBER.optional(),
+      dialFailures: listOf(z.looseObject({ address: TEXT, reason: TEXT })).optional(),
       lastHeard: z
         .looseObject({
           ...all<NonNullable<Validator['lastHeard']>>(NUMBER, 'height', 'round', 'agoMs'),

@@ -3,7 +3,7 @@
  * reached directly, because releases up to 0.8 ignored `HTTPS_PROXY` here, and that proxy may not reach the node.
  */
 import { connect } from 'node:net'
-import { type Fetch, NetworkError } from '../../../network/index.ts'
+import { type Fetch, loadFailureExplainer, NetworkError } from '../../../network/index.ts'
 import { parseListenAddress } from '../../../node/system/index.ts'
 import { fetchThroughProxy, proxyFor } from './proxy-fetch.ts'
 
@@ -31,10 +31,10 @@ export function createNodeFetch(): Fetch {
     } catch (error) {
       isDirect.delete(url.origin)
       if (request.signal?.aborted) throw error
-      const way = usesProxy
-        ? 'neither directly nor through HTTPS_PROXY'
-        : 'which is reached without HTTPS_PROXY'
-      throw new NetworkError('unreachable', `no connection to the server, ${way}`, error)
+      const way = usesProxy ? 'no direct connection, and through HTTPS_PROXY' : 'without HTTPS_PROXY'
+      const explain = await loadFailureExplainer()
+      const [code, reason] = explain(error)
+      throw new NetworkError(code, `${way}: ${reason}`, error)
     }
   }
 
@@ -45,10 +45,8 @@ export function createNodeFetch(): Fetch {
     await response.body?.cancel().catch(() => undefined)
     const location = response.headers.get('location') ?? ''
     const target = URL.canParse(location, address) ? ` to ${new URL(location, address).origin}` : ''
-    throw new NetworkError(
-      'unreachable',
-      `the server redirects${target} (HTTP status ${response.status}); give the node's own address`,
-    )
+    // This extends the error of `fetch`, which the transport explains.
+    throw new Error(`unexpected redirect${target} (HTTP status ${response.status})`)
   }
 }
 

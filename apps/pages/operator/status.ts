@@ -82,6 +82,9 @@ function validatorCells(
     'span',
     {},
     element('span', { class: 'state' }, drawSign(PRESENCES[presence]), presence),
+    ...(validator.dialFailures ?? []).map(({ address, reason }) =>
+      element('p', { class: 'quiet' }, element('span', { class: 'exact' }, address), `: ${reason}`),
+    ),
     contradiction &&
       element('p', { class: 'mistake' }, `contradicted itself at block ${contradiction.height}`),
   )

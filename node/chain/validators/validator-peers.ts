@@ -20,10 +20,15 @@ export function isPeerOfValidator(
   return peersAt(addresses).includes(peer)
 }
 
+/** Returns the peer id of the validator's node, if its addresses name one. */
+export function peerOfValidator({ addresses }: Pick<GenesisValidator, 'addresses'>): PeerName | undefined {
+  return peersAt(addresses)[0]
+}
+
 /** Describes a list of validators for the gossip layer. */
 export const validatorsForGossip: (validators: readonly GenesisValidator[]) => GossipValidators = memoize(
   (validators) => ({
-    peers: new Set(validators.flatMap(({ addresses }) => peersAt(addresses)[0] ?? [])),
+    peers: new Set(validators.flatMap((validator) => peerOfValidator(validator) ?? [])),
     quorum: quorum(validators.length),
     isProposal,
   }),

@@ -98,7 +98,7 @@ const RULES: readonly Rule[] = [
     value: ({ peers }) => peers,
     limits: ({ isValidator, validators }) => ({ fail: isValidator && validators.length === 1 ? 0 : 1 }),
     isMinimum: true,
-    advice: 'no other node is connected: check the network of this machine, and the addresses in node.yaml',
+    advice: 'no other node is connected: check the network of this machine',
   },
   {
     name: 'verification',
@@ -232,7 +232,7 @@ function describeStartupQuorumWait({ isValidator, validators, quorum }: Vitals):
   if (!isValidator || validators.length - unheard.length >= quorum) return undefined
   return (
     `blocks need ${quorum} of the ${validators.length} validators, and nothing is heard from ${formatValidatorNames(unheard)} ` +
-    'yet. If they run, check the network of this machine, and the addresses in node.yaml'
+    'yet. If they run, check the network of this machine'
   )
 }
 

@@ -123,7 +123,7 @@ function describeCutOff({
   const symptom = peers > 0 ? 'no other validator answers' : 'no other node is connected'
   return (
     `this node is cut off: ${symptom}, and nothing has been heard of ${whom} for ` +
-    `${formatShortestSilence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+    `${formatShortestSilence(others)}. Look at the network of this machine first`
   )
 }
 

@@ -24,12 +24,12 @@ import {
   stateRoot,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import type { Peer, Transport } from '../../../network/index.ts'
+import type { DialFailure, Peer, Transport } from '../../../network/index.ts'
 import type { WriteAheadLog } from '../../../storage/index.ts'
 import type { BlockSync } from '../../block-sync/block-sync.ts'
 import type { Chain } from '../../chain/chain.ts'
 import type { ProtocolStatus, UpgradeWatch } from '../../chain/protocol-upgrade.ts'
-import { isPeerOfValidator } from '../../chain/validators/validator-peers.ts'
+import { isPeerOfValidator, peerOfValidator } from '../../chain/validators/validator-peers.ts'
 import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Safety } from '../../safety/safety.ts'
@@ -127,6 +127,8 @@ export interface Diagnostics {
     PeerRelease & {
       readonly publicKey: string
       readonly contradiction?: Contradiction
+      /** Why this node has no connection to the validator, for each address that it has tried. */
+      readonly dialFailures?: readonly DialFailure[]
     })[]
   /** The number of validators that a block needs. Older releases report none. */
   readonly quorum?: number
@@ -310,7 +312,7 @@ function buildPeerDiagnostics(
 function buildValidatorDiagnostics(
   presence: ValidatorPresence,
   nodes: readonly Peer[],
-  { genesis, chain, releases, releaseName, upgrades }: Sources,
+  { genesis, chain, transport, releases, releaseName, upgrades }: Sources,
 ): Diagnostics['validators'][number] {
   const validator = genesis.validators[presence.index]
   assert(validator !== undefined, 'the vitals list the validators of the same genesis')
@@ -325,7 +327,10 @@ function buildValidatorDiagnostics(
   const release = presence.isSelf
     ? { release: releaseName, knownTo: upgrades.status().knownTo }
     : peer && releases?.releaseOf(peer.id)
-  return { ...presence, ...release, ...present({ publicKey: toHex(validator.publicKey), contradiction }) }
+  const named = peerOfValidator(validator)
+  const dialFailures = named === undefined ? undefined : transport.dialFailuresOf?.(named)
+  const publicKey = toHex(validator.publicKey)
+  return { ...presence, ...release, ...present({ publicKey, contradiction, dialFailures }) }
 }
 
 function listOpenMotions(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {

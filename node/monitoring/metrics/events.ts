@@ -187,6 +187,7 @@ export function instrumentTransport(transport: Transport, instruments: Instrumen
     stop: () => transport.stop(),
     peers: () => transport.peers(),
     isPersistent: (peer) => transport.isPersistent?.(peer) === true,
+    dialFailuresOf: (peer) => transport.dialFailuresOf?.(peer),
     takeTurn: async (...turn) => transport.takeTurn?.(...turn),
     dial: (address, signal) => transport.dial(address, signal),
     penalise: (peer, points, reason) => transport.penalise(peer, points, reason),

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { createNodeFetch } from '../../../apps/office/network/node-fetch.ts'
+import { createClientTransport } from '../../../client/connection/connect.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
 async function listen(server: Server): Promise<number> {
@@ -41,9 +42,11 @@ describe('a request to a node', () => {
     })
     const origin = `http://127.0.0.1:${await listen(server)}`
     try {
-      await assert.rejects(createNodeFetch()(`${origin}/`, { method: 'POST' }), {
+      const transport = await createClientTransport(new Uint8Array(32), createNodeFetch())
+      const answer = transport.request(`${origin}/`, 'summary', new Uint8Array())
+      await assert.rejects(answer[Symbol.asyncIterator]().next(), {
         code: 'unreachable',
-        message: `the server redirects to ${origin} (HTTP status 308); give the node's own address`,
+        message: `summary: the server redirects to ${origin} (HTTP status 308); give the node's own address`,
       })
       assert.equal(requests, 1)
     } finally {
@@ -53,7 +56,7 @@ describe('a request to a node', () => {
 
   it('never goes through the proxy on loopback', async () => {
     const [error, isAsked] = await postWithProxy('127.0.0.1', false)
-    assert.match(error, /without HTTPS_PROXY/)
+    assert.match(error, /without HTTPS_PROXY: nobody listens there/)
     assert.equal(isAsked, false)
   })
 
@@ -63,7 +66,7 @@ describe('a request to a node', () => {
     assert.equal((await postWithProxy('0.0.0.0', true))[1], false)
 
     const [error, isAsked] = await postWithProxy('0.0.0.0', false)
-    assert.match(error, /neither directly nor through HTTPS_PROXY/)
+    assert.match(error, /no direct connection, and through HTTPS_PROXY: /)
     assert.equal(isAsked, true)
   })
 })

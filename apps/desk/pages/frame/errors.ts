@@ -39,18 +39,20 @@ export function errorText(texts: Texts, error: unknown): string {
  * Draws the explanation of an error, followed by the raw error message in a collapsed `<details>` element.
  */
 export function errorHtml(texts: Texts, error: unknown): Html {
+  return stack([paragraph(errorText(texts, error)), errorDetails(texts, error)])
+}
+
+/** Draws the raw error message, which a clerk can pass on to the operator. */
+export function errorDetails(texts: Texts, error: unknown): Html {
   const message =
     error instanceof Error ? error.message : String((error as { detail?: string }).detail ?? error)
-  return stack([
-    paragraph(errorText(texts, error)),
-    details(
-      texts.details,
-      paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
-        lang: 'en',
-        dir: 'ltr',
-        translate: 'no',
-        class: 'exact',
-      }),
-    ),
-  ])
+  return details(
+    texts.details,
+    paragraph(html`${codeOf(error) ?? 'internal'}: ${message}`, {
+      lang: 'en',
+      dir: 'ltr',
+      translate: 'no',
+      class: 'exact',
+    }),
+  )
 }

@@ -14,6 +14,7 @@ import {
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
+import { errorDetails } from '../frame/errors.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 
@@ -60,25 +61,28 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
     return wrong({ id: 'count' in mismatch ? texts.network.idLength(mismatch) : t.otherNetwork(mismatch) })
   }
   const settings = await certifiedSettings(found.trust, invitation.value)
-  if (settings === undefined) return wrong({ '': t.silent })
+  if ('error' in settings) {
+    const screen = wrong({ '': t.silent })
+    return { ...screen, body: [errorDetails(texts, settings.error), screen.body] }
+  }
   await folder.setNetwork(invitation.value.genesis, settings, found.trust)
   return { goTo: 'reply' }
 }
 
 /**
- * Asks the network for its addresses, and returns undefined if it does not answer. The invitation's own
+ * Asks the network for its addresses, and returns the error if it does not answer. The invitation's own
  * addresses are not stored: a cheat could add them to a true genesis file, and get them into voters' letters.
  */
 async function certifiedSettings(
   trust: TrustRoot,
   invitation: Invitation,
-): Promise<Partial<DeskSettings> | undefined> {
+): Promise<Partial<DeskSettings> | { readonly error: unknown }> {
   const named = normaliseWebAddress(invitation.page ?? '')
   const quiet = { warn: () => {}, signal: () => AbortSignal.timeout(SITE_TIMEOUT_MS) }
   const offices = await withClient(trust, invitationPeers(invitation), quiet, ({ client }) =>
     asResult(client.genesis()),
   )
-  if (!offices.ok) return undefined
+  if (!offices.ok) return offices
   const pages = listValidatorPageUrls(offices.value.next.validators)
   const peers = genesisPeers(offices.value.next)
   if (named === undefined || !pages.includes(named)) return { peers }

@@ -234,11 +234,12 @@ async function fetchReadablePaperVotes(
 ): Promise<readonly Consequence[]> {
   if (totals.ballots === 0) return []
   const { earlier, struck } = await fetchPaperHistory(client, record)
-  // Totals are public from their first signature.
-  if (earlier.some((statement) => areSameTotals(statement.totals, totals))) return []
-
   const statement = { totals, struck }
+  // Equal totals may be those of other ballots, or another registrar's guess.
   if (totalsRevealVotes(statement)) return [{ code: 'totals-revealing', record }]
+
+  // A difference is public from its first signature.
+  if (earlier.some((other) => areSameTotals(other.totals, totals))) return []
   const isReadable = earlier.some((other) => differenceRevealsVotes(other, statement, other.isRearranged))
   return isReadable ? [{ code: 'difference-revealing', record }] : []
 }

@@ -2,7 +2,12 @@
 import { type Client, namedByEnough, readOriginals, signatureIn } from '../../../../client/index.ts'
 import { fromHex, groupBy, toHex } from '../../../../core/base/index.ts'
 import { choiceCount, type RollEntry } from '../../../../core/election/index.ts'
-import type { ElectionRecord, PaperTotals, Transaction } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  type PaperTotals,
+  type Transaction,
+  votersOnPaper,
+} from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { type LookUpReporter, lookUpVoters } from '../../register/turnout/double-votes.ts'
 import { MAX_WEIGHT_LOOKUPS } from './limits.ts'
@@ -12,7 +17,7 @@ type History = Awaited<ReturnType<Client['acts']>>
 type HistoryAct = History['acts'][number]
 
 export interface EarlierStatement extends PaperStatement {
-  /** Whether a strike was taken back after it, or a copy has put its answers into other places. */
+  /** Whether it does not fit the strikes, a strike was taken back after it, or a copy has moved its answers. */
   readonly isRearranged: boolean
 }
 
@@ -33,7 +38,12 @@ export async function fetchPaperHistory(client: Client, record: ElectionRecord):
       ...statements.map((statement) => (isRearranged ? { ...statement, isRearranged } : statement)),
     )
   }
-  return { ...own, earlier }
+
+  // Totals of another number of ballots than the present strikes are those of another box.
+  const fitted = earlier.map((statement) =>
+    statement.totals.ballots === votersOnPaper(record) ? statement : { ...statement, isRearranged: true },
+  )
+  return { ...own, earlier: fitted }
 }
 
 /** Whether a copy has other places for its choices. A corrected spelling moves nothing. */
@@ -52,11 +62,11 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
   const { read, acts, genesis } = history
   const roll = await fetchUnequalRoll(client, history)
   const weights = new Map(roll?.map(({ credential, weight }) => [toHex(credential), Number(weight)]))
+  const votersBefore = (index: number): readonly string[] => [
+    ...namedByEnough(read.record, { genesis, acts: acts.slice(0, index) }),
+  ]
   const struckBefore = (index: number): PaperStatement['struck'] =>
-    roll &&
-    [...namedByEnough(read.record, { genesis, acts: acts.slice(0, index) })].flatMap(
-      (key) => weights.get(key) ?? [],
-    )
+    roll && votersBefore(index).flatMap((key) => weights.get(key) ?? [])
 
   const earlier: EarlierStatement[] = []
   const requests = new Set<string | undefined>()
@@ -64,11 +74,10 @@ async function fetchStatements(client: Client, uuid: string): Promise<PaperHisto
     const id = act.request?.id ?? act.transaction
     if (act.kind !== 'paperTotals' || requests.has(id)) continue
     requests.add(id)
-    earlier.push({
-      totals: totalsIn(await fetchTransaction(client, act), uuid),
-      struck: struckBefore(index),
-      isRearranged: (read.record.unstrikes ?? []).some(({ time }) => time > (act.signedAt ?? 0)),
-    })
+    const totals = totalsIn(await fetchTransaction(client, act), uuid)
+    const isTakenBack = (read.record.unstrikes ?? []).some(({ time }) => time > (act.signedAt ?? 0))
+    const fitsStrikes = votersBefore(index).length === totals.ballots
+    earlier.push({ totals, struck: struckBefore(index), isRearranged: isTakenBack || !fitsStrikes })
   }
   return { earlier, struck: struckBefore(acts.length) }
 }

@@ -173,6 +173,23 @@ describe('the consequences of a signature', () => {
     assert.deepEqual(await codesOf(scene, stating(paperTotals(5, 4))), [])
   })
 
+  it('have the vote of a late letter that takes the place of a ballot that was counted twice', async () => {
+    const scene = anElection({ struck: range(0, 4) })
+    agreeOn(scene.chain, scene.uuid, stating(paperTotals(3, 2)))
+    strikeOff(scene.chain, scene.uuid, 4)
+
+    assert.deepEqual(await codesOf(scene, stating(paperTotals(2, 3))), ['difference-revealing'])
+  })
+
+  it('have the votes of unanimous totals, also if the original had the same totals', async () => {
+    const original = anElection({ struck: range(0, 3) })
+    agreeOn(original.chain, original.uuid, stating(paperTotals(3, 0)))
+    agreeOn(original.chain, original.uuid, CANCEL)
+    const copy = anElection({ original, struck: range(3, 6) })
+
+    assert.deepEqual(await codesOf(copy, stating(paperTotals(3, 0))), ['totals-revealing'])
+  })
+
   it('have the vote that a copy adds to the totals of its original, but not totals that are public', async () => {
     const original = anElection({ struck: range(0, 5) })
     agreeOn(original.chain, original.uuid, stating(paperTotals(3, 2)))

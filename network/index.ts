@@ -22,6 +22,7 @@ export {
 export { createHttpTransport, isBusyStatus } from './http/transport.ts'
 export * from './limits.ts'
 export * from './messages/blocks.ts'
+export * from './messages/links.ts'
 export * from './messages/pulse.ts'
 export * from './messages/queries.ts'
 export * from './messages/transactions.ts'

@@ -402,5 +402,11 @@ export const REJECTED_MESSAGE_POINTS = 20
  */
 export const BROKEN_FRAME_POINTS = 50
 
+/** Maximum number of rows in `links`: the sender's, and those of 16 neighbours. */
+export const MAX_LINK_ROWS = 17
+/** Maximum number of links in one row: 256 validators, and some former ones and sentries. */
+export const MAX_LINKS = 320
+/** Maximum length of a peer id in `links`. That of an Ed25519 key has 52 characters. */
+export const MAX_PEER_NAME_BYTES = 64
 /** Maximum number of nodes that pass `around` on: the asker's sentry, and that of the other validator. */
 export const MAX_RELAY_HOPS = 2

@@ -35,6 +35,7 @@ export type Protocol =
   | 'acts'
   | 'light'
   | 'diagnostics'
+  | 'links'
 /** A peer id in its text form. */
 export type PeerName = string
 

@@ -7,7 +7,7 @@
  */
 
 import { reasonOf, toHex } from '../core/base/index.ts'
-import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
+import { arithmetic, createSigner, publicKeyOf, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
 import {
@@ -38,6 +38,7 @@ import { announceBlockIfProposer, subscribeToGossip } from './gossip/handlers.ts
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createGossipPublisher } from './gossip/publish.ts'
 import type { HomeKeys } from './home/keys/keys.ts'
+import { deriveTrusteePublicKey } from './home/keys/trustee-secrets.ts'
 import { Mempool } from './mempool/mempool.ts'
 import { startLoggingReadiness } from './monitoring/health/checks.ts'
 import {
@@ -50,6 +51,7 @@ import type { MachineMonitor } from './monitoring/health/machine.ts'
 import type { PeerReleases } from './monitoring/health/peer-releases.ts'
 import { measureVitals, type Vitals } from './monitoring/health/vitals.ts'
 import type { MonitoredNode } from './monitoring/metrics/monitored-node.ts'
+import { ToleranceMonitor } from './monitoring/tolerance/monitor.ts'
 import { registerRpcHandlers } from './rpc/handlers.ts'
 import { loadLightBlock } from './rpc/light-blocks.ts'
 import { ClockCheck } from './safety/clock-check.ts'
@@ -281,6 +283,14 @@ async function createNodeComponents(
     decideCount: (subject, count) => safety.decideCount(subject, count),
   })
 
+  const tolerance = new ToleranceMonitor(
+    {
+      validator: keys.validator && publicKeyOf(keys.validator),
+      trustee: keys.trusteeSeed && deriveTrusteePublicKey(keys.trusteeSeed),
+    },
+    { ...common, sync, peers },
+  )
+
   const clockCheck = guardedClock && new ClockCheck({ ...common, clock: guardedClock, machineTime })
   const hasKeys = (keys.validator ?? keys.trusteeSeed) !== undefined
   const safety: Safety = new Safety(
@@ -295,7 +305,7 @@ async function createNodeComponents(
       consensus,
       random,
       onMayAct: (mayAct) => {
-        for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
+        for (const part of [rest, consensus, reviewer, trustee, tolerance.links]) part?.setMayAct(mayAct)
       },
       onUnlocked: () => rest.wakeNetworkUntilHeight(),
       onWitnessed: () => trustee?.refreshDuties(),
@@ -344,6 +354,7 @@ async function createNodeComponents(
     ),
     reviewer,
     recheck,
+    tolerance,
     heights: createHeightTimingTracker(validatorSets, { clock, consensus, logger }),
   }
 }
@@ -460,6 +471,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
       parts.clock.monotonic() - chain.lastCommittedAt() < 2 * rest.heartbeatMs && !safety.needsPeerPolling,
     onPoll: () => {
       parts.releases?.queryNewPeers()
+      parts.tolerance.links.tellNeighbours()
       safety.reevaluate()
     },
     onPeerStatus: (peer, status, signal) => safety.queryPeer(peer, status, signal),
@@ -468,6 +480,7 @@ async function startNodeComponents(parts: Parts): Promise<void> {
 }
 
 async function stopNodeComponents(parts: Parts): Promise<void> {
+  parts.tolerance.links.stop()
   parts.rest.stop()
   parts.blocks.stop()
   await parts.trustee?.stop()

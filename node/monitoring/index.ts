@@ -14,3 +14,5 @@ export {
 } from './health/operator-tasks.ts'
 export type { PeerRelease } from './health/peer-releases.ts'
 export { Instruments } from './metrics/instruments.ts'
+export { computeTolerance, reseatServers, type SurveyedServer } from './tolerance/tolerance.ts'
+export { describeUnknowns, describeWeakPoints, summariseTolerance } from './tolerance/words.ts'

@@ -44,9 +44,8 @@ tests:
     interval: 1m
     input_series:
       - { series: 'psephos_consensus_validator_up{job="psephos",instance="a",validator="town"}', values: '1x5 0x30' }
-      - { series: 'psephos_consensus_validators{job="psephos",instance="a"}', values: '4x35' }
-      - { series: 'psephos_consensus_quorum{job="psephos",instance="a"}', values: '3x35' }
-      - { series: 'psephos_consensus_missing_validators{job="psephos",instance="a"}', values: '0x5 1x14 2x15' }
+      - { series: 'psephos_failure_tolerance{job="psephos",instance="a",bound="at-most"}', values: '1x5 0x14 -1x15' }
+      - { series: 'psephos_health_situation{job="psephos",instance="a",code="low-tolerance"}', values: '0x5 1x14 0x15' }
       - { series: 'psephos_elections{job="psephos",instance="a",phase="open"}', values: '1x35' }
       - { series: 'psephos_consensus_head_age_seconds{job="psephos",instance="a"}', values: '1x20 60+60x14' }
       - { series: 'psephos_consensus_head_age_limit_seconds{job="psephos",instance="a"}', values: '9x35' }
@@ -61,6 +60,20 @@ tests:
         exp_samples:
           - { labels: '{alertname="PsephosValidatorDown"}', value: 1 }
           - { labels: '{alertname="PsephosNetworkHalted"}', value: 1 }
+
+  - name: One server links the others (job a), and a network of one has no tolerance (job b)
+    interval: 1m
+    input_series:
+      - { series: 'psephos_failure_tolerance{job="a",instance="a",bound="at-most"}', values: '0x30' }
+      - { series: 'psephos_health_situation{job="a",instance="a",code="low-tolerance"}', values: '1x30' }
+      - { series: 'psephos_failure_tolerance{job="b",instance="b",bound="at-most"}', values: '0x30' }
+      - { series: 'psephos_health_situation{job="b",instance="b",code="low-tolerance"}', values: '0x30' }
+      - { series: 'psephos_elections{job="b",instance="b",phase="open"}', values: '1x30' }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="PsephosLowTolerance",job="a"}', value: 1 }
 
   - name: A node that is cut off blames no other, behind a sentry (a) or with an older release (b)
     interval: 1m

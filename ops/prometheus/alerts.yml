@@ -45,15 +45,26 @@ groups:
 
       - alert: PsephosNoSpareValidator
         expr: >-
-          min by (job) (psephos_consensus_validators - (psephos_consensus_missing_validators > 0)
-          - psephos_consensus_quorum unless on (job, instance) ALERTS{alertname="PsephosNoPeers"}) == 0
+          min by (job) (psephos_failure_tolerance{bound="at-most"}
+          and on (job, instance) psephos_health_situation{code="low-tolerance"} == 1) <= 0
           and max by (job) (psephos_elections{phase=~"open|sorting|decrypting"}) > 0
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: One more validator that fails halts the network.
+          summary: One more failure halts the network or a count, or a count lacks trustees already.
           description: >-
-            PsephosValidatorDown names who is missing. An election is under way, so call its operator now. Restart or update none of the validators that are left.
+            `psephos status` names the weak point: a validator, a link or a trustee. An election is under way, so call the operators now. Restart or update
+            no node unless `psephos status --can-stop` allows it.
+
+      - alert: PsephosLowTolerance
+        expr: max by (job) (psephos_health_situation{code="low-tolerance"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The network survives fewer failures than its size allows.
+          description: >-
+            `psephos status` names the weak point. If one server links the others, open the port of `listen` at more institutions. If a former member's key is
+            missing, ask it to start its old node until the election is counted.
 
       - alert: PsephosValidatorMissesBlocks
         expr: >-

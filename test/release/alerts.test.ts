@@ -62,8 +62,8 @@ const proposeUpgrade = (home: string): Promise<unknown> =>
 /** The alert, the network whose first node it must name, and the cause. */
 type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
 
-/** The case of each kind of task, except `limit`, which needs years of decisions. They run in this order. */
-const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit'>, Case>> = {
+/** The case of each kind of task, except those that need decisions about members. They run in this order. */
+const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit' | 'retired'>, Case>> = {
   backup: [
     'PsephosTask',
     'lone',

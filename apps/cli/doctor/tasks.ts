@@ -15,6 +15,7 @@ const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
   clock: 'claimed',
   port: 'claimed',
   limit: 'claimed',
+  retired: 'claimed',
   log: 'claimed',
   visitors: 'claimed',
   release: undefined,

@@ -12,10 +12,11 @@ import {
 } from '../../../core/ledger/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import type { CommandContext } from '../context.ts'
 import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
+import { listNeededKeys, previewTolerance } from './tolerance.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>
 
@@ -27,13 +28,21 @@ export async function confirmEffects(
   connection: NetworkConnection,
   measure: Measure,
   state: GovernanceState,
+  options: ConnectionOptions,
   context: CommandContext,
   isPlanned = false,
 ): Promise<void> {
-  const lines =
-    measure.kind === 'offices'
-      ? await officesLines(connection, measure, state, isPlanned)
-      : noticeLines(measure, state)
+  const lines = [...noticeLines(measure, state)]
+  if (measure.kind === 'offices') {
+    lines.push(...(await officesLines(connection, measure, state, isPlanned)))
+    const preview = await previewTolerance(measure, state, options, context)
+    const facts = [...preview.lines, ...(await listNeededKeys(connection, measure, state))]
+    if (facts.length > 0) context.show(...facts)
+    if (preview.mayHalt) {
+      context.warn(`the network may stop at height ${measure.from}, and then it cannot undo this change`)
+      lines.push('First make sure that the remaining validators run and reach each other.')
+    }
+  }
   if (lines.length > 0 && !(await context.confirms(lines, 'Sign this motion?')))
     throw new OfficeError('not-confirmed', 'nothing was signed')
 }

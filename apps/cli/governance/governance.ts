@@ -94,7 +94,7 @@ export async function runGovernanceApprove(
     requireUsableAddresses(found.measure, state.genesis.at(Number.POSITIVE_INFINITY))
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, state, context)
     else for (const line of addressLines(found.measure)) context.show(line)
-    await confirmEffects(connection, found.measure, state, context)
+    await confirmEffects(connection, found.measure, state, options, context)
     await confirmDelay(found.measure, state, context)
     await sendApproval(connection, validator, { ...found, decisions }, options, context)
   })

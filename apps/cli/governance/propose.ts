@@ -102,7 +102,7 @@ async function propose(intentOf: IntentOf, options: ProposeOptions, context: Com
     const measure = measureOf(intentOf, options.at, state)
     requireUsableAddresses(measure, genesis.at(Number.POSITIVE_INFINITY))
     if (options.at === undefined) requireNew(measure, read.governance)
-    await confirmEffects(connection, measure, state, context, options.at === undefined)
+    await confirmEffects(connection, measure, state, options, context, options.at === undefined)
     await sendMotion(connection, validator, read, measure, options, context)
   })
 }

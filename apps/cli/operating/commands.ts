@@ -48,7 +48,12 @@ function defineStatus(program: Command): void {
     .network()
     .summary('whether a node works, and which other nodes it is waiting for')
     .description('show height, peers, round, when validators were last heard, and what a node waits for')
-    .examples('psephos status --home ./town/node-1', 'psephos status --home ./town/node-1 --json')
+    .option('--can-stop', 'exit with 0 only if blocks and counts are known to go on without this node')
+    .examples(
+      'psephos status --home ./town/node-1',
+      'psephos status --home ./town/node-1 --json',
+      'psephos status --home ./town/node-1 --can-stop',
+    )
     .runs(async () => (await import('./status.ts')).runStatus)
 
   program

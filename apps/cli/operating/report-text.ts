@@ -15,6 +15,7 @@ import type { StatusReport } from './report.ts'
 export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
   const parts = [
     `${subjectText(report)} is ${healthLine(report)}. ${doingText(report)}`,
+    ...toleranceLines(report),
     ...healthErrorLines(report),
     '',
     ...(tasks.length === 0 ? [] : [...taskLines(tasks), '']),
@@ -132,6 +133,11 @@ export function doingText(report: StatusReport): string {
         `${report.consensus.phase.replaceAll('-', ' ')}.`
   const more = resting === '' || doing === resting ? '' : ` ${resting}`
   return `${where}. ${doing}${more}`
+}
+
+/** Says how many failures the network survives. Older releases do not tell. */
+export function toleranceLines({ tolerance }: StatusReport): readonly string[] {
+  return tolerance === undefined ? [] : [oneLine([tolerance.text, ...tolerance.unknowns].join(' '))]
 }
 
 /** Lists problems with their labels. A problem that blocks the node comes first. */

@@ -19,6 +19,7 @@ import {
   releaseText,
   subjectText,
   taskLines,
+  toleranceLines,
 } from './report-text.ts'
 
 /** Shows the whole report. Health and tasks come last, because the start scrolls out of a small window. */
@@ -57,6 +58,7 @@ export function reportView(
     '',
     [`${subjectText(report)} is `, healthOf(report), '.'],
     doingText(report),
+    ...toleranceLines(report),
     ...healthErrorsView(report),
     ...(tasks.length === 0 ? [] : ['', ...taskLines(tasks)]),
   ]

@@ -5,7 +5,7 @@
 import * as z from 'zod'
 import type { HeightReport } from '../../../consensus/index.ts'
 import { fromJson } from '../../../core/base/index.ts'
-import type { Transport } from '../../../network/index.ts'
+import { encodeLinksRequest, NetworkError, type Transport } from '../../../network/index.ts'
 import type { Diagnostics } from '../../../node/monitoring/index.ts'
 import { listOf, recordOf } from '../../office/files/list-schemas.ts'
 import { readAtMost } from '../../office/files/read-write.ts'
@@ -18,6 +18,9 @@ const FLAG = z.boolean()
 /** The range of a JavaScript Date. */
 const TIME = NUMBER.min(-8.64e15).max(8.64e15)
 
+/** Maximum number of surveyed servers. Commands compare each of them with each other. */
+const MAX_SERVERS = 2048
+
 const LOSS = z.looseObject({ count: NUMBER, agoMs: NUMBER }).optional()
 const RELEASE = { release: TEXT.optional(), knownTo: NUMBER.optional() }
 
@@ -28,6 +31,7 @@ function all<T>(type: z.ZodType, ...names: readonly (keyof T & string)[]): Recor
 
 type One<T> = T extends readonly (infer Item)[] ? Item : never
 type Validator = One<StatusReport['validators']>
+type Tolerance = NonNullable<StatusReport['tolerance']>
 type Upgrade = NonNullable<StatusReport['protocol']['upgrade']>
 
 /**
@@ -62,6 +66,24 @@ const REPORT = z.looseObject({
       contradiction: z.looseObject({ kind: TEXT, height: NUMBER, round: NUMBER, since: NUMBER }).optional(),
     }),
   ),
+  tolerance: z
+    .looseObject({
+      text: TEXT,
+      ...all<Tolerance>(listOf(TEXT), 'weakPoints', 'unknowns', 'stopHarms'),
+      servers: listOf(
+        z.looseObject({
+          name: TEXT,
+          publicKey: TEXT.optional(),
+          isSeated: FLAG,
+          signs: TEXT,
+          ...all<One<Tolerance['servers']>>(listOf(NUMBER), 'unlinked', 'unsure'),
+        }),
+      ).refine(({ length }) => length <= MAX_SERVERS),
+    })
+    .optional(),
+  retirement: z
+    .looseObject({ count: NUMBER, elections: listOf(z.looseObject({ uuid: TEXT, name: TEXT })) })
+    .optional(),
   protocol: z.looseObject({
     version: NUMBER,
     knownTo: NUMBER,
@@ -137,6 +159,16 @@ export async function fetchReport(transport: Transport, peer: string): Promise<S
   const bytes = await readAtMost(transport.request(peer, 'diagnostics', new Uint8Array(0)), REPORT_BYTES_MAX)
   if (bytes === undefined) throw new Error('its report is too long')
   return readReport(bytes)
+}
+
+/** Lets the node first check that its neighbours still answer. An older release skips that. */
+export async function fetchCheckedReport(transport: Transport, peer: string): Promise<StatusReport> {
+  try {
+    for await (const _ of transport.request(peer, 'links', encodeLinksRequest({ rows: [], isAsking: true })));
+  } catch (error) {
+    if (!(error instanceof NetworkError && error.why === 'unsupported')) throw error
+  }
+  return fetchReport(transport, peer)
 }
 
 export function readReport(bytes: Uint8Array): StatusReport {

@@ -16,7 +16,8 @@ import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { peerName } from '../peer-names.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { fetchReport, type StatusReport } from './report.ts'
+import { answerCanStop, requireOneNode } from './can-stop.ts'
+import { fetchCheckedReport, fetchReport, type StatusReport } from './report.ts'
 import { reportText, taskLines } from './report-text.ts'
 import { reportView } from './report-view.ts'
 
@@ -24,7 +25,15 @@ import { reportView } from './report-view.ts'
  * Prints the status report of the node given by `--peer`, or else of the node that runs in `--home`. Some
  * homes, such as a trustee's, have no listen address. In that case, another node in the network is asked.
  */
-export async function runStatus(options: ConnectionOptions, context: CommandContext): Promise<void> {
+export async function runStatus(
+  options: ConnectionOptions & { readonly canStop?: boolean },
+  context: CommandContext,
+): Promise<void> {
+  if (options.canStop) {
+    await requireOneNode(options)
+    return answerCanStop(await withNode(options, context, (ask) => ask(fetchCheckedReport)), context)
+  }
+
   const isTerminal = context.columns('stdout') !== undefined && !context.isJson
   const { report, validators } = await withNode(options, context, async (ask, trust, client) => {
     const report = await ask()
@@ -67,7 +76,11 @@ export async function loadTasks(
 export async function withNode<T>(
   options: ConnectionOptions,
   context: CommandContext,
-  use: (ask: () => Promise<StatusReport>, trust: TrustRoot, client: Client) => Promise<T>,
+  use: (
+    ask: (fetch?: typeof fetchReport) => Promise<StatusReport>,
+    trust: TrustRoot,
+    client: Client,
+  ) => Promise<T>,
 ): Promise<T> {
   const { trust, peers, ownPeers } = await networkOf(options, context)
   const own = ownPeers.length > 0 && options.peer === undefined
@@ -75,7 +88,11 @@ export async function withNode<T>(
   const asked = own ? ownPeers : peers
   const isBrief = context.columns('stderr') !== undefined && !context.isJson
   return withClient(trust, asked, context, ({ transport, client }) =>
-    use(() => firstReport(transport, asked, own ? options.home : undefined, isBrief), trust, client),
+    use(
+      (fetch = fetchReport) => firstReport(fetch, transport, asked, own ? options.home : undefined, isBrief),
+      trust,
+      client,
+    ),
   )
 }
 
@@ -100,6 +117,7 @@ async function requireNoNode(home: string): Promise<void> {
  * in that home directory.
  */
 async function firstReport(
+  fetch: typeof fetchReport,
   transport: Transport,
   addresses: readonly string[],
   home: string | undefined,
@@ -111,7 +129,7 @@ async function firstReport(
       if (isWebAddress(address))
         throw new Error(`${address}: a node shows its status only at its multiaddr, which ends in /p2p/PEER`)
       const peer = await transport.dial(address)
-      return await fetchReport(transport, peer)
+      return await fetch(transport, peer)
     } catch (error) {
       reasons.push(error instanceof Error ? error.message : 'no answer')
     }

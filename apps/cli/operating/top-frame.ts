@@ -14,6 +14,7 @@ import {
   roundRows,
   roundsTable,
   taskLines,
+  toleranceLines,
 } from './report-text.ts'
 import { checksView, healthErrorsView, healthOf, silentFirst, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
@@ -31,7 +32,7 @@ export function sectionsOf(report: TopReport, trouble?: string): readonly (reado
       ? [healthOf(report)]
       : [{ state: 'fail', text: 'no answer' } as const, '; the values below are old']
   return [
-    [[`${name} of ${network}: `, ...health], heightLine(report)],
+    [[`${name} of ${network}: `, ...health], heightLine(report), ...toleranceLines(report)],
     trouble === undefined ? healthErrorsView(report) : [trouble],
     taskLines(report.tasks ?? []),
     [validatorsView(report)],
@@ -70,7 +71,7 @@ export function pipeText(report: TopReport, trouble?: string): string {
   const head = [`${report.name} of ${report.network}: ${healthLine(report)}`, heightLine(report)]
   const sections = [
     [...(trouble === undefined ? [] : [`${trouble}; the values below are old`]), ...head],
-    healthErrorLines(report),
+    [...toleranceLines(report), ...healthErrorLines(report)],
     taskLines(report.tasks ?? []),
     [...phaseLines(report), ...(roundsTable(report)?.split('\n') ?? [])],
     validatorLines(report),

@@ -20,6 +20,7 @@ export function verdictOf({
   tasks,
   validators,
   isResting,
+  tolerance,
 }: NodeStatus): Verdict {
   const reasons = [...new Set([waiting ?? [], situations.map(({ text }) => text)].flat())].map(asSentence)
   const advice = checks.flatMap(({ ok, advice }) => (ok || advice === undefined ? [] : [asSentence(advice)]))
@@ -30,12 +31,18 @@ export function verdictOf({
   if (advice.length > 0)
     return { state: 'fail', title: 'This node is not ready.', reasons: reasons.length > 0 ? reasons : advice }
 
+  const { text: survives = '', unknowns = [] } = tolerance ?? {}
   const isUrgent = tasks.some(({ urgency }) => urgency === 'now')
   if (reasons.length > 0 || isUrgent || validators.some(({ contradiction }) => contradiction !== undefined))
-    return { state: 'warn', title: 'Working, but something needs attention.', reasons }
+    return {
+      state: 'warn',
+      title: `Working, but something needs attention. ${survives}`,
+      reasons: [...reasons, ...unknowns],
+    }
+  if (unknowns.length > 0) return { state: 'unknown', title: `Working. ${survives}`, reasons: unknowns }
 
   const resting = 'The network rests, because nothing is due. A ballot wakes it at once.'
-  return { state: 'ok', title: 'All is well.', reasons: isResting ? [resting] : [] }
+  return { state: 'ok', title: `All is well. ${survives}`, reasons: isResting ? [resting] : [] }
 }
 
 /** `lastAt` is the time of the last answer, if there was one. */

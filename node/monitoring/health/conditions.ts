@@ -30,6 +30,8 @@ export interface ConditionInputs {
   readonly isBehindWal?: boolean
   /** Set if this validator was restored from a backup and cannot vote yet. The text says why. */
   readonly restored?: string | undefined
+  /** Why the network survives fewer failures than its size allows. */
+  readonly weakPoints?: readonly string[]
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
 }
 
@@ -43,6 +45,7 @@ export type NodeConditionCode =
   | 'clocks-behind'
   | 'stalled'
   | 'silent-validators'
+  | 'low-tolerance'
   | 'late-validators'
   | 'machine'
 
@@ -76,6 +79,7 @@ const RULES: readonly Rule[] = [
   { code: 'clocks-behind', isWaiting: true, describe: describeStallFromChainTime },
   { code: 'stalled', isWaiting: true, describe: describeStall },
   { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
+  { code: 'low-tolerance', isWaiting: false, describe: describeLowTolerance },
   { code: 'late-validators', isWaiting: false, describe: describeRecentSlowHeight },
 ]
 
@@ -208,17 +212,19 @@ function describeSilentValidators({
   // `restored` condition already names the validators that the node is waiting for.
   if (restored !== undefined || faults?.clockDoubt !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
-  const spare = validators.length - silent.length - quorum
-  if (silent.length === 0 || spare < 0) return undefined
+  if (silent.length === 0 || validators.length - silent.length < quorum) return undefined
 
   const loss =
     `a round of ${formatShortDuration(timing.roundTimeoutMs)} whenever it would be ` +
     `${silent.length === 1 ? 'its' : 'their'} turn to propose`
-  const margin = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
-  return (
-    `${describeWhoIsSilent(silent, timing)}. The network goes on, and loses ${loss}; ` +
-    `${describePresenceAndQuorum(validators, silent, quorum)}: ${margin}`
-  )
+  return `${describeWhoIsSilent(silent, timing)}. The network goes on, and loses ${loss}`
+}
+
+function describeLowTolerance({ weakPoints = [], vitals }: ConditionInputs): string | undefined {
+  // Other conditions describe a node that is behind, and one that hears no quorum.
+  const heard = vitals.validators.filter(({ isSilent }) => !isSilent)
+  if (weakPoints.length === 0 || vitals.isCatchingUp || heard.length < vitals.quorum) return undefined
+  return weakPoints.join(' ')
 }
 
 function describeRecentSlowHeight({ slow, vitals: { validators } }: ConditionInputs): string | undefined {

@@ -34,6 +34,7 @@ import type { ConsensusReactor } from '../../consensus/reactor.ts'
 import type { Mempool } from '../../mempool/mempool.ts'
 import type { Safety } from '../../safety/safety.ts'
 import type { Witnesses } from '../../safety/witnesses.ts'
+import type { Retirement, ToleranceMonitor, ToleranceReport } from '../tolerance/monitor.ts'
 import { type HealthCheck, runHealthChecks } from './checks.ts'
 import { listNodeProblems, type NodeCondition } from './conditions.ts'
 import { assessLiveCopySync, type CopyReport } from './copies.ts'
@@ -132,6 +133,10 @@ export interface Diagnostics {
     })[]
   /** The number of validators that a block needs. Older releases report none. */
   readonly quorum?: number
+  /** How many more servers may fail before blocks or a count stop. Older releases report none. */
+  readonly tolerance?: ToleranceReport
+  /** Set if this node's validator has left: the elections that still need its trustee's key. */
+  readonly retirement?: Retirement
   /** The protocol version, and any upgrade. */
   readonly protocol: ProtocolStatus
   /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
@@ -195,6 +200,7 @@ interface Sources extends VitalsSources {
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
   readonly heights: PastHeights
+  readonly tolerance: ToleranceMonitor
   readonly safety: Safety
   readonly witnesses: Witnesses
 }
@@ -243,12 +249,14 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
   const heightReport = consensus.buildHeightReport()?.report
   const waitingElections = listElectionsAwaitingTrustees(state)
   const vitals = measureVitals(sources)
+  const tolerance = sources.tolerance.buildReport(vitals)
 
   const wait = safety.answer.waits.find(({ text }) => text !== undefined)
   const slow = heights.slow()
   const situations = listNodeProblems({
     timing: genesis.parameters,
     vitals,
+    weakPoints: tolerance.weakPoints,
     restored: wait?.text,
     report: heightReport,
     isBehindWal: wal.height() > chain.height() + 1,
@@ -275,6 +283,8 @@ export function buildDiagnostics(sources: Sources): Diagnostics {
     clients: peers.length - nodes.length,
     validators: vitals.validators.map((presence) => buildValidatorDiagnostics(presence, nodes, sources)),
     quorum: vitals.quorum,
+    tolerance,
+    retirement: sources.tolerance.findRetirement(vitals),
     protocol: sources.upgrades.status(),
     motions: sync.isCaughtUp ? listOpenMotions(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,

@@ -46,6 +46,7 @@ export const TASK_CODES = [
   'motion',
   'protocol',
   'limit',
+  'retired',
   'log',
   'visitors',
 ] as const
@@ -102,6 +103,7 @@ export type NodeFacts = Pick<
   | 'awaitsConsent'
   | 'patienceMs'
   | 'nearLimits'
+  | 'retirement'
 >
 
 interface Facts {
@@ -131,6 +133,7 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   motion: listMotionTasks,
   protocol: listOutdatedProtocolTasks,
   limit: listLifetimeLimitTasks,
+  retired: listRetirementTasks,
   log: listDroppedLogTasks,
   visitors: listRefusedVisitorTasks,
 }
@@ -437,6 +440,23 @@ function listLifetimeLimitTasks({ node, network, atHome }: Facts): Tasks {
       ['join', 'CARD', ...optionArgs('--in-place-of', name)],
     )
   })
+}
+
+function listRetirementTasks({ node, atHome }: Facts): Tasks {
+  if (node?.retirement === undefined) return []
+  const { count, elections } = node.retirement
+  const [first] = elections
+  if (first === undefined) {
+    const text =
+      'This node has left the network, and no election needs its key. Stop it, and delete its directory and ' +
+      'all its backups. First check that no other node needs it as a link:'
+    return [{ urgency: 'soon', text, command: shell`psephos status --can-stop ${atHome}` }]
+  }
+
+  const names = elections.map(({ name, uuid }) => `"${name}" (${uuid})`)
+  const all = listText(count > names.length ? [...names, `${count - names.length} more`] : names)
+  const text = `This node has left the network. Keep it running, because its key is needed to count ${all}.`
+  return [{ urgency: 'soon', text, command: shell`psephos election show ${first.uuid} ${atHome}` }]
 }
 
 function listOutdatedProtocolTasks({ node, network, atHome }: Facts): Tasks {

@@ -113,6 +113,20 @@ const READINGS: Readonly<Record<string, Reading>> = {
     ({ vitals }) =>
       vitals.isCatchingUp ? undefined : vitals.validators.filter(({ isSilent }) => isSilent).length,
   ),
+  failure_tolerance: {
+    help:
+      'Further servers that may fail before blocks or a count stop; -1 if too many have. It is unknown if ' +
+      'at-least and at-most differ. Bad: at-most is below full, which the size of the network allows.',
+    label: 'bound',
+    read: ({ report: { tolerance, isCatchingUp } }) =>
+      isCatchingUp
+        ? []
+        : [
+            ['at-least', tolerance?.atLeast],
+            ['at-most', tolerance?.atMost],
+            ['full', tolerance?.full],
+          ],
+  },
   consensus_byzantine_validators: defineUnlabelledGauge(
     'Validators that contradicted themselves, with evidence on the chain. Bad: above 0 means a stolen ' +
       'or copied key, or a manipulated node.',

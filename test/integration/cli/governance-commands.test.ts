@@ -417,6 +417,17 @@ describe('psephos governance', () => {
         assert.equal(governance(chain.state).motions.length, 1)
       }))
 
+  it('asks before a validator leaves if no node tells who is up, and warns a script', () =>
+    inTown(async ({ chain, run, answer }) => {
+      const leave = ['propose', 'leave', 'validator 4']
+      const declined = await answer('no', 'validator 1', ...leave)
+      assert.match(declined.stderr, /unknown how many failures.*not-confirmed: nothing was signed/s)
+      assert.equal(governance(chain.state).motions.length, 0)
+
+      assert.match((await run('validator 1', ...leave)).stderr, /warning: the network may stop at height/)
+      assert.equal(governance(chain.state).motions.length, 1)
+    }))
+
   it('says how long a parameter stretches the notice, and asks both proposer and approver at a terminal', () =>
     inTown(async ({ chain, run, answer }) => {
       const declined = async (expected: RegExp, name: string, ...args: readonly string[]): Promise<void> => {

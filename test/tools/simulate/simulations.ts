@@ -1,4 +1,5 @@
-/** The simulations that the command runs: networks under faults, elections under attack, and old disks. */
+/** The simulations that the command runs: networks under faults, elections under attack, old disks and the
+ * failure tolerance. */
 import { ADVERSARIES } from './adversaries/index.ts'
 import { CHECKERS } from './checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from './elections/checkers/index.ts'
@@ -12,6 +13,7 @@ import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
 import { ROLLBACKS } from './rollbacks/simulation.ts'
 import { run, type SimulationOutcome } from './run.ts'
+import { TOLERANCE } from './tolerance/simulation.ts'
 import type { SeedTask, Simulation } from './workers.ts'
 import { createTally } from './world/tally.ts'
 
@@ -50,7 +52,7 @@ export const ELECTIONS: Simulation<ElectionOutcome> = {
   },
 }
 
-export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS]
+export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS, TOLERANCE]
 
 /** What is known of a run whose process was lost. */
 function lost({ seed, profile }: SeedTask, detail: string): SimulationOutcome {

@@ -23,6 +23,16 @@ describe('the dashboard', () => {
       assert.equal(noAnswer(error, undefined).title, title)
     })
 
+  it('says in its title how many failures the network survives, and is not well if that is unknown', () => {
+    const titleOf = (...unknowns: readonly string[]): string => {
+      const status = { situations: [], checks: [], tasks: [], validators: [] }
+      return verdictOf({ ...status, tolerance: { text: 'So many.', unknowns } } as unknown as NodeStatus)
+        .title
+    }
+    assert.equal(titleOf(), 'All is well. So many.')
+    assert.equal(titleOf('It cannot see a trustee.'), 'Working. So many.')
+  })
+
   it('calls a stall a failure only if a check fails, and a missing quorum at once', () => {
     const stateOf = (code: string, ok: boolean): string => {
       const situations = [{ code, isWaiting: true, text: 'nothing was finalised' }]

@@ -186,6 +186,18 @@ export function gossip(): readonly FuzzTarget[] {
     ),
     ofBytes(
       {
+        name: 'links of a node',
+        covers: 'network/messages/links.ts decodeLinksRequest',
+        form: 'bytes',
+        samples: [[], [{ peer: 'a', links: ['b', 'c'], isSigning: true, trustee: new Uint8Array(32) }]].map(
+          (rows) => network.encodeLinksRequest({ rows, isAsking: true }),
+        ),
+      },
+      network.decodeLinksRequest,
+      network.encodeLinksRequest,
+    ),
+    ofBytes(
+      {
         name: 'height of a validator',
         covers: 'network/messages/blocks.ts decodeReached',
         form: 'bytes',

@@ -41,7 +41,7 @@ describe('why a node waits, in words', () => {
     assert.equal(found?.isWaiting, false)
     assert.equal(
       found?.text,
-      'node-4 has not been heard for 40 s. The network goes on, and loses a round of 3.0 s whenever it would be its turn to propose; 3 of 4 validators are there, 3 are needed: not one more may be missing',
+      'node-4 has not been heard for 40 s. The network goes on, and loses a round of 3.0 s whenever it would be its turn to propose',
     )
   })
 

@@ -33,6 +33,7 @@ describe('/metrics', () => {
       'step',
       'kind',
       'urgency',
+      'bound',
       'outcome',
       'topic',
       'verdict',

@@ -1,0 +1,97 @@
+/** Shows what a change of members leaves of the network's failure tolerance, before a validator signs it. */
+import { quorum, reasonOf } from '../../../core/base/index.ts'
+import { type Genesis, genesisAt, hasEnded, type Measure, trusteePlace } from '../../../core/ledger/index.ts'
+import {
+  computeTolerance,
+  describeUnknowns,
+  describeWeakPoints,
+  reseatServers,
+  type SurveyedServer,
+  summariseTolerance,
+} from '../../../node/monitoring/index.ts'
+import { oneLine } from '../../office/format/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
+import { nameOf } from '../../office/network/party-names.ts'
+import type { CommandContext } from '../context.ts'
+import { fetchCheckedReport } from '../operating/report.ts'
+import { withNode } from '../operating/status.ts'
+import type { GovernanceState } from './decisions.ts'
+
+type Offices = Extract<Measure, { kind: 'offices' }>
+
+export interface TolerancePreview {
+  readonly lines: readonly string[]
+  /** Whether the change may leave too few validators for a block. */
+  readonly mayHalt: boolean
+}
+
+/** Asks the operator's node for its survey, and describes the network after a change of validators. */
+export async function previewTolerance(
+  measure: Offices,
+  { network, read }: GovernanceState,
+  options: ConnectionOptions,
+  context: CommandContext,
+): Promise<TolerancePreview> {
+  const changes = measure.changes.filter(({ office }) => office === 'validator')
+  if (changes.length === 0) return { lines: [], mayHalt: false }
+
+  let servers: readonly SurveyedServer[]
+  try {
+    const { tolerance } = await withNode(options, context, (ask) => ask(fetchCheckedReport))
+    if (tolerance === undefined) throw new Error('the node runs an older release')
+    servers = tolerance.servers
+  } catch (error) {
+    // A validator that joins brings the vote by which the quorum may grow.
+    return {
+      lines: [`It is unknown how many failures the network survives afterwards: ${oneLine(reasonOf(error))}`],
+      mayHalt: changes.some(({ leaving }) => leaving !== undefined),
+    }
+  }
+
+  const before = read.amendments.filter((amendment) => amendment.measure.from <= measure.from)
+  const amendments = [...before, { measure, decided: read.height, isAccepted: true }]
+  return describeSeating(servers, genesisAt({ ...network, inside: { amendments } }, measure.from))
+}
+
+/**
+ * Describes the tolerance of the blocks with other validators. A new validator counts as running and
+ * connected, because it gets no seat unless its node accepts.
+ */
+export function describeSeating(
+  servers: readonly SurveyedServer[],
+  { validators }: Pick<Genesis, 'validators'>,
+): TolerancePreview {
+  const after = reseatServers(servers, validators, 'yes')
+  const tolerance = computeTolerance({ servers: after, elections: [] })
+  const up = validators.length - tolerance.blocks.absent.length - tolerance.blocks.unknown.length
+  const lines = [
+    `After this change, blocks need ${quorum(validators.length)} of ${validators.length} validators, and ` +
+      `${up} ${up === 1 ? 'is' : 'are'} up${after.length > servers.length ? ', the new one included' : ''}.`,
+    summariseTolerance(tolerance),
+    ...describeWeakPoints(tolerance),
+    ...describeUnknowns(tolerance),
+  ]
+  return { lines: [oneLine(lines.join(' '))], mayHalt: tolerance.atLeast < 0 }
+}
+
+/** Names the unfinished elections that need the key of a leaving trustee. */
+export async function listNeededKeys(
+  { client }: NetworkConnection,
+  measure: Offices,
+  { genesis }: GovernanceState,
+): Promise<readonly string[]> {
+  const leaving = measure.changes.flatMap((change) => (change.office === 'trustee' && change.leaving) || [])
+  if (leaving.length === 0) return []
+
+  const lines: string[] = []
+  for (const summary of (await client.currentElections(1)).elections) {
+    if (hasEnded(summary)) continue
+    const { draft } = (await client.election(summary.uuid)).record
+    for (const key of leaving.filter((key) => trusteePlace(draft, key) !== undefined))
+      lines.push(
+        `The election "${oneLine(draft.name)}" (${draft.uuid}) needs the key of ` +
+          `${nameOf(genesis, 'trustee', key)}. That node must keep running until the count.`,
+      )
+  }
+  return lines
+}

@@ -1,0 +1,29 @@
+/** `psephos status --can-stop`: succeeds only if the node says that nothing needs it now. */
+import { readHome } from '../../../node/home/index.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
+import type { ConnectionOptions } from '../../office/network/connection.ts'
+import type { CommandContext } from '../context.ts'
+import type { StatusReport } from './report.ts'
+
+/** Refuses options with which any node of the network could answer. */
+export async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> {
+  if (
+    peer === undefined
+      ? home !== undefined && (await readHome(home)).settings.listen.length > 0
+      : peer.length === 1
+  )
+    return
+  throw usageError('--can-stop is about one node: give its home with --home, or its address with one --peer')
+}
+
+export function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
+  const harms = tolerance?.stopHarms ?? ['It runs an older release, which does not know who needs it.']
+  if (harms.length > 0) {
+    const reasons = [...harms, ...(tolerance?.weakPoints ?? []), ...(tolerance?.unknowns ?? [])]
+    throw new OfficeError('node-needed', oneLine(`do not stop ${name} now. ${reasons.join(' ')}`))
+  }
+
+  context.say(`${oneLine(name)} can be stopped now.`)
+  context.end({ ok: true, name, tolerance })
+}

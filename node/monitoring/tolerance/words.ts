@@ -1,0 +1,73 @@
+/** Puts a tolerance into the sentences that the dashboard, `status`, `top` and `governance` show. */
+import { listText } from '../../../core/base/index.ts'
+import { MAX_DESCRIBED_ELECTIONS, MAX_NAMES } from './limits.ts'
+import type { GoalTolerance, Tolerance } from './tolerance.ts'
+
+/** Says in one sentence how many failures the network survives. */
+export function summariseTolerance({ atLeast, atMost, full, blocks, counts }: Tolerance): string {
+  if (blocks.atMost < 0) return 'The network has too few validators for a block.'
+  if (atMost < 0) return 'An election has too few trustees for its count.'
+  if (atLeast < atMost) {
+    const bounds = atLeast < 0 ? `at most ${atMost}` : `${atLeast} to ${atMost}`
+    return `It is unknown how many more failures the network survives: ${bounds}.`
+  }
+
+  if (atMost > 0 || full > 0) return `The network survives ${formatFailures(atMost)}.`
+  const cause =
+    blocks.full === 0
+      ? 'it has too few validators'
+      : `"${counts.find((count) => count.full === 0)?.name}" has no spare trustee`
+  return `The network survives no failure, because ${cause}.`
+}
+
+/** Says why the tolerance is lower than the network's size allows. Returns no sentence if it is not. */
+export function describeWeakPoints({ blocks, counts }: Tolerance): readonly string[] {
+  const low = counts.filter(({ isLow }) => isLow)
+  const sentences = blocks.isLow ? describeGoal('The blocks', blocks) : []
+
+  // Counts often have the same weak point as the blocks.
+  for (const count of low.slice(0, MAX_DESCRIBED_ELECTIONS))
+    sentences.push(...describeGoal(`The count of "${count.name}" (${count.uuid})`, count, true))
+  if (low.length > MAX_DESCRIBED_ELECTIONS)
+    sentences.push(`Further elections with too little reserve: ${low.length - MAX_DESCRIBED_ELECTIONS}.`)
+  return [...new Set(sentences)]
+}
+
+function describeGoal(subject: string, goal: GoalTolerance, isCount = false): string[] {
+  const { atLeast, atMost, full, absent, weakPoint } = goal
+  const without = absent.length === 0 ? '' : ` without ${formatNames(absent)}`
+  const bound = atLeast < atMost && atMost > 0 ? 'at most ' : ''
+  const margin =
+    atMost < 0
+      ? `${subject} cannot go ${isCount ? 'ahead' : 'on'}${without}.`
+      : `${subject}${without} can survive ${bound}${formatFailures(atMost)}, instead of ${full}.`
+  if (weakPoint === undefined) return [margin]
+
+  const { servers, cutOff, rest } = weakPoint
+  const isOne = servers.length === 1
+  return [
+    margin,
+    `${formatNames(servers)} ${isOne ? 'is the only link' : 'are the only links'} from ${formatNames(cutOff)} ` +
+      `to ${formatNames(rest)}. Let these nodes connect directly.`,
+  ]
+}
+
+/** Says what this node does not know. Returns no sentence if the tolerance is known. */
+export function describeUnknowns({ atLeast, atMost, blocks, counts }: Tolerance): readonly string[] {
+  if (atLeast === atMost) return []
+  const goals = [blocks, ...counts].filter((goal) => goal.atLeast < atMost)
+  const names = [...new Set(goals.flatMap(({ unknown }) => unknown))]
+  return names.length > 0
+    ? [`This node cannot see whether ${formatNames(names)} ${names.length === 1 ? 'takes' : 'take'} part.`]
+    : ['This node cannot see all links between the others. Older releases do not tell theirs.']
+}
+
+function formatFailures(count: number): string {
+  return count === 0 ? 'no further failure' : `${count} more ${count === 1 ? 'failure' : 'failures'}`
+}
+
+/** Lists the first few names, and counts the others. */
+export function formatNames(names: readonly string[]): string {
+  const more = names.length - MAX_NAMES
+  return listText(more > 1 ? [...names.slice(0, MAX_NAMES), `${more} more`] : names)
+}

@@ -3,6 +3,7 @@
 import { currentRecords } from '../../../client/index.ts'
 import {
   agreedTotals,
+  areSameTotals,
   type ElectionRecord,
   type PaperTotals,
   registrarSeatOf,
@@ -73,12 +74,13 @@ export async function runPaper(
 function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: TotalsPlan): readonly string[] {
   const { totals } = plan.content
   const sheet = sheetOf(record)
+  const isReplacedAgreed = plan.replaced && plan.agreed && areSameTotals(plan.replaced, plan.agreed)
   const other = (start: string, rival: PaperTotals | undefined): readonly string[] =>
     rival === undefined ? [] : [`${start} of ${rival.ballots} ballots:`, ...countLines(sheet, rival)]
   return [
     `${count(totals.ballots, 'paper ballot')} of the election "${oneLine(record.draft.name)}":`,
     ...countLines(sheet, totals),
-    ...other('This replaces your earlier count', plan.replaced),
+    ...other('This replaces your earlier count', isReplacedAgreed ? undefined : plan.replaced),
     ...other('The registrars have agreed on another count,', plan.agreed),
     ...plan.rivals.flatMap((stated) => {
       const name = nameOf(genesis, 'registrar', registrarsOf(record)[stated.registrar]!)

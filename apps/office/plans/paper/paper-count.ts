@@ -68,7 +68,8 @@ export function planTotals(
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !areSameTotals(other, totals) ? other : undefined
   const problems = [...totalsWarnings(record, totals), ...findUnusualShares(record, totals)]
-  if (rivals.length > 0)
+  // A registrar who changes totals that the others share, as for a late letter, has no dispute with them.
+  if (rivals.some((one) => last === undefined || !areSameTotals(one.totals, last.totals)))
     problems.push({ code: 'totals-differ', message: (t) => t.totals.differ, isAdvisory: true })
   const warnings = [...reopeningProblems(group, time)]
   if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)

@@ -218,6 +218,26 @@ describe('the plan of a release', () => {
 })
 
 describe('the plan of paper totals', () => {
+  it('asks for a recount only if the others have signed totals that this registrar has not', () => {
+    const chain = aChain()
+    const terms = soon(chain)
+    const provisions = { paper: true, release: true, reconcile: true, leastBallots: 3 } as const
+    const scene = { chain, uuid: voted(chain, [aDraftWith({ provisions }, terms)], 1, 0)[0]! }
+    extend(chain, [], terms.closesAt)
+    const asksForRecount = (): boolean =>
+      planTotals(
+        recordOf(chain, scene.uuid),
+        keyOf('registrar 1'),
+        yesOnPaper(2),
+        chain.state.head.time,
+      ).problems.some(({ code }) => code === 'totals-differ')
+
+    agree(scene, { kind: 'totals', totals: yesOnPaper(1) }, [2])
+    assert.ok(asksForRecount())
+    agree(scene, { kind: 'totals', totals: yesOnPaper(1) }, [1])
+    assert.ok(!asksForRecount())
+  })
+
   it('tells the first and the further signers that it rules out a reopening', () => {
     const chain = aChain()
     const terms = soon(chain)

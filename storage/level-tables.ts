@@ -69,8 +69,9 @@ export function isDamagedTable(file: Buffer): boolean {
 }
 
 /**
- * Returns the blocks of a table whose structure is broken, or undefined if its footer points outside the file.
- * A file without a footer has none: LevelDB refuses or deletes it.
+ * Returns the blocks of a table whose structure is broken, or undefined if its footer is wrong. A file without
+ * a footer has none: LevelDB refuses or deletes it. A scrub writes to these blocks, so no place is taken from a
+ * damaged footer or index.
  */
 export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | undefined {
   if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return []
@@ -81,6 +82,9 @@ export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | unde
     index: footer.readBlockHandle(file),
   }))
   if (handles === undefined) return undefined
+  // The footer has no checksum, but its two blocks lie just before it.
+  if (endOf(handles.filters) !== handles.index.offset || endOf(handles.index) !== file.length - FOOTER_BYTES)
+    return undefined
 
   const malformed: BlockHandle[] = []
   if (unlessMalformed(() => decodeBlockOfHandles(file, handles.filters)) === undefined)
@@ -104,9 +108,15 @@ export function findMalformedBlocks(file: Buffer): readonly BlockHandle[] | unde
       requireAscendingKeys(keys)
       return true
     })
-    if (!isWellFormed) malformed.push(handle)
+    if (isWellFormed) continue
+    if (!hasValidChecksum(file, handles.index)) return [...malformed, handles.index]
+    malformed.push(handle)
   }
   return malformed
+}
+
+function endOf({ offset, size }: BlockHandle): number {
+  return offset + size + TRAILER_BYTES
 }
 
 /** Decodes a block whose values point to other blocks. */

@@ -8,7 +8,7 @@ import {
   repairLevelDatabase,
   requireWellFormedLevelTables,
 } from '../../../storage/index.ts'
-import { crc32c, isDamagedTable } from '../../../storage/level-tables.ts'
+import { crc32c, findMalformedBlocks, isDamagedTable } from '../../../storage/level-tables.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
@@ -52,6 +52,18 @@ describe("the check of LevelDB's tables", () => {
       // These bytes lie in a compressed block.
       const verdicts = Array.from({ length: 100 }, (_, at) => isDamagedTable(flipped(bytes, 4200 + at, 3)))
       assert.deepEqual(new Set(verdicts), new Set([true, false]))
+    }))
+
+  it('names only real blocks, which a scrub may mark, if the index or the footer is damaged', () =>
+    inTemporaryDirectory(async (directory) => {
+      const { bytes } = await aTable(directory)
+      for (let at = bytes.length - 200; at < bytes.length; at++)
+        for (let bit = 0; bit < 8; bit++)
+          for (const { offset, size } of findMalformedBlocks(flipped(bytes, at, bit)) ?? []) {
+            const checksum = crc32c(new DataView(bytes.buffer, bytes.byteOffset + offset, size + 1))
+            const masked = (((checksum >>> 15) | (checksum << 17)) + 0xa282ead8) >>> 0
+            assert.equal(bytes.readUInt32LE(offset + size + 1), masked, `bit ${bit} of byte ${at}`)
+          }
     }))
 
   it('finds a key that is too short or out of order, and a recovery sets the table aside', async () => {

@@ -56,6 +56,7 @@ import { registerRpcHandlers } from './rpc/handlers.ts'
 import { loadLightBlock } from './rpc/light-blocks.ts'
 import { ClockCheck } from './safety/clock-check.ts'
 import { createJumpGuardedClock } from './safety/guarded-clock.ts'
+import { FORK_NOTICE_MS } from './safety/limits.ts'
 import type { HomeGuards } from './safety/restored-home.ts'
 import { Safety } from './safety/safety.ts'
 import { createMemoryDecryptionRecords, type DecryptionRecords } from './safety/trustee-decryptions.ts'
@@ -64,7 +65,7 @@ import { NodeError } from './system/error.ts'
 import { type ScratchSpace, withMemoryScratch } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
 import { type Meter, NO_METER, type QueueFill } from './system/meter.ts'
-import type { Clock } from './system/time/clock.ts'
+import { type Clock, sleep } from './system/time/clock.ts'
 import type { MachineTime } from './system/time/machine-time.ts'
 import { createLocalTrusteeBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
@@ -158,6 +159,7 @@ export async function startNode(
 ): Promise<RunningNode> {
   let failure: { readonly error: unknown } | undefined
   let isStarted = false
+  const hasForked = (): boolean => failure?.error instanceof NodeError && failure.error.code === 'fork'
   const fail = (error: unknown): void => {
     if (failure !== undefined) return
     failure = { error }
@@ -168,7 +170,7 @@ export async function startNode(
   }
 
   try {
-    const node = await assembleAndStartNode(options, ports, fail)
+    const node = await assembleAndStartNode(options, ports, fail, hasForked)
     if (failure !== undefined) {
       await node.stop()
       throw failure.error
@@ -189,6 +191,7 @@ async function assembleAndStartNode(
   options: NodeOptions,
   ports: NodePorts,
   onFailure: (error: unknown) => void,
+  hasForked: () => boolean,
 ): Promise<RunningNode> {
   const parts = await createNodeComponents(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
@@ -213,7 +216,7 @@ async function assembleAndStartNode(
     queues: () => listQueueFillLevels(parts),
     stop: () => {
       stopWatching()
-      stopping ??= stopNodeComponents(parts)
+      stopping ??= stopNodeComponents(parts, ports.guards !== undefined && hasForked())
       return stopping
     },
   }
@@ -479,7 +482,11 @@ async function startNodeComponents(parts: Parts): Promise<void> {
   trustee?.start()
 }
 
-async function stopNodeComponents(parts: Parts): Promise<void> {
+/**
+ * A validator that has found a fork signs no more votes, but answers its peers for a moment. They must see its
+ * chain, or their trustees would count again when their patience ends (`safety/rules.ts`).
+ */
+async function stopNodeComponents(parts: Parts, showsFork: boolean): Promise<void> {
   parts.tolerance.links.stop()
   parts.rest.stop()
   parts.blocks.stop()
@@ -490,6 +497,7 @@ async function stopNodeComponents(parts: Parts): Promise<void> {
   await parts.recheck.stop()
   parts.ownTransactions.stop()
   await parts.consensus.stop()
+  if (showsFork) await sleep(parts.clock, FORK_NOTICE_MS)
   await parts.transport.stop()
   await parts.sealer.stop()
   await parts.verifier.stop()

@@ -146,6 +146,37 @@ describe('T31 three of four validators', () => {
   )
 
   it(
+    'T22 with snapshots set no end to the wait of their count, once the fourth has come too late and stopped',
+    inWorld(4, async (world, first) => {
+      const snapshots = world.machines.slice(0, 3).map(({ writes }) => [...writes])
+      await world.until(() => world.machines.every(({ election }) => election?.phase === 'tallied'))
+      const { three, height } = await restartThree(world, (machine) => {
+        machine.kill()
+        machine.writes = snapshots[world.machines.indexOf(machine)] ?? machine.writes
+      })
+      await world.run(BLOCK_PATIENCE_MS)
+      await world.until(() => first.height > height + 1)
+      releaseCount(world, first)
+      const fourth = world.machines[3]!
+      const lastHeight = await fourth.heightOnDisk()
+      await world.until(() => first.election?.phase === 'decrypting' && first.height > lastHeight + 1)
+
+      fourth.start()
+      await world.until(() => fourth.failure !== undefined)
+      assert.match(`${fourth.failure}`, /two different blocks/)
+      await world.run(6000)
+      for (const { files } of three) {
+        const [waiting] = await openDecryptionRecords(HOME, files).loadAwaitingPermission()
+        assert.deepEqual([waiting?.reason, waiting?.until], ['missing-validator', undefined])
+      }
+
+      // Three old disks are beyond the fault model, so the fork is expected.
+      const violations = world.checkers.violations.splice(0)
+      assert.deepEqual(new Set(violations.map(({ checker }) => checker)), new Set(['one-chain']))
+    }),
+  )
+
+  it(
     'T22 make blocks two minutes after a power cut, but count only when the fourth is back, also after restarts',
     inWorld(4, async (world, first, second) => {
       const { height } = await restartThree(world, (machine) => machine.kill())

@@ -187,6 +187,23 @@ export const PING_INTERVAL_MS = 10_000
 /** How often a host checks which peers are silent. It divides `PING_INTERVAL_MS` and `PING_TIMEOUT_MS`. */
 export const SILENCE_CHECK_MS = 5_000
 /**
+ * How long an expected answer may take before `peers/dead-connections.ts` takes its next step. No connection is
+ * closed for this delay alone.
+ */
+export const LATE_ANSWER_MS = 1_000
+/** How long a peer must be silent before it gets an extra ping. It exceeds the usual time between blocks. */
+export const SUSPECT_SILENCE_MS = 1_500
+/** How many pings a peer must answer on another connection before its silent one counts as dead. */
+export const WITNESS_ROUND_TRIPS = 3
+/** How often a host looks whether a connection, or its gossip, has been replaced. */
+export const RECONNECT_LOOK_MS = 100
+/**
+ * Maximum number and age of a host's own messages that it repeats to a persistent peer whose connection was
+ * lost. The age is below `SEEN_MS`, so the peer drops the messages that it already has.
+ */
+export const MAX_REPEATED_MESSAGES = 32
+export const REPEATED_GOSSIP_AGE_MS = 10_000
+/**
  * How often yamux sends pings of its own. Only the first is needed, which measures the round trip at once.
  */
 export const MUXER_PING_INTERVAL_MS = 3_600_000

@@ -29,15 +29,16 @@ import {
   ignoreMessagesOnTopic,
 } from '../patches/gossip-messages.ts'
 import { openGossipStreamsInParallel } from '../patches/gossip-openings.ts'
+import { enableGossipResumption, type ResumptionOptions } from '../patches/gossip-resumption.ts'
 import { limitGossipsubTables } from '../patches/gossip-tables.ts'
 import { prioritiseVotesOverBatches } from '../patches/votes-first.ts'
+import { type DeadConnectionDependencies, DeadConnectionWatch } from '../peers/dead-connections.ts'
 import { topicName } from '../protocol-ids.ts'
 import { TOPIC_LIMITS } from '../protocol-limits.ts'
 import {
   type FairScheduler,
   type GossipHandler,
   type GossipValidators,
-  type IsPersistentPeer,
   NetworkError,
   type PeerName,
   type Topic,
@@ -182,6 +183,8 @@ export interface Gossip {
   start(): void
   subscribe(topic: Topic, handler: GossipHandler): void
   publish(topic: Topic, payload: Uint8Array): Promise<void>
+  /** Looks whether the connections to a peer are dead, and replaces them (`peers/dead-connections.ts`). */
+  examineConnections(peer: PeerName): void
   stop(): void
 }
 
@@ -198,9 +201,8 @@ export function createGossipService(
 }
 
 /** In each callback, `from` is the peer that delivered the message. */
-export interface GossipOptions {
+export interface GossipOptions extends DeadConnectionDependencies, ResumptionOptions {
   readonly networkId: Uint8Array
-  readonly isPersistent: IsPersistentPeer
   readonly validators: (() => GossipValidators) | undefined
   readonly onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void
   readonly onOverflow: (from: PeerName, topic: Topic) => void
@@ -225,6 +227,8 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
   if (validators !== undefined) enableOneHopValidatorGossip(pubsub, networkId, validators)
   const clockWatch = clearCachesOnClockRollback(pubsub)
   const reportResult = createValidationReporter(pubsub)
+  const notePublished = enableGossipResumption(pubsub, options)
+  const deadConnections = new DeadConnectionWatch(options)
   const votesTopic = topicName(networkId, 'consensus')
 
   const report = (id: string, from: PeerName, result: ValidationResult): void => {
@@ -301,8 +305,11 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
       if (topic === 'consensus') duplicates.noteOwn(computeMessageIdCached(votesTopic, payload))
+      notePublished({ topic: topicName(networkId, topic), data: payload })
+      deadConnections.expectAnswers(topic)
       await pubsub.publish(topicName(networkId, topic), payload)
     },
+    examineConnections: (peer) => deadConnections.examine(peer),
     stop: () => {
       isStarted = false
       clockWatch.stop()

@@ -12,7 +12,7 @@ import type { Libp2pTransports } from '../patches/web-sockets.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
-import { ConnectionManager } from '../peers/connection-manager.ts'
+import { abortStreamsAndClose, ConnectionManager } from '../peers/connection-manager.ts'
 import type { DnsResolvers } from '../peers/dnsaddr.ts'
 import type { HostLogLevel, Libp2pNode, Libp2pOptions, Libp2pTransport } from '../peers/host.ts'
 import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
@@ -146,6 +146,13 @@ class Libp2pHost implements Libp2pTransport {
         networkId: options.networkId,
         isPersistent: this.isPersistent,
         validators: options.validators,
+        libp2p: node.libp2p,
+        stopping: signal,
+        persistentPeers: () => this.#persistentPeers.keys(),
+        hasGossip: (peer) => this.#connections.hasGossip(peer),
+        dialAgain: (peer, cancel) => this.#connections.dialAgain(peer, cancel),
+        close: abortStreamsAndClose,
+        onReplaced: (peer) => this.#log('dead connection replaced', { peer }, 'info'),
         onVerdict: (from, topic, result) => {
           if (result === 'accept') this.#connections.recordPeerActivity(from)
           if (result === 'reject')
@@ -176,8 +183,12 @@ class Libp2pHost implements Libp2pTransport {
       throw new NetworkError(code, reason, error)
     }
 
-    this.#stopPings = startPingingPeers(this.#node.libp2p, (connection) =>
-      this.#connections.closeUnresponsiveConnection(connection),
+    this.#stopPings = startPingingPeers(
+      this.#node.libp2p,
+      ({ remotePeer }) => {
+        if (this.isPersistent(`${remotePeer}`)) this.#gossip?.examineConnections(`${remotePeer}`)
+      },
+      (connection) => this.#connections.closeUnresponsiveConnection(connection),
     )
     this.#gossip?.start()
     for (const [peer, { signal }] of this.#persistentPeers)

@@ -13,6 +13,7 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../core/base/index.ts'
 import { CLOSE_TIMEOUT_MS } from '../limits.ts'
 import { hostOfMultiaddr } from '../sockets/connection-pruning.ts'
+import { monotonicNowMs } from '../tuning.ts'
 import { NetworkError } from '../types.ts'
 import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wire-limits.ts'
 import { requireLibp2pInternals } from './internals.ts'
@@ -45,6 +46,8 @@ export interface ConnectionPacer {
   isWaiting(): boolean
   spend(work: number): void
   unsentBytes(): number
+  /** When the last bytes arrived, by `monotonicNowMs`. */
+  receivedAt(): number
   /**
    * Marks the connection as established, so that the limits for the handshake no longer apply. `onTurn` is
    * called each time the connection gets its turn after waiting, before the socket is read again.
@@ -61,6 +64,14 @@ export function pacerOf(connection: object): ConnectionPacer {
   const pacer = pacers.get(connection)
   assert(pacer !== undefined, 'each connection is paced from its start')
   return pacer
+}
+
+/** Returns when an established connection last received bytes, by `monotonicNowMs`. */
+export function lastReceivedAt(connection: object): number {
+  const { maConn } = requireLibp2pInternals<{ maConn: object }>(connection, 'connection', {
+    maConn: 'object',
+  })
+  return pacerOf(maConn).receivedAt()
 }
 
 /**
@@ -81,6 +92,7 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
 
   const host = hostOfMultiaddr(inside.remoteAddr)
   let work = 0
+  let receivedAt = monotonicNowMs()
   let isWaiting = false
   let onTurn: (() => void) | undefined
   const resumeReading = (): void => {
@@ -102,6 +114,7 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
 
   const onData = inside.onData.bind(inside)
   inside.onData = (data) => {
+    receivedAt = monotonicNowMs()
     onData(data)
     // During the handshake the multiplexer does not count frames yet. So assume the worst case, and count one
     // unit of work for every two bytes.
@@ -119,6 +132,7 @@ export function paceConnection<C extends MessageStream>(connection: C): C {
   pacers.set(connection, {
     isWaiting: () => isWaiting,
     spend,
+    receivedAt: () => receivedAt,
     unsentBytes: () => connection.writeBufferLength + (socket.bufferedAmount ?? 0),
     establish: (listener) => {
       onTurn = listener

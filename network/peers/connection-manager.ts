@@ -5,7 +5,7 @@
  * - Peers that are banned for breaking rules are refused (peer-scoring.ts).
  * - A connection whose gossip stream broke is closed so that a new one can be made, because gossipsub does
  *   not reopen a stream by itself.
- * - Unresponsive peers are disconnected (pings.ts).
+ * - Unresponsive peers are disconnected (pings.ts), and dead connections are replaced (dead-connections.ts).
  * - Idle peers are disconnected if there are too many connections (connection-pruning.ts).
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
@@ -67,6 +67,9 @@ export class ConnectionManager {
       this.#identify(detail).catch(() => undefined)
     })
     libp2p.addEventListener('peer:disconnect', ({ detail }) => this.#onDisconnect(detail))
+    libp2p.addEventListener('connection:close', ({ detail }) =>
+      this.#showNewestConnection(detail.remotePeer.toString()),
+    )
   }
 
   has(peer: PeerName): boolean {
@@ -75,6 +78,10 @@ export class ConnectionManager {
 
   peers(): readonly Peer[] {
     return [...this.#members.values()].map(({ peer }) => peer)
+  }
+
+  hasGossip(peer: PeerName): boolean {
+    return this.#members.get(peer)?.identity.protocols.some(isGossip) === true
   }
 
   dialFailuresOf(peer: PeerName): readonly DialFailure[] | undefined {
@@ -205,6 +212,23 @@ export class ConnectionManager {
     }
   }
 
+  /** Opens a further connection to a peer, beside those that are open. */
+  async dialAgain(peer: PeerName, signal: AbortSignal): Promise<Connection> {
+    // libp2p would return the open connection for a `/dnsaddr` name, so use the address that it has resolved.
+    const dialled = this.#connectionsTo(peer).filter(({ direction }) => direction === 'outbound')
+    const addresses = [
+      ...dialled.map(({ remoteAddr }) => appendPeerId(remoteAddr, peer)),
+      ...this.#options.book.addressesOf(peer).filter((address) => !address.startsWith('/dnsaddr/')),
+    ]
+    if (addresses.length === 0) throw new NetworkError('unreachable', `${peer}: no address is known`)
+    return raceStaggered(
+      [...new Set(addresses)].map(parseAddress),
+      limits.NEXT_ADDRESS_MS,
+      signal,
+      this.#dial,
+    )
+  }
+
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
   async watchForBrokenGossipStreams(): Promise<void> {
     const { stopping, tuning, log } = this.#options
@@ -304,14 +328,17 @@ export class ConnectionManager {
 
   #registerIdentifiedPeer(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    const addresses = [appendPeerId(connection.remoteAddr, peer)]
-    this.#members.set(peer, {
-      peer: { id: peer, addresses, connectedAt: connection.timeline.open },
-      identity,
-    })
+    this.#members.set(peer, { peer: describePeer(connection), identity })
     this.#failures.delete(peer)
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
     if (this.#options.isPersistent(peer)) this.updatePriority(peer)
+  }
+
+  #showNewestConnection(peer: PeerName): void {
+    const member = this.#members.get(peer)
+    const newest = this.#connectionsTo(peer).findLast(isOpen)
+    if (member !== undefined && newest !== undefined)
+      this.#members.set(peer, { ...member, peer: describePeer(newest) })
   }
 
   #onDisconnect(id: PeerId): void {
@@ -322,6 +349,11 @@ export class ConnectionManager {
   #forget(peer: PeerName): void {
     if (this.#members.delete(peer)) this.#options.log('peer disconnected', { peer }, 'info')
   }
+}
+
+function describePeer({ remotePeer, remoteAddr, timeline }: Connection): Peer {
+  const id = remotePeer.toString()
+  return { id, addresses: [appendPeerId(remoteAddr, id)], connectedAt: timeline.open }
 }
 
 /** Says why a peer has not identified itself, although its handshake has succeeded. */
@@ -335,7 +367,7 @@ function explainIdentifyError(error: unknown): ExplainedFault {
 }
 
 /** Closes a connection without waiting for the other side. */
-function abortStreamsAndClose(connection: Connection, reason: string): void {
+export function abortStreamsAndClose(connection: Connection, reason: string): void {
   const error = new Error(reason)
   for (const stream of connection.streams) stream.abort(error)
   connection
@@ -348,12 +380,15 @@ function isRequestStream({ protocol }: Stream): boolean {
   return (protocol.split('/')[3] ?? '') in PROTOCOL_LIMITS
 }
 
+function isGossip(protocol: string): boolean {
+  return protocol.startsWith('/meshsub/')
+}
+
 /**
  * Whether a peer supports gossip, but this host has no writable gossip stream to it. Checking that a stream
  * exists is not enough, because gossipsub closes a broken stream only for writing.
  */
 function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyResult): boolean {
-  const isGossip = (protocol: string): boolean => protocol.startsWith('/meshsub/')
   if (!identity.protocols.some(isGossip)) return false
   return !connections.some(({ streams }) =>
     streams.some(

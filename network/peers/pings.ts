@@ -9,7 +9,7 @@
  * does not think that its peers were silent.
  */
 import type { Connection, Libp2p } from '@libp2p/interface'
-import { PING_INTERVAL_MS, PING_TIMEOUT_MS, SILENCE_CHECK_MS } from '../limits.ts'
+import { LATE_ANSWER_MS, PING_INTERVAL_MS, PING_TIMEOUT_MS, SILENCE_CHECK_MS } from '../limits.ts'
 import { muxerOf } from '../patches/muxer.ts'
 import { isOpen } from '../sockets/connection-pruning.ts'
 
@@ -49,8 +49,15 @@ function watchForSilentConnections<C extends object>({
   return () => clearInterval(timer)
 }
 
-/** Pings all peers of a node. Records the ping times in the metric that libp2p's own monitor would use. */
-export function startPingingPeers(libp2p: Libp2p, onSilent: (connection: Connection) => void): () => void {
+/**
+ * Pings all peers of a node. Calls `onLate` if an answer takes `LATE_ANSWER_MS`. Records the ping times in the
+ * metric that libp2p's own monitor would use.
+ */
+export function startPingingPeers(
+  libp2p: Libp2p,
+  onLate: (connection: Connection) => void,
+  onSilent: (connection: Connection) => void,
+): () => void {
   const times = libp2p.metrics?.registerMetricGroup('libp2p_connection_monitor_ping_time_milliseconds')
   let average: number | undefined
   const onAnswer = (roundTripMs: number): void => {
@@ -59,7 +66,10 @@ export function startPingingPeers(libp2p: Libp2p, onSilent: (connection: Connect
   }
   return watchForSilentConnections({
     connections: () => libp2p.getConnections().filter(isOpen),
-    ping: (connection) => ping(connection, onAnswer),
+    ping: (connection) => {
+      const timer = setTimeout(() => onLate(connection), LATE_ANSWER_MS)
+      return ping(connection, onAnswer).finally(() => clearTimeout(timer))
+    },
     onSilent,
   })
 }

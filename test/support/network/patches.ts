@@ -24,8 +24,10 @@ export const UNPATCHED: Readonly<Record<string, string>> = {
   createDirectDialer: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
   clearCachesOnClockRollback: 'return { start() {}, stop() {} }',
   enableDuplicateValidation: 'return { noteAccepted: () => true, noteOwn() {} }',
+  enableGossipResumption: 'return () => {}',
   paceConnection:
-    'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
+    'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0,' +
+    'receivedAt: () => performance.now(), establish() {} });' +
     'return connection',
   createStrictNoise: 'return noise()',
   createFrameLimitedMuxer: 'pacerOf(connection.stream).establish(() => {}); return create(connection)',

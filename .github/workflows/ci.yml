@@ -17,8 +17,8 @@ jobs:
     container:
       # The oldest supported Node.js. `.ci/run` installs the others.
       image: node:20-bookworm
-      # The tests of the Debian package boot systemd.
-      options: ${{ matrix.suite == 'release' && '--init --privileged' || '--init' }}
+      # The tests of the Debian package boot systemd, and a test of e2e makes network namespaces.
+      options: ${{ (matrix.suite == 'release' || matrix.suite == 'e2e') && '--init --privileged' || '--init' }}
     strategy:
       fail-fast: false
       matrix:

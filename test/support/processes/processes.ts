@@ -168,14 +168,19 @@ export function spawnEnrolmentServer(config: string, program: string = MAIN): Pr
   return startProcess(config, ['enrolment', 'run', '--config', config], program)
 }
 
-/** Starts a command that runs until it is stopped, and resolves when it says that it is ready. */
+/**
+ * Starts a command that runs until it is stopped, and resolves when it says that it is ready. `wrapper` is a
+ * command that executes Node.js in its own place.
+ */
 export async function startProcess(
   home: string,
   args: readonly string[],
   program: string = MAIN,
+  wrapper: readonly string[] = [],
 ): Promise<NodeProcess> {
   if (program === HERE) return startHere(home, args)
-  const child = spawn(process.execPath, [program, ...args, '--json'], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const [command = '', ...words] = [...wrapper, process.execPath, program, ...args, '--json']
+  const child = spawn(command, words, { stdio: ['ignore', 'pipe', 'pipe'] })
   running.add(child)
   let log = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => {

@@ -56,6 +56,8 @@ export interface RunningTown extends TownOffices {
 interface GenesisChanges {
   readonly registrarNames?: readonly string[]
   readonly parameters?: Readonly<Record<string, number>>
+  /** The IP address of each validator, in place of the loopback address. */
+  readonly hosts?: readonly string[]
 }
 
 /** Returns the arguments of `psephos` that make a network, with reserved ports for its nodes. */
@@ -73,7 +75,7 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  { registrarNames, parameters, ...run }: ProcessRunOptions & GenesisChanges = {},
+  { registrarNames, parameters, hosts, ...run }: ProcessRunOptions & GenesisChanges = {},
 ): Promise<TownOffices> {
   const made = await psephosJson<{
     genesis: string
@@ -84,7 +86,11 @@ export async function someOffices(
   let text = readFileSync(made.genesis, 'utf8')
   if (registrarNames !== undefined) text = text.replace(/registrar-(\d)/g, (_, n) => registrarNames[n - 1]!)
   if (parameters !== undefined) text = JSON.stringify({ ...JSON.parse(text), parameters })
-  if (registrarNames !== undefined || parameters !== undefined)
+  const addresses = made.nodes.map(({ address }, place) =>
+    address.replace('127.0.0.1', hosts?.[place] ?? '$&'),
+  )
+  for (const [place, { address }] of made.nodes.entries()) text = text.replace(address, addresses[place]!)
+  if ((registrarNames ?? parameters ?? hosts) !== undefined)
     for (const folder of [directory, ...made.nodes.map(({ home }) => home)])
       writeFileSync(join(folder, 'genesis.json'), text)
   const file = new Uint8Array(readFileSync(made.genesis))
@@ -96,7 +102,6 @@ export async function someOffices(
     gossip: false,
   })
   await transport.start()
-  const addresses = made.nodes.map(({ address }) => address)
   const client = createClient(
     { trust, peers: addresses },
     {

@@ -73,6 +73,11 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { validators: 10, seconds: 15 },
     load: () => import('./validators.ts'),
   },
+  far: {
+    what: 'a lone ballot at 20 and 150 ms, beside three round trips, and after forgotten connections',
+    options: { ballots: 13, rounds: 2 },
+    load: () => import('./far.ts'),
+  },
   'catch-up': {
     what: 'how fast a new node reaches the head of the chain',
     options: { ballots: 2000 },

@@ -13,11 +13,9 @@ export function summariseTolerance({ atLeast, atMost, full, blocks, counts }: To
   }
 
   if (atMost > 0 || full > 0) return `The network survives ${formatFailures(atMost)}.`
-  const cause =
-    blocks.full === 0
-      ? 'it has too few validators'
-      : `"${counts.find((count) => count.full === 0)?.name}" has no spare trustee`
-  return `The network survives no failure, because ${cause}.`
+  if (blocks.full === 0) return 'A network of this size survives no failure.'
+  const needsAll = counts.find((count) => count.full === 0)
+  return `The network survives no failure, because "${needsAll?.name}" has a trustee that it cannot do without.`
 }
 
 /** Says why the tolerance is lower than the network's size allows. Returns no sentence if it is not. */

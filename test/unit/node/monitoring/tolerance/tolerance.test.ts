@@ -47,7 +47,7 @@ function say(servers: readonly SurveyedServer[], ...elections: readonly Surveyed
 
 describe('the failure tolerance', () => {
   it('is what the size allows if all are connected', () => {
-    assert.equal(say(someServers(1)), 'The network survives no failure, because it has too few validators.')
+    assert.equal(say(someServers(1)), 'A network of this size survives no failure.')
     assert.equal(say(someServers(4)), 'The network survives 1 more failure.')
     assert.equal(say(someServers(256, (a, b) => a + b > 1)), 'The network survives 85 more failures.')
   })
@@ -77,7 +77,7 @@ describe('the failure tolerance', () => {
     const election = { ...anElection(0), mandatory: [{ name: 'B', server: 1 }] }
     assert.equal(
       say(someServers(4), election),
-      'The network survives no failure, because "Bridge" has no spare trustee.',
+      'The network survives no failure, because "Bridge" has a trustee that it cannot do without.',
     )
     assert.match(
       say(

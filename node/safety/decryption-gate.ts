@@ -24,6 +24,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
 import {
   closingOf,
+  draftedAt,
   type ElectionRecord,
   type FlatRows,
   hasEnded,
@@ -325,14 +326,15 @@ export class DecryptionGate {
     record: ElectionRecord,
     name: string,
     request: Request,
-    facts: Omit<CountFacts, 'isAllowed' | 'spareMs'>,
+    facts: Omit<CountFacts, 'isAllowed' | 'spareMs' | 'draftedAt'>,
     fields: object,
   ): Promise<boolean> {
     const { clock, decryptions, decideCount, onChange } = this.#dependencies
     const { election, hash } = request
     const isAllowed = await decryptions.isAllowed(request, hash)
     const failsAt = record.ending?.count?.failsAt ?? Number.POSITIVE_INFINITY
-    const count = { ...facts, isAllowed, spareMs: failsAt - maxCountDurationMsOf(record) / 2 - clock.now() }
+    const spareMs = failsAt - maxCountDurationMsOf(record) / 2 - clock.now()
+    const count = { ...facts, isAllowed, spareMs, draftedAt: draftedAt(record) }
     const wait = (decideCount?.(name, count) ?? decide({ count })).waits.find((one) => !one.isVoteOnly)
     if (wait === undefined) return true
 

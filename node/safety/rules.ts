@@ -64,6 +64,8 @@ export interface NodeFacts {
   readonly isMarked: boolean
   /** Undefined if the node believes its clock. */
   readonly clock: ClockEvidence | undefined
+  /** The time of the last block that the disk had at the start. */
+  readonly diskTime: number
   /** The time since the start, since the last block, and since the first answer of a peer. */
   readonly runMs: number
   readonly stallMs: number
@@ -78,6 +80,8 @@ export interface CountFacts {
   /** By this machine's clock: the time until the closing, and since the earliest closing of the draft. */
   readonly closesInMs?: number
   readonly closableMs: number
+  /** The time of the block with the draft. */
+  readonly draftedAt: number
   /** How long the count can wait without a risk of missing its deadline. */
   readonly spareMs: number
   /** The tally of this election that the trustee has decrypted before. */
@@ -304,7 +308,10 @@ function awaitCopiedTally(count: CountFacts, { node, wanted }: Facts): Finding |
  */
 function delayCount(count: CountFacts, { node }: Facts): Finding | false {
   const missing = node ? listMissingValidators(node) : []
-  if (!node || missing.length === 0 || count.closableMs < node.runMs || count.spareMs <= 0) return false
+  if (!node || missing.length === 0 || count.spareMs <= 0) return false
+  // The clock may have gone back with the disk, so an election on that disk waits whenever it closes.
+  if (count.draftedAt > node.diskTime && count.closableMs < node.runMs) return false
+
   if (node.others.some(({ isOnChain }) => isOnChain === false)) return askPermission(count, { missing })
   const leftMs = Math.min(COUNT_PATIENCE_MS - (node.answeredMs ?? 0), count.spareMs)
   return askPermission(count, { missing, leftMs })

@@ -74,6 +74,7 @@ export class Safety {
   readonly #dependencies: Dependencies
   readonly #mutex = new Mutex()
   readonly #startedAt: number
+  readonly #diskTime: number
   #answer: Answer = { verdict: 'wait', waits: [{ rule: 'blocks' }] }
   #loggedWait: string | undefined
   #lastStop: 'clean' | 'unclean' | 'unchecked'
@@ -101,6 +102,7 @@ export class Safety {
     this.#options = options
     this.#dependencies = dependencies
     this.#startedAt = dependencies.clock.monotonic()
+    this.#diskTime = dependencies.chain.state().head.time
 
     const { lastStop } = options
     const hasVoted = this.#seat !== undefined && dependencies.guards?.lastSigned.lastSlot() !== undefined
@@ -320,6 +322,7 @@ export class Safety {
       goesFirst: guards?.isFirstToResumeVoting === true,
       isMarked: this.#isMarked,
       clock: clockCheck?.collectEvidence(known.flatMap(({ clockOffset }) => clockOffset ?? [])),
+      diskTime: this.#diskTime,
       runMs: now - this.#startedAt,
       stallMs: now - chain.lastCommittedAt(),
       answeredMs: this.#firstAnswerAt === undefined ? undefined : now - this.#firstAnswerAt,

@@ -49,7 +49,9 @@ const OPERATORS_MS = 5 * HOUR_MS
 const LOOKS_MS = [0, 4000, 30_000, 2 * MINUTE_MS + 5000, HOUR_MS + 5000]
 
 export const COUNT: CountFacts = {
-  closableMs: 10 * HOUR_MS,
+  // The clock says that the election has only just closed, as it would if it had gone back with a snapshot.
+  closableMs: 0,
+  draftedAt: 0,
   spareMs: 10 * HOUR_MS,
   isBeforeMark: false,
   isAllowed: false,
@@ -289,6 +291,7 @@ class World {
             witnessTimes: peers.map(({ wrongMs }) => wall + wrongMs),
             awaitsNtp: false,
           },
+      diskTime: 0,
       runMs,
       stallMs: this.hasBlock ? 0 : runMs,
       answeredMs: answeredAt === undefined ? undefined : now - answeredAt,

@@ -220,9 +220,9 @@ describe('the patience for a missing validator', () => {
     ])
   })
 
-  it('holds no count that could fail, that is allowed, or whose election could not close before the start', () => {
+  it('holds no count that could fail, that is allowed, or whose election is newer than the start', () => {
     assert.equal(leftMs({ node: unchecked, count: { ...COUNT, spareMs: 1 } }), 1)
-    for (const changes of [{ spareMs: 0 }, { isAllowed: true }, { closableMs: unchecked.runMs - 1 }])
+    for (const changes of [{ spareMs: 0 }, { isAllowed: true }, { draftedAt: unchecked.diskTime + 1 }])
       assert.equal(decide({ node: unchecked, count: { ...COUNT, ...changes } }).verdict, 'decrypt')
   })
 

@@ -42,6 +42,7 @@ interface Consequence {
   /** The number of ballots that it concerns. */
   readonly ballots?: number
   readonly voters?: readonly string[]
+  readonly isByWeight?: boolean
 }
 
 interface DiscardedBallot {
@@ -84,6 +85,7 @@ function describe(code: Consequence['code'], all: readonly Consequence[]): Probl
       voters: someOf(t, voters, (text) => t.list.quoted({ text })),
       count: all.reduce((sum, { ballots = 0 }) => sum + ballots, 0),
       least: records.reduce((most, record) => Math.max(most, leastToDecrypt(record)), 0),
+      isByWeight: all.some(({ isByWeight }) => isByWeight),
       isMovable: records.every(canMoveClosing),
     })
   return { code, message, isAdvisory: true, ...(voters.length > 0 && { field: voters }) }
@@ -206,14 +208,14 @@ async function fetchReadableVotes(
 
   // Tickets that are opened after the release can take further ballots out.
   const fewest = Math.max(1, provisionsOf(record).leastBallots ?? 0, voted - (record.tickets?.waiting ?? 0))
-  const readable: readonly Consequence[] = [{ code: 'count-revealing', record }]
-  if (fewest <= MAX_FEW_BALLOTS) return readable
+  if (fewest <= MAX_FEW_BALLOTS) return [{ code: 'count-revealing', record }]
 
   const before = await fetchOnlineWeights(client, record, reporter)
   if (before === undefined) return []
   const lost = discarded.map(({ weight }) => weight)
   const isNew = leadsToCount(planned) || !weightsEndangerVotes(before)
-  return isNew && weightsEndangerVotes([...withoutWeights(before, lost), ...restored]) ? readable : []
+  const isReadable = isNew && weightsEndangerVotes([...withoutWeights(before, lost), ...restored])
+  return isReadable ? [{ code: 'count-revealing', record, isByWeight: true }] : []
 }
 
 /** Fetches the weights of the online ballots that may count again when strikes are taken back. */

@@ -113,3 +113,21 @@ describe('the release of a node', () => {
       }
     }))
 })
+
+describe('psephos status --can-stop', () => {
+  it('lets one of three validators stop, and then no other', () =>
+    inTemporaryDirectory(async (directory) => {
+      const town = await aTownHere(join(directory, 'town'), 3)
+      const ask = (place: number): ReturnType<typeof runCommand> =>
+        runCommand(['status', '--can-stop', '--home', town.homes[place]!])
+      try {
+        await until('node-3 can be stopped', async () => (await ask(2)).exitCode === 0 || undefined)
+        await town.kill(2)
+        const { exitCode, stderr } = await ask(1)
+        assert.equal(exitCode, 1)
+        assert.match(stderr, /node-needed: do not stop node-2 now/)
+      } finally {
+        await town.close()
+      }
+    }))
+})

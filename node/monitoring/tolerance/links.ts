@@ -145,11 +145,16 @@ export class PeerLinks {
     }
   }
 
-  /** Checks the links. If `isDeep`, so do the neighbours that tell of further nodes. */
+  /** Checks the links. If `isDeep`, so do the neighbours that name nodes beyond this node's own links. */
   async #check(asker: PeerName, isDeep: boolean): Promise<void> {
     this.#comingCheck ??= this.#probeNeighbours()
     await this.#comingCheck
-    const relays = isDeep ? this.#listAnswering().filter(([, { rows = [] }]) => rows.length > 1) : []
+
+    const own = this.#buildOwnRow()
+    const isBeyond = (peer: PeerName): boolean => peer !== own.peer && !own.links.includes(peer)
+    const relays = isDeep
+      ? this.#listAnswering().filter(([, { rows }]) => rows?.[0]?.links.some(isBeyond))
+      : []
     await Promise.all(relays.map(([peer, neighbour]) => this.#probe(peer, neighbour, true)))
 
     await this.#neighbours.get(asker)?.telling

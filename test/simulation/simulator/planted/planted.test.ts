@@ -8,9 +8,10 @@ import { edited, editedFiles, readSource } from '../../../tools/simulate/planted
 import { PLANTED } from '../../../tools/simulate/planted/index.ts'
 import { judge } from '../../../tools/simulate/planted/run.ts'
 import { ROLLBACKS } from '../../../tools/simulate/rollbacks/simulation.ts'
+import { TOLERANCE } from '../../../tools/simulate/tolerance/simulation.ts'
 
 describe('the planted bugs', () => {
-  for (const bug of [...PLANTED, ...PLANTED_IN_ELECTIONS, ...ROLLBACKS.bugs])
+  for (const bug of [...PLANTED, ...PLANTED_IN_ELECTIONS, ...ROLLBACKS.bugs, ...TOLERANCE.bugs])
     it(`can be planted in today's sources: ${bug.name}`, () => {
       for (const [file, text] of editedFiles(bug)) {
         assert.ok(

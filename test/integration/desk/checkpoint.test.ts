@@ -15,6 +15,7 @@ import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
 import type { TestChain } from '../../support/ledger/ledger-builders.ts'
 import { aPuppetChain, aTrueChain, checkpointOf } from '../../support/light/old-keys.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
 import { until } from '../../support/processes/processes.ts'
 
 const idOf = (chain: TestChain): string => idText(presentId({ ...chain, checkpoint: checkpointOf(chain) }))
@@ -72,6 +73,15 @@ describe("the desk's checkpoint", () => {
       assert.match((await send(peers[1], mistyped)).text, /Group 16 of the id does not match/)
       assert.equal((await send(peers[1], idOf(real))).page, 'reply')
       assert.equal(await storedId(), idOf(real))
+    }))
+
+  it("waits for the invitation's node, and the page says why that is not reached", () =>
+    beside([], false, async ({ browser }) => {
+      const page = `http://127.0.0.1:${await reservePorts(1)}/`
+      const invitation = encodeInvitation({ genesis: genesisFile(real.genesis), page, peers: [] })
+      const { text } = await browser.send('invitation', { invitation, id: idText(real.networkId) })
+      assert.match(text, /the network does not answer/)
+      assert.ok(text.includes(`${page}: nobody listens there`), text)
     }))
 
   it('follows the changes that two nodes show', () =>

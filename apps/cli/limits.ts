@@ -183,3 +183,6 @@ export const NOTIFY_ATTEMPTS_MAX = 6
 
 /** How long `testnet --sample` waits for one step, in seconds. Up to 100 trustees share one machine. */
 export const SAMPLE_STEP_S = 900
+
+/** How long a program may take to use the TPM. A slow chip needs many seconds to make a key. */
+export const TPM_WAIT_MS = 120_000

@@ -10,6 +10,7 @@ import { OfficeError, usageError } from '../office/error.ts'
 import { readAtMost, readInput } from '../office/files/read-write.ts'
 import type { CommandContext } from './context.ts'
 import { PASSPHRASE_BYTES_MAX, SECRET_BYTES_MAX } from './limits.ts'
+import { decryptWithTpm, isTpmFile } from './tpm.ts'
 
 export interface ProtectionOptions {
   readonly passphraseFile?: string
@@ -93,6 +94,8 @@ export async function readSecret(file: string, sources: Sources): Promise<string
 }
 
 async function readPassphrase(file: string, sources: Sources): Promise<string> {
+  if (isTpmFile(file)) return decryptWithTpm(file)
+
   const text = await readSecretText(file, PASSPHRASE_BYTES_MAX, sources)
   // Only warn if the passphrase file is world-readable. Users cannot always set the permissions of a file
   // that is mounted by a container or a service supervisor.

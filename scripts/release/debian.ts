@@ -137,7 +137,7 @@ Architecture: amd64
 Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
-Recommends: iproute2, tzdata
+Recommends: iproute2, tpm2-tools, tzdata
 Suggests: bash-completion
 Section: net
 Priority: optional

@@ -13,7 +13,7 @@ import {
   settingsPath,
 } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { passphrasePath } from '../setup/stored-passphrase.ts'
+import { passphraseFiles } from '../setup/stored-passphrase.ts'
 
 /** The options with which root names its own files. */
 const FILE_OPTIONS = /^(?:out|backup|genesis|checkpoint|invitation|card|\w*[pP]assphraseFile)$/
@@ -43,7 +43,7 @@ export async function asHomeOwner<T>(
   const named = [
     ...files,
     ...Object.entries(options).flatMap(([name, value]) => (FILE_OPTIONS.test(name) ? value : [])),
-    ...(isInSystemdHomesFolder(home) ? [passphrasePath(home, 'systemd')] : []),
+    ...(isInSystemdHomesFolder(home) ? passphraseFiles(home, 'systemd') : []),
   ].filter((path) => !isPathInFolder(path, home) && !isPathInFolder(home, path))
   return runAsHomeOwner(owner, named, async () => {
     await readFile(PROGRAM).catch((error: unknown) => {

@@ -26,6 +26,10 @@ export function defineSetup(program: Command): void {
       'add the address that psephos setup copy prints, in place of any at its host and port; none removes all',
     )
     .passphrase('for the keys (default: a new random one)')
+    .choice('--passphrase-store <kind>', 'systemd: encrypt the stored passphrase with the TPM, or not', [
+      'tpm',
+      'plain',
+    ])
     .yes('do not ask after the preview')
     .optionsGroup('The network:')
     .option('--network <name>', 'found, alone: the name of the new network')

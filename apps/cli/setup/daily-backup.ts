@@ -6,9 +6,10 @@ import { isPathInFolder } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
+import { isTpmFile } from '../tpm.ts'
 import type { ServiceKind, SetupChoices, SetupOptions } from './options.ts'
 import { canPrompt, promptFor, type SetupPrompt } from './prompts.ts'
-import { passphrasePath } from './stored-passphrase.ts'
+import { findStoredFile, passphrasePath } from './stored-passphrase.ts'
 import { isHidden, startBackups, stopBackups } from './systemd.ts'
 
 const NONE = 'none'
@@ -91,10 +92,11 @@ export async function arrangeBackup(plan: BackupPlan, context: CommandContext): 
     )
   if (!setsBackup && (choices.backup !== undefined || choices.way === 'copy')) return
   const lines = folder === undefined ? offerLines(home) : dailyLines(plan, folder, context.self)
+  const stored = findStoredFile(home, choices.service) ?? passphrasePath(home, choices.service)
   context.say(
     '',
     ...(works ? lines : ['The keys cannot be made again, and the daily backup does not work yet.']),
-    `The passphrase is in no backup. Keep a copy of ${passphrasePath(home, choices.service)} apart from them.`,
+    `The passphrase is in no backup. Keep ${isTpmFile(stored) ? 'your copy of it' : `a copy of ${stored}`} apart from them.`,
   )
 }
 

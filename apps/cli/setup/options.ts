@@ -9,6 +9,7 @@ import { SETUP_BYTES_MAX } from '../limits.ts'
 
 export type SetupMode = 'found' | 'join' | 'alone' | 'copy'
 export type ServiceKind = 'systemd' | 'background' | 'none'
+export type PassphraseStore = 'tpm' | 'plain'
 export type TlsMode = 'acme' | 'own' | 'proxy' | 'sentry' | 'none'
 
 export interface SetupOptions extends PromptOptions {
@@ -18,6 +19,7 @@ export interface SetupOptions extends PromptOptions {
   readonly port?: number
   readonly httpListen?: string
   readonly service?: ServiceKind
+  readonly passphraseStore?: PassphraseStore
   readonly backup?: string
   readonly liveCopy?: string
   readonly network?: string

@@ -1,6 +1,6 @@
 /** Collects and checks the operator's answers before setup changes anything, and describes them. */
 import { readdir } from 'node:fs/promises'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import type { TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { DEFAULT_PARAMETERS, networkIdOf, noticeBlocks, parametersFault } from '../../../core/ledger/index.ts'
@@ -249,12 +249,13 @@ export function previewOf({ home, choices, settings, before, invitation }: Setup
     background: 'a background process; it does not start with the machine, or after a crash',
     none: 'none; you start the node yourself',
   }
+  const passphrase = passphrasePath(home, service)
   const oldPeers = before?.peers.filter((peer) => !settings.peers.includes(peer)) ?? []
   const rows: (readonly [string, string])[] = [
     ['institution', settings.name],
     ['network', way === undefined || network === undefined ? 'stays' : `"${network}": ${WAYS[way]}`],
     ['home', `${home}, ${before ? 'with the keys that it has' : 'with new keys'}`],
-    ['passphrase', `stored in ${passphrasePath(home, service)}`],
+    ['passphrase', `stored in ${service === 'systemd' ? dirname(passphrase) : passphrase}`],
     ['service', services[service]],
     ['backup', backupText(choices)],
     ...settings.peers.map((peer) => ['connects to', peer] as const),

@@ -49,7 +49,7 @@ import { loadChoices, type SetupMode, type SetupOptions, saveChoices } from './o
 import { earlyKeyLines, ID, previewOf, promptPlan, type SetupPlan } from './plan.ts'
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
 import { publicAddresses } from './settings.ts'
-import { passphrasePath, storePassphrase } from './stored-passphrase.ts'
+import { type StoredPassphrase, storePassphrase } from './store-passphrase.ts'
 import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
 
 export async function runSetup(
@@ -63,7 +63,7 @@ export async function runSetup(
   const hasNewChoices = !isDeepStrictEqual(present(choices), kept)
   if (hasNewChoices || hasNewSettings(plan))
     await requireAgreement(previewOf(plan), 'Set up the node in this way?', context)
-  await writeHome(plan, options, context)
+  const stored = await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
   await asOwner(plan, () => saveChoices(home, { ...choices, backup: kept?.backup }))
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
@@ -71,15 +71,17 @@ export async function runSetup(
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
     card && (await isHomeWithoutGenesis(home)) ? await enterNetwork(plan, card, options, context) : undefined
-  const { lines, ...step } = waiting ?? (await runNode(plan, card, context))
+  const { lines, ...step } = waiting ?? (await runNode(plan, card, stored, context))
   if (plan.setsBackup) await asOwner(plan, () => saveChoices(home, choices))
   await arrangeBackup(plan, context)
+  context.say('', ...stored.lines)
   if (waiting === undefined && step.waitsFor !== 'start') await reportState(plan, context)
   context.say('', ...lines)
   context.end({
     ok: true,
     home,
-    passphraseFile: passphrasePath(home, choices.service),
+    passphraseFile: stored.path,
+    passphraseStore: stored.store,
     ...(card && { cardFile: cardPath(home), check: fingerprintOfCards([card]) }),
     pid: choices.service === 'background' ? await lastPid(home) : undefined,
     ...step,
@@ -95,19 +97,26 @@ function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
   return asHomeOwner({ home }, [], act)
 }
 
-async function writeHome(plan: SetupPlan, options: SetupOptions, context: CommandContext): Promise<void> {
+async function writeHome(
+  plan: SetupPlan,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<StoredPassphrase> {
   const { home, choices, settings, before } = plan
   if (choices.service === 'systemd') await createServiceUser(home)
-  const store = (): Promise<void> => storePassphrase(home, choices.service, options.passphraseFile, context)
-  await (choices.service === 'systemd' ? store() : asHomeOwner({ ...options, home }, [], store))
+  const store = (): Promise<StoredPassphrase> => storePassphrase(home, choices.service, options, context)
+  const stored = await (choices.service === 'systemd'
+    ? store()
+    : asHomeOwner({ ...options, home }, [], store))
   if (before === undefined) {
     context.progress('making the keys')
-    const protection = await newPassphrase(passphrasePath(home, choices.service), home, context)
+    const protection = await newPassphrase(stored.path, home, context)
     const founder = { settings, addresses: publicAddresses(settings, choices.address), now: Date.now() }
     if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
     else await asOwner(plan, () => createFounderHome(home, founder, protection))
   } else if (hasNewSettings(plan))
     await asOwner(plan, () => replaceFile(settingsPath(home), formatSettingsYaml(settings)))
+  return stored
 }
 
 function createCopyHome(
@@ -175,6 +184,7 @@ async function enterNetwork(
 async function runNode(
   plan: SetupPlan,
   card: ValidatorCard | undefined,
+  stored: StoredPassphrase,
   context: CommandContext,
 ): Promise<next.NextStep> {
   const { home, choices } = plan
@@ -182,12 +192,12 @@ async function runNode(
   const network = toHex(networkId)
   if (choices.service === 'systemd') {
     context.progress('starting the service')
-    await startService(home, context.self, hasNewSettings(plan))
+    await startService(home, context.self, hasNewSettings(plan) || stored.isChanged)
   } else if (await isRunning(home, context)) {
     if (hasNewSettings(plan)) return { ...next.restartStep(plan), network }
   } else if (choices.service === 'background') {
     context.progress('starting the node')
-    await startInBackground(home, passphrasePath(home, choices.service), context.self)
+    await startInBackground(home, stored.path, context.self)
   } else return { ...next.startStep(plan), network }
   if (card === undefined) return { ...next.copyStep(plan, peerId!), network }
   const read = await askNetwork(home, context)

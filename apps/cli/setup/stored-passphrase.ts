@@ -1,28 +1,51 @@
 /** Keeps the passphrase of a node's keys outside its home, so that the node can start unattended. */
-import { randomBytes } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import { access, constants, readFile } from 'node:fs/promises'
-import { basename, dirname, resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
+import { shell } from '../../../core/base/index.ts'
 import {
   homeKeyFiles,
   isInSystemdHomesFolder,
   isKeystore,
   loadKey,
   type PassphraseProvider,
-  pathExists,
   runAsRootIfPathNamed,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files/read-write.ts'
+import { replaceFile } from '../../office/files/read-write.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import { newPassphrase, presentPassphrase } from '../passphrase.ts'
+import { presentPassphrase } from '../passphrase.ts'
+import { encryptWithTpm, isTpmFile, TPM_SUFFIX } from '../tpm.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
-const RANDOM_BYTES = 18
-
+/** Returns the file for the passphrase in plain text. */
 export function passphrasePath(home: string, service: ServiceKind): string {
   const path = resolve(home)
   return service === 'systemd' ? `/etc/psephos/${basename(path)}.passphrase` : `${path}.passphrase`
+}
+
+/** Returns the files that may store the passphrase. If both exist, commands read the first, plain one. */
+export function passphraseFiles(home: string, service: ServiceKind): readonly string[] {
+  const plain = passphrasePath(home, service)
+  return service === 'systemd' ? [plain, plain + TPM_SUFFIX] : [plain]
+}
+
+/** Returns the file that stores the passphrase, if there is one. */
+export function findStoredFile(home: string, service: ServiceKind): string | undefined {
+  return passphraseFiles(home, service).find(existsSync)
+}
+
+/** Whether the error says that a stored passphrase is wrong, or that the TPM does not decrypt it. */
+export function isUnusable(error: unknown): error is NodeError | OfficeError {
+  const isOurs = error instanceof NodeError || error instanceof OfficeError
+  return isOurs && ['passphrase-wrong', 'passphrase-missing'].includes(error.code)
+}
+
+function adviseStoring(home: string, path: string): string {
+  return isTpmFile(path)
+    ? shell`enter it again with psephos setup --home ${home}`
+    : 'write the present one into that file'
 }
 
 /**
@@ -36,14 +59,13 @@ export async function withHomePassphrase<T>(
   open: (ask: PassphraseProvider, isKept: boolean) => Promise<T>,
 ): Promise<T> {
   const of = `the keys in ${home}`
-  const path = passphraseFile === undefined ? await readablePath(home) : undefined
+  const [path] = passphraseFile === undefined ? await findReadableFiles(home) : []
   if (path === undefined) return open(context.passphrase(of), passphraseFile !== undefined)
   try {
     return await open(() => presentPassphrase(path, of, context), true)
   } catch (error) {
-    const isOurs = error instanceof NodeError || error instanceof OfficeError
-    if (!isOurs || (error.code !== 'passphrase-wrong' && error.code !== 'passphrase-missing')) throw error
-    const text = `the passphrase in ${path} does not open ${of}; write the present one into that file`
+    if (!isUnusable(error)) throw error
+    const text = `the passphrase in ${path} does not open ${of}; ${adviseStoring(home, path)}`
     if (context.terminal === undefined) throw new NodeError('passphrase-wrong', text, error)
     context.warn(text)
     return open(context.passphrase(of), true)
@@ -70,12 +92,16 @@ export async function updatePassphrase(
   passphrase: string,
   context: CommandContext,
 ): Promise<void> {
-  const path = await readablePath(home)
-  if (path === undefined) return
-  await runAsRootIfPathNamed(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(
-    () => context.say(`${path} has the new passphrase. Keep a copy of it.`),
-    () => context.warn(`${path} cannot be changed; write the new passphrase there, or the node cannot start`),
-  )
+  for (const path of await findReadableFiles(home))
+    await runAsRootIfPathNamed(path, () =>
+      replaceFile(path, isTpmFile(path) ? encryptWithTpm(passphrase) : `${passphrase}\n`, 0o600),
+    ).then(
+      () => context.say(`${path} has the new passphrase. Keep a copy of the passphrase elsewhere.`),
+      () =>
+        context.warn(
+          `${path} keeps the old passphrase, so the node cannot start; ${adviseStoring(home, path)}`,
+        ),
+    )
 }
 
 export const OLD_PASSPHRASE = 'psephos setup needs the old passphrase of the keys, which is in no backup.'
@@ -85,57 +111,28 @@ export async function isPassphraseLacking(home: string, source: string = home): 
   try {
     const choices = await loadChoices(source)
     if (choices === undefined || !isKeystore(await readFile(homeKeyFiles(source).network.path))) return false
-    return await access(passphrasePath(home, choices.service)).then(
-      () => false,
-      ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
+    const lacks = passphraseFiles(home, choices.service).map((path) =>
+      access(path).then(
+        () => false,
+        ({ code }: NodeJS.ErrnoException) => code === 'ENOENT',
+      ),
     )
+    return (await Promise.all(lacks)).every(Boolean)
   } catch {
     return false
   }
 }
 
-/** Returns the file in which setup has stored the passphrase, if this user can read it. */
-async function readablePath(home: string): Promise<string | undefined> {
+/** Returns the files in which setup has stored the passphrase, if this user can read them. */
+async function findReadableFiles(home: string): Promise<readonly string[]> {
   try {
     const choices = await loadChoices(home)
     // Another user's home with the same name must not get the service's passphrase.
-    if (choices === undefined || (choices.service === 'systemd' && !isInSystemdHomesFolder(home)))
-      return undefined
-    const path = passphrasePath(home, choices.service)
-    await access(path, constants.R_OK)
-    return path
+    if (choices === undefined || (choices.service === 'systemd' && !isInSystemdHomesFolder(home))) return []
+    const paths = passphraseFiles(home, choices.service).filter(existsSync)
+    for (const path of paths) await access(path, constants.R_OK)
+    return paths
   } catch {
-    return undefined
+    return []
   }
-}
-
-/** Stores the passphrase from the file `given`, or a random one for new keys. Never replaces a stored one. */
-export async function storePassphrase(
-  home: string,
-  service: ServiceKind,
-  given: string | undefined,
-  context: CommandContext,
-): Promise<void> {
-  const path = passphrasePath(home, service)
-  const of = `the keys in ${home}`
-  if (await pathExists(path)) {
-    if (given === undefined) return
-    if ((await presentPassphrase(given, of, context)) === (await presentPassphrase(path, of, context))) return
-    throw new OfficeError(
-      'file-exists',
-      `${path} has another passphrase; leave out --passphrase-file. ` +
-        'If you have changed the passphrase of the keys, rename that file, and run this again',
-    )
-  }
-  let passphrase = randomBytes(RANDOM_BYTES).toString('base64url')
-  const key = homeKeyFiles(home).network
-  if (await pathExists(key.path)) {
-    // Open a key first, so that a wrong passphrase is not stored.
-    await loadKey(key.path, key.purpose, async () => {
-      passphrase = await presentPassphrase(given, of, context)
-      return passphrase
-    })
-  } else if (given !== undefined) passphrase = (await newPassphrase(given, of, context)).passphrase
-  await makePrivateDirectory(dirname(path))
-  await writeNewFile(path, `${passphrase}\n`, 0o600)
 }

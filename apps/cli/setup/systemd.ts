@@ -17,6 +17,7 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
 import { handOver } from '../operating/owner.ts'
+import { loadAsService } from '../tpm.ts'
 
 /** The program of the Debian package, which has its own units, and the command that runs it. */
 const PACKAGED = { main: '/usr/lib/psephos/dist/program/main.js', command: '/usr/bin/psephos' }
@@ -25,6 +26,7 @@ const USER = 'psephos'
 export const AS_SERVICE: readonly string[] = ['runuser', '-u', USER, '--']
 /** The first version of systemd that has `LoadCredential`. */
 const OLDEST_SYSTEMD = 247
+const TPM_DROP_IN = '05-tpm.conf'
 
 /** The answer of `psephos config check --json` if it finds faults. */
 const FAULTS = z.object({ faults: z.array(z.object({ setting: z.string().optional(), reason: z.string() })) })
@@ -129,13 +131,42 @@ function startLines(
   return `ExecStart=\nExecStart=${program} ${words}\n`
 }
 
-function dropInPath(units: string, unit: string): string {
-  return join(units, `${unit}.service.d`, '10-setup.conf')
+function dropInPath(units: string, unit: string, name = '10-setup.conf'): string {
+  return join(units, `${unit}.service.d`, name)
 }
 
-async function writeDropIn(units: string, unit: string, text: string): Promise<void> {
+async function writeDropIn(units: string, unit: string, text: string, name?: string): Promise<void> {
   await mkdir(dirname(dropInPath(units, unit)), { recursive: true })
-  await replaceFile(dropInPath(units, unit), text)
+  await replaceFile(dropInPath(units, unit, name), text)
+}
+
+/** Returns the settings with which systemd decrypts a file for a service. */
+function tpmSettings(path: string): readonly string[] {
+  // In some versions, `DevicePolicy` also keeps systemd from the TPM. `PrivateDevices` hides it from the node.
+  return [`LoadCredentialEncrypted=passphrase:${path}`, 'DeviceAllow=/dev/tpmrm0 rw']
+}
+
+/** Fails unless a service with the node's user and devices gets this passphrase from the encrypted file. */
+export function requireServiceReads(path: string, passphrase: string): void {
+  const limits = [`User=${USER}`, 'PrivateDevices=yes', 'DevicePolicy=closed']
+  if (loadAsService([...limits, ...tpmSettings(path)]) !== passphrase)
+    throw new OfficeError('passphrase-wrong', `a service reads another passphrase from ${path}`)
+}
+
+/** Makes the node and its backup read this encrypted file, or the plain file if `path` is undefined. */
+export async function setTpmFile(home: string, path: string | undefined): Promise<void> {
+  const command = shell`psephos setup --home ${home}`
+  const advice = `The TPM does not decrypt ${path}. Enter the passphrase again: ${command}`
+  // If systemd cannot decrypt, it reports the status 243, and psephos does not run at all.
+  const report = `ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" != 243 ] || echo "${advice}"'`
+  for (const unit of [systemdUnitNameOf(home), backupUnitOf(home)]) {
+    if (path === undefined) await rm(dropInPath(LOCAL_UNITS, unit, TPM_DROP_IN), { force: true })
+    else {
+      const lines = ['[Service]', 'LoadCredential=', ...tpmSettings(path), report, '']
+      await writeDropIn(LOCAL_UNITS, unit, lines.join('\n'), TPM_DROP_IN)
+    }
+  }
+  await run('systemctl', 'daemon-reload')
 }
 
 /** Writes the unit into `units`, and a drop-in with the path of this program. The package needs neither. */

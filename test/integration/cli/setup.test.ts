@@ -47,6 +47,7 @@ describe('psephos setup', () => {
       const daily = `backup --home ${home} --into "${nights}" --keep 7 --passphrase-file ${home}.passphrase`
       assert.ok(stdout.includes(`  psephos ${daily}\n`))
       assert.ok(stdout.includes(`  0 3 * * * psephos ${daily.replace('%', '\\%')}\n`))
+      assert.ok(stdout.includes(`${home}.passphrase, in plain text`))
       assert.ok((await stat(nights)).isDirectory())
       const again = await runCommand(['setup', '--home', home], '', aPerson())
       assert.deepEqual([again.exitCode, again.stdout.includes('backup')], [0, false])
@@ -70,6 +71,7 @@ describe('psephos setup', () => {
         [`${good} --port 8080`, /port 8080 is also used/],
         [`${good} --domain 0.0.0.0`, /that others can reach/],
         [`${good} --tls acme --agree-terms --acme-trust missing`, /there is no file/],
+        [`${good} --passphrase-store tpm`, /needs --service systemd/],
         [`${good} --card x`, /--card does not belong/],
         [`${good} --notice 2000000`, /--notice/],
         [`${good} --backup ${directory}/node/nights`, /would be lost with the home/],

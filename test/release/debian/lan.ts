@@ -33,6 +33,9 @@ export interface SystemdMachine {
   halt(): Promise<void>
   /** Copies the disk of the halted machine, and returns a function that puts the copy back. */
   snapshot(): Promise<() => Promise<void>>
+  /** Gives the machine a new TPM. It begins without one. */
+  addTpm(): Promise<unknown>
+  removeTpm(): Promise<unknown>
   /** Runs a shell's command without a terminal. Returns its output, or undefined if it fails. */
   ask(command: string): Promise<string | undefined>
 }
@@ -140,6 +143,8 @@ function machine(lan: Lan, name: string): SystemdMachine {
   let running: Promise<unknown> | undefined
   return {
     ask,
+    addTpm: () => call(lan, 'add_tpm', name),
+    removeTpm: () => call(lan, 'remove_tpm', name),
     async boot() {
       let failure: unknown
       running = call(lan, 'run', name).catch((error: unknown) => {

@@ -1,12 +1,31 @@
 /** The life of the Debian package under a running systemd. */
 import { strict as assert } from 'node:assert'
-import { AGREE, NEW_PASSPHRASE, type TerminalUser } from '../../support/journeys/person.ts'
+import {
+  AGREE,
+  NEW_PASSPHRASE,
+  PASSPHRASE,
+  SECRET,
+  type TerminalUser,
+} from '../../support/journeys/person.ts'
 import { type SystemdMachine, withMachines } from './lan.ts'
 import { mediaOfSuite } from './media.ts'
-import { ALONE, HOME, install, logIn, OWN_TLS, townAt, usesPackagedUnits } from './steps.ts'
+import {
+  ALONE,
+  FROM_COPY,
+  HOME,
+  hidesPassphrase,
+  holds,
+  install,
+  logIn,
+  OWN_TLS,
+  townAt,
+  usesPackagedUnits,
+} from './steps.ts'
 
 const NPM_LINK = '/usr/local/bin/psephos'
 const NPM_FOLDER = '/usr/local/lib/node_modules/psephos'
+/** The drop-ins of the services that `systemd-run` starts. */
+const TRANSIENT_DROP_INS = '/run/systemd/system/run-.service.d'
 
 describe('the Debian package under systemd', () => {
   const media = mediaOfSuite('new')
@@ -17,11 +36,12 @@ describe('the Debian package under systemd', () => {
       await linkLikeNpm(root)
       await install(root, 'new')
       await root.runs(`test ${NPM_LINK} -ef /usr/bin/psephos`)
-      await root.runs(`${ALONE} ${OWN_TLS} --backup /mnt/backups`, AGREE)
+      await setUpWithTpm(city, root)
       await usesPackagedUnits(root)
       await loseBackupFolder(city, root)
       await losePort(city, root)
       await maintain(root)
+      await loseTpm(city, root)
 
       await root.runs(
         'apt-get -y remove psephos && ! systemctl is-active psephos@node psephos-backup@node.timer',
@@ -32,7 +52,7 @@ describe('the Debian package under systemd', () => {
       await root.runs('apt-get -y purge psephos')
       await city.halt()
       root = await logIn(city)
-      await root.runs('ls DIR/keys/validator.key /etc/psephos/node.passphrase')
+      await root.runs('ls DIR/keys/validator.key /etc/psephos/node.passphrase.tpm')
       assert.equal(
         await root.runs('find /etc/systemd /usr -name "psephos*"; systemctl list-units -qa "psephos*"'),
         '',
@@ -42,6 +62,51 @@ describe('the Debian package under systemd', () => {
 
 async function linkLikeNpm(root: TerminalUser): Promise<void> {
   await root.runs(`install -D /dev/null ${NPM_FOLDER}/main.js && ln -sr ${NPM_FOLDER}/main.js ${NPM_LINK}`)
+}
+
+/** Sets the node up, and then changes all measurements of the boot, as an update of the firmware could. */
+async function setUpWithTpm(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await machine.addTpm()
+  root.terminal.type(`${ALONE} ${OWN_TLS} --backup /mnt/backups`)
+  await root.terminal.answer(...AGREE)
+  const passphrase = await root.sees(/The passphrase: (\S{24}) /)
+  await root.terminal.answer(FROM_COPY, passphrase.slice(1))
+  await root.sees('that is not the passphrase')
+  await root.terminal.answer(FROM_COPY, passphrase)
+  await root.terminal.ends()
+  await root.sees("This machine's TPM encrypts the passphrase")
+  await hidesPassphrase(machine, passphrase)
+
+  await root.runs('for pcr in $(seq 0 16) 23; do tpm2_pcrevent -Q $pcr /etc/hostname || exit; done')
+  await root.runs('systemctl restart psephos@node')
+}
+
+/** Follows the node's advice after its TPM has failed, and again after the machine has got a new one. */
+async function loseTpm(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await hidesPassphrase(machine, SECRET)
+  await machine.removeTpm()
+  await root.runs('! systemctl restart psephos@node')
+  await holds(machine, 'journalctl -u psephos@node | grep "Enter the passphrase again"')
+  await root.runs('journalctl -o cat -u psephos@node | grep -m 1 "Enter the passphrase again"')
+  const advice = await root.sees(/psephos setup --home \S+/)
+  await root.runs(`echo a wrong passphrase | (! ${advice} --passphrase-file -) && ls /etc/psephos/*.tpm`)
+  await root.runs(advice, PASSPHRASE)
+  await root.sees('in plain text')
+  await root.sees('this machine has no usable TPM')
+  const convert = root.terminal.advice('psephos setup --home')
+  assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase\n')
+
+  // Root's commands can use the new TPM, but at first a service fails to get its credentials.
+  await machine.addTpm()
+  await root.runs(`mkdir ${TRANSIENT_DROP_INS}`)
+  root.computer.write(`${TRANSIENT_DROP_INS}/failing.conf`, '[Service]\nLoadCredential=other:/missing\n')
+  await root.runs('systemctl daemon-reload')
+  await root.runs(`! ${convert}`, [FROM_COPY, SECRET])
+  await root.sees('a service cannot read the encrypted passphrase')
+  assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase\n')
+  await root.runs(`rm -r ${TRANSIENT_DROP_INS} && systemctl daemon-reload`)
+  await root.runs(convert, [FROM_COPY, SECRET])
+  await hidesPassphrase(machine, SECRET)
 }
 
 async function loseBackupFolder(machine: SystemdMachine, root: TerminalUser): Promise<void> {

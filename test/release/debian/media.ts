@@ -25,10 +25,10 @@ const PACK = `
  * build. Returns a function by which its tests get them. Debian is made once, and kept in `.cache`.
  */
 export function mediaOfSuite(...releases: readonly ('old' | 'new')[]): () => InstallMedia {
-  const debian = join(ROOT, '.cache', 'debian')
+  const debian = join(ROOT, '.cache', 'debian-with-tpm')
   let packages = ''
   before(async function () {
-    const programs = ['debootstrap', 'systemd-nspawn', 'ip', 'pgrep'].map(program)
+    const programs = ['debootstrap', 'systemd-nspawn', 'ip', 'pgrep', 'swtpm'].map(program)
     skipWithout(this, { name: 'the user root', isMet: process.getuid?.() === 0 }, ...programs)
     packages = mkdtempSync(join(tmpdir(), 'psephos-media-'))
     // In this order, parallel workers each make another part.
@@ -53,7 +53,13 @@ function bootstrap(root: string): void {
   const targets = execFileSync('apt-get', ['indextargets', '--format', '$(LABEL) $(CODENAME) $(REPO_URI)'])
   const [, suite, source] = /^Debian ([a-z]+) (\S+)$/m.exec(String(targets)) ?? []
   assert.ok(suite && source, 'apt knows a source of Debian; run apt-get update')
-  const words = ['--variant=minbase', '--include=systemd,systemd-sysv,dbus,curl', suite, root, source]
+  const words = [
+    '--variant=minbase',
+    '--include=systemd,systemd-sysv,dbus,curl,tpm2-tools',
+    suite,
+    root,
+    source,
+  ]
   // With mounts of its own, a failure leaves none behind.
   execFileSync('unshare', ['--mount', 'debootstrap', ...words], { encoding: 'utf8' })
   for (const file of ['etc/machine-id', 'etc/apt/sources.list', 'etc/resolv.conf'])

@@ -34,10 +34,20 @@ export async function install(root: TerminalUser, release: 'old' | 'new'): Promi
   assert.equal(await root.runs('command -v node; dpkg --verify psephos'), '')
 }
 
+/** The question with which setup checks that the operator has a copy of the passphrase. */
+export const FROM_COPY = 'from your copy'
+
+/** Fails unless the service runs, and no file of the machine has the passphrase in plain text. */
+export async function hidesPassphrase(machine: SystemdMachine, passphrase: string): Promise<void> {
+  assert.equal(await machine.ask('ls /etc/psephos'), 'node.passphrase.tpm\n')
+  assert.equal(await machine.ask(`grep -rlF -e '${passphrase}' /etc /var /root /mnt; true`), '')
+  assert.equal(await machine.ask('systemctl is-active psephos@node'), 'active\n')
+}
+
 export async function usesPackagedUnits(root: TerminalUser): Promise<void> {
   for (const unit of ['psephos@node', 'psephos-backup@node.timer']) {
     await root.runs(`systemctl is-active ${unit} && systemctl show -P FragmentPath,DropInPaths ${unit}`)
-    await root.sees(/^active (?:\/usr)?\/lib\/systemd\/\S+ $/)
+    await root.sees(/^active (?:\/usr)?\/lib\/systemd\/\S+ (?:\S+\/05-tpm\.conf )?$/)
   }
 }
 

@@ -7,8 +7,10 @@ import { mediaOfSuite } from './media.ts'
 import {
   ALONE,
   addCopy,
+  FROM_COPY,
   HOME,
   heightAt,
+  hidesPassphrase,
   holds,
   install,
   logIn,
@@ -25,6 +27,7 @@ describe('the Debian package after that of the newest release', () => {
   it('keeps an election behind a sentry through an upgrade, a reboot, a rollback, and a restore of all nodes', () =>
     withMachines(media(), ['sentry', 'city'], async (copy, city) => {
       let root = await logIn(city)
+      await city.addTpm()
       await install(root, 'old')
       await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, ['Type yes to do it:', 'yes'])
       await install(root, 'new')
@@ -52,6 +55,7 @@ describe('the Debian package after that of the newest release', () => {
       const keeper = await logIn(copy)
       await holds(city, 'journalctl -b -u psephos@node | grep "votes again"')
 
+      await encryptPassphrase(city, root)
       await restoreAll(city, root, keeper)
       await vote(root, '2-Ben')
       await townAt(city, root).closes()
@@ -68,6 +72,19 @@ async function missNight(root: TerminalUser): Promise<void> {
   await root.runs('mkdir /etc/systemd/system/timer.d')
   root.computer.write('/etc/systemd/system/timer.d/now.conf', '[Timer]\nRandomizedDelaySec=0\n')
   await root.runs('touch -d "2 days ago" /var/lib/systemd/timers/stamp-psephos-backup@node.timer')
+}
+
+/** Converts the plain file of the old release. That file is not the operator's copy. */
+async function encryptPassphrase(city: SystemdMachine, root: TerminalUser): Promise<void> {
+  const plain = '/etc/psephos/node.passphrase'
+  const passphrase = root.computer.read(plain).trim()
+  const command = root.looksUp('operators', '--passphrase-store tpm')
+  await root.runs(`! ${command} --passphrase-file ${plain} --json && ls ${plain}`)
+  await root.sees('give your own copy')
+
+  await root.runs(command, [FROM_COPY, passphrase])
+  await hidesPassphrase(city, passphrase)
+  await root.runs('systemctl start psephos-backup@node')
 }
 
 /** Replaces both homes by backups that only root can read. The copy's is older than the election. */

@@ -6,7 +6,7 @@ import type { ExpectedText, JourneyTerminal, PromptReply } from './terminal.ts'
 
 export const AGREE: PromptReply = ['? (yes/no)', 'y']
 
-const SECRET = 'seven geese cross the harbour'
+export const SECRET = 'seven geese cross the harbour'
 export const PASSPHRASE: PromptReply = ['Passphrase of', SECRET]
 export const NEW_PASSPHRASE: readonly PromptReply[] = [
   ['New passphrase of', SECRET],

@@ -1,0 +1,75 @@
+/**
+ * Encrypts a passphrase with this machine's TPM, by `systemd-creds` (systemd 250 or newer).
+ *
+ * The key depends on no measurement of the boot, so an update of firmware or kernel does not lock the node out.
+ *
+ * Remaining risks:
+ * - Any system that boots on this machine can decrypt. A thief of the whole machine gets the passphrase.
+ * - With `CONSTANT_PCR`, switching on a dynamic launch, such as Intel TXT, needs the passphrase again.
+ * - A copy of a virtual machine may include its virtual TPM.
+ */
+import { spawnSync } from 'node:child_process'
+import { runAsRootIfPathNamed } from '../../node/home/index.ts'
+import { OfficeError } from '../office/error.ts'
+import { TPM_WAIT_MS } from './limits.ts'
+
+/** Ends the name of the encrypted file, after that of the plain one. */
+export const TPM_SUFFIX = '.tpm'
+/** The name of the units' credential, which is part of the encrypted text. */
+const NAME = '--name=passphrase'
+/** A PCR of the dynamic launch. It has the same value after each usual boot, and Linux cannot extend it. */
+const CONSTANT_PCR = '22'
+
+export function isTpmFile(path: string): boolean {
+  return path.endsWith(`.passphrase${TPM_SUFFIX}`)
+}
+
+/** Returns the content of an encrypted file. Fails unless the TPM decrypts it again. */
+export function encryptWithTpm(passphrase: string): string {
+  try {
+    return encryptWithPcrs(passphrase, '')
+  } catch {
+    // systemd 252 encrypts without a PCR, but then refuses to decrypt: "TPM2 PCR bank invalid".
+    return encryptWithPcrs(passphrase, CONSTANT_PCR)
+  }
+}
+
+function encryptWithPcrs(passphrase: string, pcrs: string): string {
+  const failure = 'this machine has no usable TPM'
+  const words = ['encrypt', NAME, '--with-key=tpm2', `--tpm2-pcrs=${pcrs}`, '-', '-']
+  const encrypted = runAsRoot(['systemd-creds', ...words], failure, passphrase)
+  if (runAsRoot(['systemd-creds', 'decrypt', NAME, '-', '-'], failure, encrypted) === passphrase)
+    return encrypted
+  throw new OfficeError('passphrase-missing', `${failure}: it has decrypted another text`)
+}
+
+/** Returns the passphrase in an encrypted file. */
+export function decryptWithTpm(path: string): Promise<string> {
+  const failure = `this machine's TPM does not decrypt ${path}`
+  return runAsRootIfPathNamed(path, async () =>
+    runAsRoot(['systemd-creds', 'decrypt', NAME, path, '-'], failure),
+  )
+}
+
+/** Returns the passphrase that a service with these settings gets from systemd. */
+export function loadAsService(settings: readonly string[]): string {
+  const properties = settings.map((setting) => `--property=${setting}`)
+  const read = ['sh', '-c', 'cd "$CREDENTIALS_DIRECTORY" && cat passphrase']
+  const command = ['systemd-run', '--quiet', '--pipe', '--wait', '--collect', ...properties, ...read]
+  return runAsRoot(command, 'a service cannot read the encrypted passphrase')
+}
+
+/** Returns a program's output. It blocks, so that no other code runs while root's rights are borrowed. */
+function runAsRoot([program, ...words]: readonly string[], failure: string, input = ''): string {
+  const { status, stdout, stderr, error } = spawnSync(program!, words, {
+    input,
+    encoding: 'utf8',
+    timeout: TPM_WAIT_MS,
+    // Root may be working with the group of the home's owner.
+    gid: process.getgid?.(),
+  })
+  if (status === 0) return stdout
+
+  const reason = stderr?.trim().split('\n').at(-1) || error?.message || `${program} ended with ${status}`
+  throw new OfficeError('passphrase-missing', `${failure} (${reason})`, error)
+}

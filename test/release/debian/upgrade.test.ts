@@ -29,7 +29,7 @@ describe('the Debian package after that of the newest release', () => {
       let root = await logIn(city)
       await city.addTpm()
       await install(root, 'old')
-      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, ['Type yes to do it:', 'yes'])
+      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, AGREE)
       await install(root, 'new')
       await usesPackagedUnits(root)
       await root.runs('psephos setup')

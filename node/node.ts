@@ -291,7 +291,7 @@ async function createNodeComponents(
       validator: keys.validator && publicKeyOf(keys.validator),
       trustee: keys.trusteeSeed && deriveTrusteePublicKey(keys.trusteeSeed),
     },
-    { ...common, sync, peers },
+    { ...common, sync, peers, maySign: () => safety.maySign },
   )
 
   const clockCheck = guardedClock && new ClockCheck({ ...common, clock: guardedClock, machineTime })
@@ -308,7 +308,7 @@ async function createNodeComponents(
       consensus,
       random,
       onMayAct: (mayAct) => {
-        for (const part of [rest, consensus, reviewer, trustee, tolerance.links]) part?.setMayAct(mayAct)
+        for (const part of [rest, consensus, reviewer, trustee]) part?.setMayAct(mayAct)
       },
       onUnlocked: () => rest.wakeNetworkUntilHeight(),
       onWitnessed: () => trustee?.refreshDuties(),

@@ -165,6 +165,11 @@ export class Safety {
     return this.#answer.verdict !== 'wait'
   }
 
+  /** Whether no rule waits, and the guards allow a vote on the next block. */
+  get maySign(): boolean {
+    return this.#answer.verdict === 'sign' && !this.#isBarred
+  }
+
   /**
    * Whether the node has gone on without a validator that could show its disk to be old. Counts then wait.
    */
@@ -293,6 +298,11 @@ export class Safety {
     return this.#options.validatorSets.ownSeatAt(this.#dependencies.chain.height() + 1)?.index
   }
 
+  get #isBarred(): boolean {
+    const { guards, chain } = this.#dependencies
+    return guards !== undefined && this.#seat !== undefined && isVotingBarredByWal(guards.wal, chain.height())
+  }
+
   #collectFacts(): NodeFacts {
     const { guards, witnesses, consensus, chain, clock, clockCheck } = this.#dependencies
     const [height, now, { isOnlyValidator }] = [chain.height(), clock.monotonic(), witnesses]
@@ -308,7 +318,7 @@ export class Safety {
       isCaughtUp: this.#isCaughtUp && !this.#isLocking,
       isStarting: guards?.hasSigned === false && !(isOnlyValidator && this.#isCleared),
       disk: guards?.isLocked ? 'restored' : recorded === undefined ? 'new' : this.#lastStop,
-      isBarred: guards !== undefined && this.#seat !== undefined && isVotingBarredByWal(guards.wal, height),
+      isBarred: this.#isBarred,
       silentHeight: this.#silentHeight,
       signed: [heard && signingSlotOf(heard), recorded].filter((slot) => slot !== undefined),
       isOnlyValidator,

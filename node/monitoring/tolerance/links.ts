@@ -51,13 +51,14 @@ export interface PeerLinksDependencies {
   /** Whether a known node is also believed about its neighbours. A former validator is not. */
   readonly mayRelay: (peer: PeerName) => boolean
   readonly isNode: (peer: PeerName) => boolean
+  /** Whether no guard holds back this node's signatures. */
+  readonly maySign: () => boolean
 }
 
 export class PeerLinks {
   readonly #trustee: Uint8Array
   readonly #dependencies: PeerLinksDependencies
   #neighbours = new Map<PeerName, Neighbour>()
-  #isSigning = false
   readonly #stopping = new AbortController()
   /** The check that has not begun yet, and when the next may begin. */
   #comingCheck: Promise<void> | undefined
@@ -75,14 +76,9 @@ export class PeerLinks {
     })
   }
 
-  setMayAct(mayAct: boolean): void {
-    this.#isSigning = mayAct
-  }
-
   /** Tells the neighbours at once that this node signs no more. */
   stop(): void {
     this.#stopping.abort()
-    this.#isSigning = false
     this.tellNeighbours()
   }
 
@@ -234,13 +230,14 @@ export class PeerLinks {
   }
 
   #buildOwnRow(): LinkRow {
-    const { transport, isKnown } = this.#dependencies
+    const { transport, isKnown, maySign } = this.#dependencies
     const links = this.#listAnswering()
       .map(([peer]) => peer)
       .filter((peer) => isKnown(peer) && utf8(peer).length <= MAX_PEER_NAME_BYTES)
       .sort()
       .slice(0, MAX_LINKS)
-    return { peer: transport.self, links, isSigning: this.#isSigning, trustee: this.#trustee }
+    const isSigning = !this.#stopping.signal.aborted && maySign()
+    return { peer: transport.self, links, isSigning, trustee: this.#trustee }
   }
 }
 

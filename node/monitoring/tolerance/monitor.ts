@@ -65,6 +65,7 @@ interface Dependencies {
   readonly sync: Pick<BlockSync, 'isPeerANode'>
   /** Returns the peers of the settings. */
   readonly peers: () => readonly string[]
+  readonly maySign: () => boolean
 }
 
 export class ToleranceMonitor {
@@ -76,7 +77,7 @@ export class ToleranceMonitor {
   #last: { readonly survey: string; readonly tolerance: Tolerance } | undefined
 
   constructor(keys: OwnKeys, dependencies: Dependencies) {
-    const { transport, clock, chain, sync, peers } = dependencies
+    const { transport, clock, chain, sync, peers, maySign } = dependencies
     this.#keys = keys
     this.#dependencies = dependencies
 
@@ -90,6 +91,7 @@ export class ToleranceMonitor {
       isKnown: (peer) => this.#listMembers().peers.has(peer) || isConfigured(peer),
       mayRelay: (peer) => isSeated(peer) || isConfigured(peer),
       isNode: (peer) => sync.isPeerANode(peer),
+      maySign,
     })
   }
 

@@ -3,9 +3,12 @@ import { strict as assert } from 'node:assert'
 import { describeSeating } from '../../../apps/cli/governance/tolerance.ts'
 import { fetchCheckedReport } from '../../../apps/cli/operating/report.ts'
 import { encodeLinksRequest, type Protocol, type Transport } from '../../../network/index.ts'
+import { dataPaths } from '../../../node/home/home.ts'
 import { type Diagnostics, listOperatorTasks } from '../../../node/monitoring/index.ts'
+import { HomeGuards, markHomeRestored } from '../../../node/safety/restored-home.ts'
+import { createMemoryFiles } from '../../../storage/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
-import { nameOf, validatorKey } from '../../support/node/node-network.ts'
+import { aDisk, nameOf, validatorKey } from '../../support/node/node-network.ts'
 import { runTolerance } from '../../tools/simulate/tolerance/run.ts'
 import { peerOf, ToleranceWorld } from '../../tools/simulate/tolerance/world.ts'
 
@@ -130,6 +133,28 @@ describe('the failure tolerance of whole nodes', () => {
       assert.deepEqual(reportOf(world, 1).tolerance?.stopHarms, [])
       await world.network.stopAll()
     })
+
+  it('lets no node stop while a restored validator may not vote yet', async () => {
+    const world = await startFour()
+    const { network } = world
+    await world.rest()
+    await network.stop(3)
+
+    const files = createMemoryFiles()
+    await markHomeRestored(dataPaths('home'), 'Restored.', files)
+    const guards = await HomeGuards.open('home', 0, files)
+    const { wal, lastSigned } = guards
+    const transport = network.hub.transport(peerOf(3))
+    await network.start(3, { ...aDisk(), wal, lastSigned, guards, transport })
+
+    const canStop = async (): Promise<boolean> =>
+      (await askBeforeAct(world, 0)).tolerance?.stopHarms.length === 0
+    for (let asked = 0; !(await canStop()); asked++) assert.ok(asked < 60)
+    await network.stop(0)
+    const height = network.height(1)
+    await network.runUntil(() => network.height(1) > height + 4, 60_000, 'blocks without the stopped node')
+    await network.stopAll()
+  })
 
   it('foretells that a departure halts the network while another validator is down', async () => {
     const world = await startFour()

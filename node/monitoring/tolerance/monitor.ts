@@ -147,7 +147,7 @@ export class ToleranceMonitor {
       .filter((record) => isDraft(record) && electionCeremony(state, record.draft.uuid)?.step !== 'done')
       .map(({ draft }) => draft)
     const nameAll = (named: readonly { readonly name: string }[]): string =>
-      formatNames(named.map(({ name }) => `"${name}"`))
+      formatNames([...new Set(named.map(({ name }) => `"${name}"`))])
 
     const harms: string[] = []
     const canSpare = ({ validators }: Genesis): boolean =>

@@ -9,14 +9,21 @@
  * 4. A trustee's key is on its validator's node, unless that node tells another key. Else its place is unknown.
  *
  * Remaining risks: a node with a trustee's key may still refuse to decrypt, for example after a restore. An
- * exchange's ceremony may have left out other trustees than its election's.
+ * exchange's key counts only while tickets wait for it.
  */
 import { present, quorum, toHex } from '../../../core/base/index.ts'
+import { exchangeUuidsWhile } from '../../../core/election/internal.ts'
 import {
   allTrustees,
+  awaitsTickets,
+  type ElectionRecord,
   electionCeremony,
+  electionRecord,
+  exchangeFault,
   type Genesis,
+  hasResult,
   liveElections,
+  type MissingDecryptions,
   missingDecryptions,
   type Party,
   type State,
@@ -163,18 +170,38 @@ function listElections(
 
   return liveElections(state).flatMap((record) => {
     const { uuid, name } = record.draft
-    const ceremony = electionCeremony(state, uuid)
-    if (ceremony === undefined) return []
-
-    const missing = missingDecryptions(record, ceremony)
-    if (missing.mandatory.length + missing.needed === 0) return []
     const findKeys = (places: readonly number[]): readonly SurveyedKey[] =>
       allTrustees(record.draft).flatMap((trustee, place) =>
         places.includes(place) ? [findKey(trustee)] : [],
       )
-    const { needed } = missing
-    return [
-      { uuid, name, mandatory: findKeys(missing.mandatory), members: findKeys(missing.members), needed },
-    ]
+
+    return listMissingWork(state, record).map(({ mandatory, members, needed }) => ({
+      uuid,
+      name,
+      mandatory: findKeys(mandatory),
+      members: findKeys(members),
+      needed,
+    }))
   })
+}
+
+/**
+ * Lists the different sets of trustees that a count waits for. Paper voters' tickets need the key of their
+ * exchange, whose ceremony may have left out other trustees.
+ */
+function listMissingWork(state: State, record: ElectionRecord): readonly MissingDecryptions[] {
+  const { draft, decryptions } = record
+  const isTaken = (uuid: string): boolean => electionRecord(state, uuid) !== undefined
+  const exchanges = [...(awaitsTickets(record) ? exchangeUuidsWhile(draft.uuid, isTaken) : [])].filter(
+    (uuid) => {
+      const exchange = electionRecord(state, uuid)
+      return exchange !== undefined && hasResult(exchange) && exchangeFault(exchange, record) === undefined
+    },
+  )
+
+  const work = [draft.uuid, ...exchanges]
+    .flatMap((uuid) => electionCeremony(state, uuid) ?? [])
+    .map((ceremony) => missingDecryptions({ draft, decryptions }, ceremony))
+    .filter(({ mandatory, needed }) => mandatory.length + needed > 0)
+  return [...new Map(work.map((missing) => [missing.members.join(), missing])).values()]
 }

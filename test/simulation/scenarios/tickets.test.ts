@@ -46,7 +46,8 @@ async function open(
   roll: ReturnType<typeof aRoll>,
   openMs: number,
 ): Promise<ElectionDraft> {
-  const opensAt = network.clock.now() + 15_000
+  // The ceremony needs longer if it must leave out a trustee.
+  const opensAt = network.clock.now() + (network.running.size < 4 ? 90_000 : 15_000)
   const trustees = [0, 1, 2, 3].map(trusteeAt)
   const draft = aDraft({
     mandatoryTrustees: [],
@@ -62,12 +63,16 @@ async function open(
   for (const chunk of chunks) assert.equal(await network.submit(0, chunk), 'accepted')
   await network.runUntil(() => network.record(0, draft.uuid)?.rolls.length === 1, 20_000, 'the roll')
   for (const signature of signatures) assert.equal(await network.submit(0, signature), 'accepted')
-  await untilPhase(network, draft, 'open')
+  await untilPhase(network, draft, 'open', 120_000)
   return draft
 }
 
 /** Holds an exchange and opens its election for `openMs`. The first two voters vote. */
-async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft> {
+async function vote(
+  network: NodeNetwork,
+  openMs: number,
+  afterExchange?: () => Promise<unknown>,
+): Promise<ElectionDraft> {
   await network.runUntil(() => minHeight(network) > 0, 10_000, 'the first block')
   const stated = { election: ELECTION, weight: 1n, group: 0, groups: 1, isReserve: false }
   const questions = [exchangeQuestion(stated)]
@@ -79,6 +84,8 @@ async function vote(network: NodeNetwork, openMs: number): Promise<ElectionDraft
     assert.equal(await network.submit(0, cast(ballot)), 'accepted')
   }
   await untilPhase(network, exchange, 'tallied', 120_000)
+  await afterExchange?.()
+
   const credentials = VOTERS.map(credentialOf).sort(compareCredentials)
   const roll = credentials.map((credential) => ({ credential, weight: 1n }))
   const draft = await open(network, { uuid: ELECTION }, roll, openMs)
@@ -120,6 +127,25 @@ describe('voters struck off by their tickets, in a network', () => {
     const height = network.height(0)
     await network.runUntil(() => network.height(3) >= height, 60_000, 'it has caught up')
     assert.equal(network.record(3, ELECTION)?.phase, 'tallied')
+    await network.stopAll()
+  })
+
+  it("leave the count only the tolerance of the exchange's key", async () => {
+    const network = aNodeNetwork(4)
+    for (const index of [0, 1, 2]) await network.start(index)
+    await vote(network, 40_000, () => network.start(3))
+    const spareKeys = (): number =>
+      Math.min(
+        ...network.running
+          .get(0)!
+          .node.diagnostics()
+          .tolerance!.counts.map(({ full }) => full),
+      )
+    assert.equal(spareKeys(), 2)
+
+    await strike(network)
+    await network.runUntil(() => network.record(0, ELECTION)?.tickets?.waiting === 1, 20_000, 'the strike')
+    assert.equal(spareKeys(), 1)
     await network.stopAll()
   })
 

@@ -145,7 +145,7 @@ describe('the release of an election with paper', () => {
       agreeOnTotals(chain, south, 1, 0)
       const browser = await restart()
       const asking = await browser.open(`release?election=${north}`)
-      assert.deepEqual(problemCodes(asking), ['paper-differs'])
+      assert.deepEqual(problemCodes(asking), ['ballots-too-few', 'paper-differs'])
       assert.equal(asking.text.match(/href="totals/g)?.length, 2)
       const preview = await browser.post('release', formFields(asking.text))
       const shown = visibleHtml(preview.text).replace(/(?:<[^>]*>|\s)+/g, ' ')

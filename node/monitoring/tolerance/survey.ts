@@ -148,6 +148,10 @@ function judgeSigning(
   if (presence === undefined || presence.isSelf) return 'yes'
 
   if (!presence.isSilent) return (presence.lastHeard ?? presence.pulseAgoMs) === undefined ? 'unknown' : 'yes'
+
+  // Nodes do not forward a vote that comes too late, so a distant validator can be silent although it signs.
+  const isNamed = peer !== undefined && [...rows.values()].some(({ links }) => links.includes(peer))
+  if (isNamed && presence.standsAt === undefined) return 'unknown'
   return validators.filter(({ isSilent }) => isSilent).length >= quorum(validators.length) ? 'unknown' : 'no'
 }
 

@@ -12,6 +12,8 @@
  *
  * The smallest set that splits a graph like this is hard to find (vertex integrity), so the search tries the
  * sets by size. If it reaches its limit, the two results stay apart.
+ *
+ * Remaining risk: a node's list of its links is not signed, so a dishonest node can make the figure too high.
  */
 import { quorum, toHex } from '../../../core/base/index.ts'
 import type { Party } from '../../../core/ledger/index.ts'

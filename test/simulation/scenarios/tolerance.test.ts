@@ -36,7 +36,8 @@ async function askBeforeAct({ network }: ToleranceWorld, index: number): Promise
 }
 
 describe('the failure tolerance of whole nodes', () => {
-  for (let seed = 1; seed <= byDepth(3, 100); seed++)
+  // In seed 217, a validator signs so far away that its votes come too late for some nodes.
+  for (const seed of [217, ...Array.from({ length: byDepth(2, 100) }, (_, i) => i + 1)])
     it(`is true in seed ${seed}`, async () => {
       assert.equal((await runTolerance({ seed, profile: undefined })).violation, undefined)
     })

@@ -150,6 +150,8 @@ class Libp2pHost implements Libp2pTransport {
         stopping: signal,
         persistentPeers: () => this.#persistentPeers.keys(),
         hasGossip: (peer) => this.#connections.hasGossip(peer),
+        // The request `links` came with the same release.
+        examinesToo: (peer) => this.#connections.hasProtocol(peer, protocolId(options.networkId, 'links')),
         dialAgain: (peer, cancel) => this.#connections.dialAgain(peer, cancel),
         close: abortStreamsAndClose,
         onReplaced: (peer) => this.#log('dead connection replaced', { peer }, 'info'),

@@ -84,6 +84,10 @@ export class ConnectionManager {
     return this.#members.get(peer)?.identity.protocols.some(isGossip) === true
   }
 
+  hasProtocol(peer: PeerName, id: string): boolean {
+    return this.#members.get(peer)?.identity.protocols.includes(id) === true
+  }
+
   dialFailuresOf(peer: PeerName): readonly DialFailure[] | undefined {
     return this.#failures.get(peer)
   }

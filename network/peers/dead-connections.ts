@@ -5,6 +5,9 @@
  * the peer answers on another one, which this host dials for that purpose. An overloaded peer answers on both
  * or on neither, and keeps its connection.
  *
+ * On a slow line, a ping may wait behind a long upload while the new connection answers at once. Then only the
+ * peer's own ping shows that the old one works. Older releases send none, so their connections are left alone.
+ *
  * A peer's connections are examined in three cases. None of them occurs in a healthy network that rests.
  * - This host has published a transaction or a vote, and a persistent peer stays silent.
  * - A persistent peer is late with the answer to a regular ping.
@@ -23,6 +26,8 @@ import { toPeerId } from './addresses.ts'
 export interface DeadConnectionDependencies {
   readonly libp2p: Libp2p
   readonly persistentPeers: () => Iterable<PeerName>
+  /** Whether a peer pings its old connections when it sees a new one. */
+  readonly examinesToo: (peer: PeerName) => boolean
   /** Opens a further connection to a peer. */
   readonly dialAgain: (peer: PeerName, signal: AbortSignal) => Promise<Connection>
   readonly close: (connection: Connection, reason: string) => void
@@ -55,7 +60,7 @@ export class DeadConnectionWatch {
 
   /** Closes the peer's dead connections, in the background. */
   examine(peer: PeerName): void {
-    if (this.#examined.has(peer)) return
+    if (this.#examined.has(peer) || !this.#dependencies.examinesToo(peer)) return
     this.#examined.add(peer)
 
     const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, peer, this.#dependencies.stopping)

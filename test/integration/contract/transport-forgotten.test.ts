@@ -34,7 +34,7 @@ describe('a connection through a firewall', () => {
     mock.timers.reset()
   })
 
-  async function aHost(listen: readonly string[]): Promise<Host> {
+  async function aHost(listen: readonly string[], isOlderRelease = false): Promise<Host> {
     const [log, received]: [string[], number[]] = [[], []]
     const options = { networkId: new Uint8Array(32), listen, bootstrap: [], gossip: true }
     const transport = await createLibp2pTransport({ ...options, log: (message) => log.push(message) })
@@ -43,6 +43,7 @@ describe('a connection through a firewall', () => {
         received.push(first)
         return 'accept'
       })
+    if (!isOlderRelease) transport.handle('links', async function* () {})
     stops.push(() => transport.stop())
     await transport.start()
     return { transport, log, received }
@@ -56,8 +57,8 @@ describe('a connection through a firewall', () => {
     }
   }
 
-  async function aPair() {
-    const [inside, outside] = [await aHost([]), await aHost(['/ip4/127.0.0.1/tcp/0'])]
+  async function aPair({ isOlderRelease = false } = {}) {
+    const [inside, outside] = [await aHost([]), await aHost(['/ip4/127.0.0.1/tcp/0'], isOlderRelease)]
     const address = outside.transport.addresses()[0]!
     const port = /(?<=tcp\/)\d+/.exec(address)![0]
     const links: (readonly [Socket, Socket])[] = []
@@ -135,11 +136,13 @@ describe('a connection through a firewall', () => {
     assert.ok(![...inside.log, ...outside.log].includes(REPLACED))
   })
 
-  it('carries no extra ping after a pulse', async () => {
-    const { inside, links, forget } = await aPair()
-    forget()
-    await inside.transport.publish('pulses', Uint8Array.of(7))
+  it('is not examined after a pulse, or if the peer is an older release, which a long upload leaves silent', async () => {
+    const [resting, older] = [await aPair(), await aPair({ isOlderRelease: true })]
+    resting.forget()
+    older.forget()
+    await resting.inside.transport.publish('pulses', Uint8Array.of(7))
+    await older.inside.transport.publish('transactions', Uint8Array.of(7))
     await wait(4 * LATE_ANSWER_MS)
-    assert.equal(links.length, 1)
+    assert.deepEqual([resting.links.length, older.links.length], [1, 1])
   })
 })

@@ -21,30 +21,38 @@ export function summariseTolerance({ atLeast, atMost, full, blocks, counts }: To
 /** Says why the tolerance is lower than the network's size allows. Returns no sentence if it is not. */
 export function describeWeakPoints({ blocks, counts }: Tolerance): readonly string[] {
   const low = counts.filter(({ isLow }) => isLow)
-  const sentences = blocks.isLow ? describeGoal('The blocks', blocks) : []
+  const goals = [
+    ...(blocks.isLow ? [{ ...blocks, subject: 'the blocks' }] : []),
+    ...low
+      .slice(0, MAX_DESCRIBED_ELECTIONS)
+      .map((count) => ({ ...count, subject: `the count of "${count.name}" (${count.uuid})` })),
+  ]
 
-  // Counts often have the same weak point as the blocks.
-  for (const count of low.slice(0, MAX_DESCRIBED_ELECTIONS))
-    sentences.push(...describeGoal(`The count of "${count.name}" (${count.uuid})`, count, true))
+  // Counts often have the same margin and the same weak point as the blocks.
+  const sentences = goals.flatMap((goal) => {
+    const margin = describeMargin(goal)
+    const alike = goals.filter((other) => describeMargin(other) === margin).map(({ subject }) => subject)
+    return [`${listText(alike).replace(/^t/, 'T')} ${margin}.`, ...describeOnlyLinks(goal)]
+  })
   if (low.length > MAX_DESCRIBED_ELECTIONS)
     sentences.push(`Further elections with too little reserve: ${low.length - MAX_DESCRIBED_ELECTIONS}.`)
   return [...new Set(sentences)]
 }
 
-function describeGoal(subject: string, goal: GoalTolerance, isCount = false): string[] {
-  const { atLeast, atMost, full, absent, weakPoint } = goal
+function describeMargin({ atLeast, atMost, full, absent }: GoalTolerance): string {
   const without = absent.length === 0 ? '' : ` without ${formatNames(absent)}`
+  if (atMost < 0) return `cannot go ahead${without}`
+
   const bound = atLeast < atMost && atMost > 0 ? 'at most ' : ''
-  const margin =
-    atMost < 0
-      ? `${subject} cannot go ${isCount ? 'ahead' : 'on'}${without}.`
-      : `${subject}${without} can survive ${bound}${formatFailures(atMost)}, instead of ${full}.`
-  if (weakPoint === undefined) return [margin]
+  return `can survive ${bound}${formatFailures(atMost)}${without}, instead of ${full}`
+}
+
+function describeOnlyLinks({ weakPoint }: GoalTolerance): readonly string[] {
+  if (weakPoint === undefined) return []
 
   const { servers, cutOff, rest } = weakPoint
   const isOne = servers.length === 1
   return [
-    margin,
     `${formatNames(servers)} ${isOne ? 'is the only link' : 'are the only links'} from ${formatNames(cutOff)} ` +
       `to ${formatNames(rest)}. Let these nodes connect directly.`,
   ]

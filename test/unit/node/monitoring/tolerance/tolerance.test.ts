@@ -61,6 +61,17 @@ describe('the failure tolerance', () => {
     assert.match(say(someServers(5, (a) => a === 4, 4)), /no further failure.* E is the only link/)
   })
 
+  it('gives one sentence to the blocks and a count that lack the same node', () => {
+    assert.equal(
+      say(
+        someServers(4, (a) => a < 3),
+        anElection(3, 0, 1, 2, 3),
+      ),
+      'The network survives no further failure. The blocks and the count of "Bridge" (uuid) can survive no ' +
+        'further failure without D, instead of 1.',
+    )
+  })
+
   it('counts the keys of former members', () => {
     const election = anElection(3, 0, 1, 4, 5)
     assert.equal(say(someServers(6, undefined, 4), election), 'The network survives 1 more failure.')

@@ -32,7 +32,11 @@ export function sectionsOf(report: TopReport, trouble?: string): readonly (reado
       ? [healthOf(report)]
       : [{ state: 'fail', text: 'no answer' } as const, '; the values below are old']
   return [
-    [[`${name} of ${network}: `, ...health], heightLine(report), ...toleranceLines(report)],
+    [
+      [`${name} of ${network}: `, ...health],
+      heightLine(report),
+      ...(trouble === undefined ? toleranceLines(report) : []),
+    ],
     trouble === undefined ? healthErrorsView(report) : [trouble],
     taskLines(report.tasks ?? []),
     [validatorsView(report)],

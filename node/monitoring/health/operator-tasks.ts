@@ -39,9 +39,9 @@ export const TASK_CODES = [
   'clock',
   'port',
   'certificate',
+  'recovery',
   'backup',
   'copy',
-  'recovery',
   'release',
   'motion',
   'protocol',
@@ -126,9 +126,9 @@ const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
   clock: listClockTasks,
   port: listPortBindFailureTasks,
   certificate: listTlsCertificateTasks,
+  recovery: listRecoveryTasks,
   backup: listBackupTasks,
   copy: listLiveCopyTasks,
-  recovery: listRecoveryTasks,
   release: listInstallReleaseTasks,
   motion: listMotionTasks,
   protocol: listOutdatedProtocolTasks,
@@ -322,7 +322,9 @@ function endWithFullStop(text: string): string {
   return text.endsWith('.') ? text : `${text}.`
 }
 
-function listBackupTasks({ home, now, atHome }: Facts): Tasks {
+function listBackupTasks({ home, node, now, atHome }: Facts): Tasks {
+  if (node?.retirement?.count === 0) return []
+
   const good = usableBackupOf(home)
   const keyless = home?.backup?.keyless
   // A key that has come back is newer than the backup without it.

@@ -85,6 +85,15 @@ const faults = (some: Partial<NonNullable<NodeFacts['faults']>>): Changes => ({
 const AT_RISK: Changes = { protocol: { version: 3, knownTo: 5 } }
 
 describe("the operator's tasks", () => {
+  it('ask for no backup of a node that can be deleted', () => {
+    const listCodes = (elections: readonly { uuid: string; name: string }[]): readonly string[] =>
+      tasks({ home: { backup: undefined }, retirement: { count: elections.length, elections } }).map(
+        ({ code }) => code,
+      )
+    assert.deepEqual(listCodes([{ uuid: 'TheBridgeVote27', name: 'The bridge' }]), ['backup', 'retired'])
+    assert.deepEqual(listCodes([]), ['retired'])
+  })
+
   it('begin one past each limit, and not at it', () => {
     const cases: readonly (readonly [string, Changes])[] = [
       ['', {}],

@@ -98,7 +98,8 @@ export function formatConsentWarning(wait: ConsentWait): string {
   return [
     `The chain ends with block ${wait.block ?? wait.height} of ${formatUtcTime(wait.time)}.`,
     ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
-    ...formatRecoveryPrecautions(validators),
+    // Such a home was not restored. It only waits for a missing validator.
+    ...(wait.keepsTrustee ? [NO_LATER_BLOCK] : formatRecoveryPrecautions(validators)),
     '',
     ...formatBlockLossWarning({ after: wait.height, upTo: wait.lostUpTo, elections }),
     ...(wait.keepsTrustee ? [] : [TRUSTEE_WILL_ASK]),
@@ -107,6 +108,8 @@ export function formatConsentWarning(wait: ConsentWait): string {
 
 const TRUSTEE_WILL_ASK =
   'In any case, the trustee will ask you before it decrypts an election that may have closed by now.'
+const NO_LATER_BLOCK =
+  'Go on only if this disk is no snapshot, or the operators of the missing nodes know of no later block.'
 const ALL_MUST_RUN =
   'Each node must be connected and have a right clock, unless it is lost for good.\nNo node or copy may have a later block.'
 

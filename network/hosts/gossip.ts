@@ -201,7 +201,7 @@ export function createGossipService(
 }
 
 /** In each callback, `from` is the peer that delivered the message. */
-export interface GossipOptions extends DeadConnectionDependencies, ResumptionOptions {
+export interface GossipOptions extends DeadConnectionDependencies, Omit<ResumptionOptions, 'isReplaced'> {
   readonly networkId: Uint8Array
   readonly validators: (() => GossipValidators) | undefined
   readonly onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void
@@ -227,8 +227,11 @@ export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip 
   if (validators !== undefined) enableOneHopValidatorGossip(pubsub, networkId, validators)
   const clockWatch = clearCachesOnClockRollback(pubsub)
   const reportResult = createValidationReporter(pubsub)
-  const notePublished = enableGossipResumption(pubsub, options)
   const deadConnections = new DeadConnectionWatch(options)
+  const notePublished = enableGossipResumption(pubsub, {
+    ...options,
+    isReplaced: (connection) => deadConnections.hasClosed(connection),
+  })
   const votesTopic = topicName(networkId, 'consensus')
 
   const report = (id: string, from: PeerName, result: ValidationResult): void => {

@@ -3,6 +3,10 @@
  *
  * Unpatched, gossipsub does not move its streams to a peer's other connection. It also never repeats the
  * messages that it wrote into a dead one, so a ballot and its votes would wait for the node's own timers.
+ *
+ * The streams move only from a connection that this host has given up. Two machines with one key also look like
+ * one peer with two connections. If gossip moved between them, each would be deaf while the other votes, and
+ * neither would stop with `key-in-use`.
  */
 import type { Connection, Libp2p, PeerId } from '@libp2p/interface'
 import { sleep } from '../deadline.ts'
@@ -30,6 +34,8 @@ export interface ResumptionOptions {
   readonly isPersistent: IsPersistentPeer
   /** Whether a connected peer takes part in gossip. */
   readonly hasGossip: (peer: PeerName) => boolean
+  /** Whether this host has closed a connection because the peer has a better one. */
+  readonly isReplaced: (connection: Connection) => boolean
   readonly stopping: AbortSignal
 }
 
@@ -38,7 +44,7 @@ export function enableGossipResumption(
   service: object,
   options: ResumptionOptions,
 ): (message: Message) => void {
-  const { libp2p, isPersistent, hasGossip, stopping } = options
+  const { libp2p, isPersistent, hasGossip, isReplaced, stopping } = options
   const pubsub = requireLibp2pInternals<Streams>(service, 'gossipsub', {
     streamsOutbound: 'map',
     topics: 'map',
@@ -61,13 +67,14 @@ export function enableGossipResumption(
       if (at > since) pubsub.sendRpcInBatch(new Set([peer]), { subscriptions: [], messages: [message] })
   }
 
-  const resume = async (id: PeerId): Promise<void> => {
+  const resume = async (closed: Connection): Promise<void> => {
     // Let gossipsub see the end of the streams first.
     await sleep(0, stopping)
+    const id = closed.remotePeer
     const peer = id.toString()
     if (isLinked(peer)) return
 
-    const other = libp2p.getConnections(id).findLast(isOpen)
+    const other = isReplaced(closed) ? libp2p.getConnections(id).findLast(isOpen) : undefined
     if (other !== undefined && (isPersistent(peer) || hasGossip(peer))) pubsub.onPeerConnected(id, other)
     if (!isPersistent(peer) || resuming.has(peer)) return
 
@@ -75,9 +82,7 @@ export function enableGossipResumption(
     await repeatOnceLinked(peer).finally(() => resuming.delete(peer))
   }
 
-  libp2p.addEventListener('connection:close', ({ detail }) =>
-    resume(detail.remotePeer).catch(() => undefined),
-  )
+  libp2p.addEventListener('connection:close', ({ detail }) => resume(detail).catch(() => undefined))
   return (message) => {
     if (message.data.length > limits.MAX_SMALL_GOSSIP_BYTES) return
     published.push({ message, at: monotonicNowMs() })

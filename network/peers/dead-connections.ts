@@ -41,6 +41,7 @@ const CHECKS_AFTER: Readonly<Record<Topic, number>> = { transactions: 2, consens
 export class DeadConnectionWatch {
   readonly #dependencies: DeadConnectionDependencies
   readonly #examined = new Set<PeerName>()
+  readonly #closed = new WeakSet<Connection>()
   #checksLeft = 0
 
   constructor(dependencies: DeadConnectionDependencies) {
@@ -72,6 +73,11 @@ export class DeadConnectionWatch {
       })
   }
 
+  /** Whether an examination has closed this connection. */
+  hasClosed(connection: Connection): boolean {
+    return this.#closed.has(connection)
+  }
+
   async #checkForSilentPeers(): Promise<void> {
     const { persistentPeers, stopping } = this.#dependencies
     while (this.#checksLeft > 0) {
@@ -88,7 +94,11 @@ export class DeadConnectionWatch {
   }
 
   async #replaceIfDead(peer: PeerName, signal: AbortSignal): Promise<void> {
-    const { dialAgain, close, onReplaced } = this.#dependencies
+    const { dialAgain, onReplaced } = this.#dependencies
+    const close = (connection: Connection, reason: string): void => {
+      this.#closed.add(connection)
+      this.#dependencies.close(connection, reason)
+    }
     const since = monotonicNowMs()
     const suspects = this.#connectionsTo(peer)
     // Any byte counts, because the answer to a ping may wait behind a block.

@@ -26,7 +26,7 @@ import type { CleanStop } from './clean-stop.ts'
 import type { ClockCheck } from './clock-check.ts'
 import type { ClockDoubt } from './clock-rule.ts'
 import { type ConsentWait, formatShortBlockName, listElectionsTakingBallots } from './consent.ts'
-import { MAX_AWAITED_DECRYPTIONS } from './limits.ts'
+import { MAX_AWAITED_DECRYPTIONS, TWIN_WATCH_MS } from './limits.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
 import type { Answer, CountFacts, NodeFacts, OtherValidator } from './rules.ts'
 import { consentMarksTrustee, decide, findLostHeight, listMissingValidators } from './rules.ts'
@@ -89,6 +89,7 @@ export class Safety {
   #silentHeight = 0
   #lowestHead = Number.POSITIVE_INFINITY
   #firstAnswerAt: number | undefined
+  #unlockedAt = Number.NEGATIVE_INFINITY
   /** The names of the validators that were heard voting for a block of this chain. */
   readonly #voters = new Set<string>()
   /** The request for consent on disk, which can be of an earlier run, and the name of this run. */
@@ -181,6 +182,14 @@ export class Safety {
     return this.#options.hasKeys ? this.#answer.waits.find(({ doubt }) => doubt)?.doubt : undefined
   }
 
+  /**
+   * Whether the node still asks its peers for its key's last vote. A twin has the same peer id, so this node's
+   * connections can silence it for a while, and gossip may reach only one of the two.
+   */
+  get #watchesTwin(): boolean {
+    return this.#dependencies.clock.monotonic() - this.#unlockedAt < TWIN_WATCH_MS
+  }
+
   /** Whether the peers must be polled even during a rest. */
   get needsPeerPolling(): boolean {
     const isWaiting = this.#answer.waits.some(({ rule }) => rule !== 'blocks' && this.#options.hasKeys)
@@ -210,7 +219,8 @@ export class Safety {
   /** Asks a peer that has just told its status for all else that the rules need. */
   async queryPeer(peer: PeerName, status: PeerHead & { time: number }, signal: AbortSignal): Promise<void> {
     const { consensus, witnesses, guards, clock } = this.#dependencies
-    const isAgain = this.#recovery !== undefined && !guards?.hasSigned && !this.#isCleared
+    const isAgain =
+      this.#recovery !== undefined && !this.#isCleared && (!guards?.hasSigned || this.#watchesTwin)
     witnesses.recordTime(peer, status.time)
     if (!(await consensus.fetchOwnLastVoteFromPeer(peer, signal, isAgain))) return
     if (guards && this.#lastStop !== 'clean') await witnesses.askAboutOutage(peer, guards, signal)
@@ -414,6 +424,7 @@ export class Safety {
     const { consensus, logger, onUnlocked } = this.#dependencies
     const { isOnlyValidator, hasConsent } = this.#collectFacts()
     await guards.saveGuardsAndUnlockSigning(start)
+    this.#unlockedAt = this.#dependencies.clock.monotonic()
     this.#consent = undefined
     this.#isCleared = isOnlyValidator || (hasConsent && !start.isSilent)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0

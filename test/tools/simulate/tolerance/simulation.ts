@@ -18,7 +18,7 @@ const BUGS: readonly PlantedBug[] = [
   {
     name: 'keys-ignored',
     rule: 'the tolerance counts the trustees of unfinished elections',
-    edits: [{ file: `${FOLDER}/survey.ts`, find: 'missing.needed === 0', replace: 'missing.needed >= 0' }],
+    edits: [{ file: `${FOLDER}/survey.ts`, find: 'length + needed > 0', replace: 'length + needed < 0' }],
     ...JUDGED,
   },
 ]

@@ -37,6 +37,7 @@ import {
   type BallotProof,
   type BallotQuestion,
   type BallotStanding,
+  companionOf,
   decodeBallotProof,
   decodeElectionProof,
   decodeTransaction,
@@ -71,7 +72,6 @@ import {
 } from '../limits.ts'
 import { createNoResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { CertifiedElection, ElectionWithCeremony, SignedHead, TrustRoot } from '../types.ts'
-import { addRevokedBallots } from './revoked-codes.ts'
 import { backOffMs } from './schedule.ts'
 
 /**
@@ -315,7 +315,12 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
 ): Promise<T> {
   if (read.record.result === undefined) return read
   const fetchRecord = async (uuid: string) => (await electionWithoutVotes(reader, uuid)).record
-  const record = await addRevokedBallots(reader.peers, fetchRecord, read.record)
+  // Only members of a series and their copies share codes. A plain vote's page does not load that comparison.
+  const { series, corrects } = companionOf(read.record)
+  const comparison = (series ?? corrects) && (await import('./revoked-codes.ts'))
+  const record = comparison
+    ? await comparison.addRevokedBallots(reader.peers, fetchRecord, read.record)
+    : read.record
 
   const known = piecesOf(reader.peers)
   const pieces: Uint8Array[] = []

@@ -1,5 +1,5 @@
 /**
- * Defines the limits of all protocols and gossip topics. A request is one frame. A response is a series of
+ * Defines the limits of all protocols. A request is one frame. A response is a series of
  * frames, and the last frame marks the response as complete.
  *
  * Validators' votes and voters' ballots share one connection. A second connection would deliver a proposed
@@ -9,11 +9,10 @@ import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import { LINKS_REQUEST } from './messages/links.ts'
-import { PULSE } from './messages/pulse.ts'
 import * as queries from './messages/queries.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
 import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
-import type { Protocol, Topic } from './types.ts'
+import type { Protocol } from './types.ts'
 
 export interface ProtocolLimits {
   readonly requestBytes: number
@@ -33,21 +32,6 @@ export interface ProtocolLimits {
    */
   readonly streams: number
   readonly streamsPerPeer: number
-}
-
-export interface TopicLimits {
-  readonly payloadBytes: number
-  /**
-   * Maximum number (`messages`) and total size (`queuedBytes`) of the messages that are queued or being
-   * validated. One peer may use up to half of each limit.
-   */
-  readonly messages: number
-  readonly queuedBytes: number
-  /**
-   * Maximum number of messages that are validated at once. A quarter of these slots is reserved for peers
-   * that this host stays connected to, such as validators.
-   */
-  readonly concurrency: number
 }
 
 const MIB = 1024 * 1024
@@ -193,38 +177,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   }),
 }
 
-/**
- * The limits of each topic. Topics have separate queues, so that a flood of transactions does not delay
- * consensus.
- */
-export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
-  transactions: {
-    payloadBytes: limits.MAX_BATCH_BYTES,
-    messages: 1024,
-    queuedBytes: 32 * MIB,
-    concurrency: 20,
-  },
-  // A round with 100 validators produces 300 messages, and several rounds may arrive at once. The concurrency
-  // is high because validating a message may have to wait while the node fetches missing transactions.
-  consensus: {
-    payloadBytes: blocks.ENVELOPE.maxBytes,
-    messages: 4096,
-    queuedBytes: 64 * MIB,
-    concurrency: 64,
-  },
-  blocks: {
-    payloadBytes: blocks.CERTIFIED_BLOCK.maxBytes,
-    messages: 64,
-    queuedBytes: 32 * MIB,
-    concurrency: 8,
-  },
-  pulses: { payloadBytes: PULSE.maxBytes, messages: 1024, queuedBytes: MIB, concurrency: 8 },
-}
-
 for (const bounds of Object.values(PROTOCOL_LIMITS)) {
   assert(bounds.responseBytes >= bounds.chunkBytes, 'a response holds its largest chunk')
   assert(bounds.streams >= bounds.streamsPerPeer, 'the limit for one peer is within the limit for all')
-}
-for (const bounds of Object.values(TOPIC_LIMITS)) {
-  assert(bounds.queuedBytes > 2 * bounds.payloadBytes, 'a queue holds the largest message of two peers')
 }

@@ -15,7 +15,7 @@ import { assert } from '../../core/base/index.ts'
 import { awaitUnlessAborted, type CreateDeadline, createDeadline } from '../deadline.ts'
 import { createFairCpuScheduler } from '../fair-scheduler.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
-import type { TopicLimits } from '../protocol-limits.ts'
+import type { TopicLimits } from '../topic-limits.ts'
 import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from '../types.ts'
 
 export interface ValidationQueue {

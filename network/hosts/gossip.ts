@@ -34,7 +34,7 @@ import { limitGossipsubTables } from '../patches/gossip-tables.ts'
 import { prioritiseVotesOverBatches } from '../patches/votes-first.ts'
 import { type DeadConnectionDependencies, DeadConnectionWatch } from '../peers/dead-connections.ts'
 import { topicName } from '../protocol-ids.ts'
-import { TOPIC_LIMITS } from '../protocol-limits.ts'
+import { TOPIC_LIMITS } from '../topic-limits.ts'
 import {
   type FairScheduler,
   type GossipHandler,

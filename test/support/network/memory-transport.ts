@@ -13,13 +13,13 @@ import { createFairCpuScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
-import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
 import {
   createRequestAdmission,
   type RequestAdmission,
   rejectRequestAsBusy,
 } from '../../../network/rpc/admission.ts'
 import { encodeResponse, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
+import { TOPIC_LIMITS } from '../../../network/topic-limits.ts'
 import { monotonicNowMs, type TransportTuning, tunedLimitsOf } from '../../../network/tuning.ts'
 import {
   type FairScheduler,

@@ -365,8 +365,6 @@ export const SAFE_VALIDATORS = 3
 export const WITNESS_MS = 3_600_000
 /** Maximum number of pieces of decrypted votes that a client keeps: 16 MB. */
 export const CACHED_VOTES_PIECES_MAX = 64
-/** Maximum number of ballot papers and rosters that a client keeps, to compare their revoked codes. */
-export const CACHED_MEMBERS_MAX = 256
 
 /** Maximum number of elections, and of pieces of votes, in a declaration: a large poll with its copies. */
 export const DECLARATION_PARTS_MAX = 4096

@@ -425,5 +425,7 @@ export const MAX_LINK_ROWS = 17
 export const MAX_LINKS = 320
 /** Maximum length of a peer id in `links`. That of an Ed25519 key has 52 characters. */
 export const MAX_PEER_NAME_BYTES = 64
+/** Maximum size of the request `links`. It is stated here, so that pages need not load that request's codec. */
+export const MAX_LINKS_REQUEST_BYTES = 371_846
 /** Maximum number of nodes that pass `around` on: the asker's sentry, and that of the other validator. */
 export const MAX_RELAY_HOPS = 2

@@ -8,7 +8,6 @@
 import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
-import { LINKS_REQUEST } from './messages/links.ts'
 import * as queries from './messages/queries.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
 import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
@@ -170,7 +169,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     streamsPerPeer: 4,
   }),
   diagnostics: createAtomicResponseLimits(0, MIB, { streams: 4, streamsPerPeer: 2 }),
-  links: createAtomicResponseLimits(LINKS_REQUEST.maxBytes, 0, {
+  links: createAtomicResponseLimits(limits.MAX_LINKS_REQUEST_BYTES, 0, {
     streams: 8,
     streamsPerPeer: 4,
     idleMs: 20_000,

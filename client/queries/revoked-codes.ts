@@ -34,8 +34,13 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { unlessUnknown } from '../error.ts'
-import { CACHED_MEMBERS_MAX } from '../limits.ts'
 import type { RevokedBallots } from '../result/figures.ts'
+
+/**
+ * Maximum number of ballot papers and rosters that a client keeps. An import from `limits.ts` would split what
+ * pages load at first.
+ */
+const CACHED_MEMBERS_MAX = 256
 
 /** A record as the client reads it. `revoked` is no part of the ledger's state. */
 export type RecordWithRevoked = ElectionRecord & { readonly revoked?: RevokedBallots }

@@ -1,6 +1,7 @@
 /** Encodes the request `links`, by which a node tells its connections (`node/monitoring/tolerance/links.ts`). */
+import { assert } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
-import { MAX_LINK_ROWS, MAX_LINKS, MAX_PEER_NAME_BYTES } from '../limits.ts'
+import { MAX_LINK_ROWS, MAX_LINKS, MAX_LINKS_REQUEST_BYTES, MAX_PEER_NAME_BYTES } from '../limits.ts'
 import type { PeerName } from '../types.ts'
 import { defineMessageCodec, type MessageCodec } from './codec.ts'
 
@@ -39,5 +40,7 @@ export const LINKS_REQUEST: MessageCodec<LinksRequest> = defineMessageCodec(
     isAsking: ssz.BOOLEAN,
   }),
 )
+assert(LINKS_REQUEST.maxBytes === MAX_LINKS_REQUEST_BYTES, 'the limit is the size of the largest request')
+
 export const encodeLinksRequest: ssz.SszEncode<LinksRequest> = LINKS_REQUEST.encode
 export const decodeLinksRequest: ssz.SszDecode<LinksRequest> = LINKS_REQUEST.decode

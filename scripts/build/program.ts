@@ -7,7 +7,7 @@
  */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { build, type Metafile, type Plugin } from 'esbuild'
+import { build, type Metafile, type Plugin, transform } from 'esbuild'
 import { directImports } from './direct-imports.ts'
 import { checkLateImports } from './late-imports.ts'
 import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
@@ -114,6 +114,7 @@ export async function buildProgram(): Promise<readonly string[]> {
   })
   checkLateImports(metafile, ROOT)
   checkZod(metafile)
+  await unescapeTranslations(metafile)
   // Mark the files as ES modules here, because the top-level package.json in the zip files of the clerk's
   // desk has no `type` field.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
@@ -126,6 +127,20 @@ export async function buildProgram(): Promise<readonly string[]> {
   await chmod(main, 0o755)
   await wideKernel
   return bundledIn(metafile)
+}
+
+/**
+ * Rewrites the translations in UTF-8, because escapes triple the size of a text in Russian or Arabic. Other
+ * files keep their escapes: V8 stores a source with one such character in two bytes for each character.
+ */
+async function unescapeTranslations({ outputs }: Metafile): Promise<void> {
+  for (const [name, { entryPoint }] of Object.entries(outputs)) {
+    if (!/\bcompiled\/.*\/(ar|ja|ru)\.ts$/.test(entryPoint ?? '')) continue
+
+    const path = join(ROOT, name)
+    const { code } = await transform(await readFile(path, 'utf8'), { charset: 'utf8' })
+    await writeFile(path, code)
+  }
 }
 
 /** Throws if the bundle has all of zod, which is three times what psephos uses. Every command loads it. */

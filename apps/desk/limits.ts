@@ -47,6 +47,8 @@ export const MEETING_FRESH_MS = 200
 export const CACHED_APPEARANCES_MAX = 128
 /** How long a passphrase unlocks the keys: for a few steps in a row, but not for a lunch break. */
 export const KEYS_OPEN_MS: number = 15 * 60_000
+/** Maximum number of answers to forms that the desk keeps for the browser's "Back". */
+export const ANSWERS_MAX = 32
 /** How long keys stay unlocked for a meeting. */
 export const UNLOCKED_MS: number = 4 * 3_600_000
 /** Maximum number of records in which the list of elections looks for requests. Each is one read. */

@@ -16,6 +16,7 @@ import { OfficeError } from '../office/error.ts'
 import { encryptBelow } from '../office/files/encryption.ts'
 import { html } from '../office/format/html.ts'
 import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { FormAnswers } from './answers.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { releaseLock, takeLock } from './instance-lock.ts'
 import { languageOf, textsFor } from './languages.ts'
@@ -34,7 +35,14 @@ import { workNotice } from './pages/frame/working.ts'
 import { PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
 import { findKeyNotices } from './pages/keys/replace.ts'
-import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse } from './pages/page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type DownloadResponse,
+  linkTo,
+  type PageResponse,
+} from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecret } from './session.ts'
 import { keyKindOf } from './store/files.ts'
@@ -108,10 +116,10 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const closed = new Promise<void>((resolve) => {
     close = resolve
   })
-  const answer = handlerOf({ folder, work, keyring, connection, practice, session, close })
+  const service = { folder, work, keyring, connection, practice, session, close, answers: new FormAnswers() }
   const answering = new Set<Promise<void>>()
   const handler = async (http: FastifyRequest, reply: FastifyReply): Promise<void> => {
-    const answered = answer(http, reply)
+    const answered = handleRequest(service, http, reply)
     answering.add(answered)
     await answered.finally(() => answering.delete(answered))
     await reply
@@ -298,65 +306,151 @@ interface Service {
   readonly connection: OpenNetwork
   readonly practice: Practice
   readonly session: DeskSession
+  readonly answers: FormAnswers
   readonly close: () => void
 }
 
 /** The pages that act on the real desk even if the clerk comes from the practice. */
 const SHARED_PAGES: readonly string[] = ['close', 'language']
 
-/** Returns the function that answers the requests for pages. It does not wait until the browser has read. */
-function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply) => Promise<void> {
-  const { folder, work, keyring, connection, practice, session, close } = service
-  return async (http, reply) => {
-    const [, place, ...parts] = http.url.replace(/[?#].*$/s, '').split('/')
-    const isPractice = parts[0] === PRACTICE
-    const base = isPractice ? `/${session.place}/${PRACTICE}/` : `/${session.place}/`
-    const path = parts.slice(isPractice ? 1 : 0).join('/')
-    const asset = isAsset(path) ? await readAsset(path) : undefined
-    if (asset !== undefined) return void reply.headers(ASSET_HEADERS).type(asset.type).send(asset.content)
-    if (http.method === 'POST') await connection.saveLearnt()
-    const isReal = !isPractice || SHARED_PAGES.includes(path)
-    const desk = isReal
-      ? { folder, work, keyring, network: await connection.current() }
-      : await practice.desk()
-    if (desk === undefined) return void reply.redirect(`/${session.place}/try`, 303)
-    const pages = isReal ? PAGES : PRACTICE_PAGES
-    const page = place === session.place ? pages.find((one) => one.path === path) : undefined
-    const texts = await textsOf(folder, http)
-    const request: DeskPageRequest = {
-      ...desk,
-      texts: isReal ? texts : practiceTexts(texts),
-      practice,
-      now: Date.now(),
-      address: `http://${http.headers.host}${base}`,
-      query: http.query as DeskPageRequest['query'],
-      close: () => void reply.raw.once('close', close),
-    }
-    const answer = await answerOf(page, request, http, http.url.slice(base.length)).catch((error: unknown) =>
-      failure(request, error),
-    )
-    if ('goTo' in answer) return void reply.redirect(`${base}${answer.goTo}`, 303)
-    if ('content' in answer) {
-      const { content, type, saveAs, policy } = answer
-      if (saveAs !== undefined) reply.header('content-disposition', `attachment; filename="${saveAs}"`)
-      if (policy !== undefined) reply.header('content-security-policy', policy)
-      const isWhole = typeof content === 'string' || content instanceof Uint8Array
-      return void reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content))
-    }
-    const status = page === undefined ? 404 : statusOf(answer)
-    // `here` is the URL that is reloaded when the clerk changes the language. The response to a POST cannot
-    // be reloaded, so use the page's back link in that case.
-    const here = http.method === 'POST' ? (answer.back?.[0] ?? 'elections') : http.url.slice(base.length)
-    const around = {
-      ...(await layoutOf(request, path, here)),
-      notices: [
-        workNotice(request, here),
-        ...(isReal ? await findKeyNotices(request, path, answer.errors) : []),
-        ...(isReal ? await networkNotices(request, path) : []),
-      ],
-    }
-    void reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
+/** A request for a page, with the place that it names. */
+interface Visit {
+  readonly request: DeskPageRequest
+  /** Undefined if the desk has no page at `path`. */
+  readonly page: DeskPage | undefined
+  readonly path: string
+  /** The path with its query. */
+  readonly url: string
+  /** Whether the page is one of the real desk, and not of its practice. */
+  readonly isReal: boolean
+}
+
+/** Answers a request for a page or an asset. It does not wait until the browser has read. */
+async function handleRequest(service: Service, http: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const { session, connection, answers } = service
+  const address = parseAddress(session, http.url)
+  const asset = isAsset(address.path) ? await readAsset(address.path) : undefined
+  if (asset !== undefined) return void reply.headers(ASSET_HEADERS).type(asset.type).send(asset.content)
+
+  if (http.method === 'POST') await connection.saveLearnt()
+  const visit = await openVisit(service, address, http, reply)
+  if (visit === undefined) return void reply.redirect(`/${session.place}/try`, 303)
+
+  const answering = http.method === 'POST' ? takeForm(visit, answers, http) : showPage(visit, answers)
+  const answer = await answering.catch((error: unknown) => drawFailure(visit.request, error))
+
+  if ('goTo' in answer) reply.redirect(`${address.base}${answer.goTo}`, 303)
+  else if ('content' in answer) sendFile(reply, answer)
+  else await sendScreen(reply, visit, answer)
+}
+
+interface PageAddress extends Pick<Visit, 'path' | 'url'> {
+  /** The part before `path`, such as `/Xm3q/practice/`. */
+  readonly base: string
+  readonly isPractice: boolean
+  /** Whether the address is one of this run of the desk. */
+  readonly isOwn: boolean
+}
+
+function parseAddress(session: DeskSession, whole: string): PageAddress {
+  const [, place, ...parts] = whole.replace(/[?#].*$/s, '').split('/')
+  const isPractice = parts[0] === PRACTICE
+  const base = isPractice ? `/${session.place}/${PRACTICE}/` : `/${session.place}/`
+  const path = parts.slice(isPractice ? 1 : 0).join('/')
+  return { base, path, url: whole.slice(base.length), isPractice, isOwn: place === session.place }
+}
+
+/** Finds the desk and the page of an address. Returns undefined if it names a practice that does not exist. */
+async function openVisit(
+  { folder, work, keyring, connection, practice, close }: Service,
+  { base, path, url, isPractice, isOwn }: PageAddress,
+  http: FastifyRequest,
+  reply: FastifyReply,
+): Promise<Visit | undefined> {
+  const isReal = !isPractice || SHARED_PAGES.includes(path)
+  const desk = isReal ? { folder, work, keyring, network: await connection.current() } : await practice.desk()
+  if (desk === undefined) return undefined
+
+  const texts = await textsOf(folder, http)
+  const request: DeskPageRequest = {
+    ...desk,
+    texts: isReal ? texts : practiceTexts(texts),
+    practice,
+    now: Date.now(),
+    address: `http://${http.headers.host}${base}`,
+    query: http.query as DeskPageRequest['query'],
+    close: () => void reply.raw.once('close', close),
   }
+  const page = isOwn ? (isReal ? PAGES : PRACTICE_PAGES).find((one) => one.path === path) : undefined
+  return { request, page, path, url, isReal }
+}
+
+function isAvailable(page: DeskPage, { network }: DeskPageRequest): boolean {
+  return network !== undefined || page.needsNoNetwork === true
+}
+
+/** Draws a page, or the kept answer to one of its forms. */
+async function showPage({ request, page, url }: Visit, answers: FormAnswers): Promise<PageResponse> {
+  const { texts, query, now } = request
+  if (page === undefined)
+    return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
+  if (!isAvailable(page, request)) return { goTo: 'network' }
+  if (query.answer === undefined) return showUnlocked(request, url, page.show)
+
+  const kept = answers.visit(query.answer, now)
+  if (kept !== undefined && 'screen' in kept) return kept.screen
+  if (kept !== undefined && page.onlyReads)
+    return showUnlocked(request, url, (opened) => page.submit!(opened, kept.form))
+  const { answer: _, ...rest } = query
+  return { goTo: linkTo(page.path, rest as Record<string, string>) }
+}
+
+/** Handles a form. Answers with a file or a redirection, and never with a screen (`answers.ts`). */
+async function takeForm(
+  { request, page, url }: Visit,
+  answers: FormAnswers,
+  http: FastifyRequest,
+): Promise<PageResponse> {
+  if (page?.submit === undefined || !isAvailable(page, request)) return { goTo: url }
+  const { path, submit } = page
+  const type = http.headers['content-type'] ?? ''
+  const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
+  if (page.onlyReads) return { goTo: answers.keep(path, form, { form }, request.now) }
+
+  const answer = await submitUnlocked(request, form, (opened) => {
+    // A signature needs the plan of the present state.
+    if (form.names.includes(PLAN_FIELD)) opened.network?.forgetAll()
+    return submit(opened, form)
+  }).catch((error: unknown) => drawFailure(request, error))
+
+  if ('body' in answer) return { goTo: answers.keep(path, form, { screen: answer }, Date.now()) }
+  answers.forgetScreens()
+  return answer
+}
+
+function sendFile(reply: FastifyReply, { content, type, saveAs, policy }: DownloadResponse): void {
+  if (saveAs !== undefined) reply.header('content-disposition', `attachment; filename="${saveAs}"`)
+  if (policy !== undefined) reply.header('content-security-policy', policy)
+  const isWhole = typeof content === 'string' || content instanceof Uint8Array
+  reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content))
+}
+
+async function sendScreen(reply: FastifyReply, visit: Visit, screen: DeskScreen): Promise<void> {
+  const { request, page, path, url, isReal } = visit
+  // A change of language reloads `here`. A kept screen has only one language, so its back link stands in.
+  const isKept = request.query.answer !== undefined && !page?.onlyReads
+  const here = isKept ? (screen.back?.[0] ?? 'elections') : url
+  const around = {
+    ...(await layoutOf(request, path, here)),
+    notices: [
+      workNotice(request, here),
+      ...(isReal ? await findKeyNotices(request, path, screen.errors) : []),
+      ...(isReal ? await networkNotices(request, path) : []),
+    ],
+  }
+
+  const status = page === undefined ? 404 : statusOf(screen)
+  reply.code(status).type('text/html; charset=utf-8').send(documentOf(screen, around))
 }
 
 /**
@@ -377,29 +471,8 @@ function statusOf({ errors = {}, isWaiting = false }: DeskScreen): number {
   return Object.keys(errors).length > 0 ? 422 : 200
 }
 
-async function answerOf(
-  page: DeskPage | undefined,
-  request: DeskPageRequest,
-  http: FastifyRequest,
-  place: string,
-): Promise<PageResponse> {
-  const { texts } = request
-  if (page === undefined)
-    return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
-  if (request.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
-  const { submit } = page
-  if (http.method !== 'POST' || submit === undefined) return showUnlocked(request, place, page.show)
-  const type = http.headers['content-type'] ?? ''
-  const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
-  return submitUnlocked(request, form, (now) => {
-    // A signature needs the plan of the present state.
-    if (form.names.includes(PLAN_FIELD)) now.network?.forgetAll()
-    return submit(now, form)
-  })
-}
-
 /** Returns the page for an unexpected error. */
-function failure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
+function drawFailure({ texts }: DeskPageRequest, error: unknown): DeskScreen {
   return {
     title: texts.problem,
     body: [errorHtml(texts, error), paragraph(linkButton('elections', texts.elections.title))],

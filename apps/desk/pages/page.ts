@@ -76,10 +76,9 @@ export interface DeskPage {
   readonly needsNoNetwork?: boolean
   /** Draws the page, without changing any data. */
   readonly show: (request: DeskPageRequest) => Promise<PageResponse>
-  /**
-   * Handles a submitted form. Redirects on success, so that reloading the page does not submit the form
-   * again.
-   */
+  /** Whether `submit` changes nothing either. "Back" and "Reload" then answer the form anew. */
+  readonly onlyReads?: boolean
+  /** Handles a submitted form. Redirects after a change. The server keeps a screen, and redirects to it. */
   readonly submit?: (request: DeskPageRequest, form: SubmittedForm) => Promise<PageResponse>
 }
 

@@ -33,7 +33,7 @@ export class ScreenChecker {
   follow(page: Page): void {
     page.on('request', (request) => {
       if (request.isNavigationRequest() && request.frame() === page.mainFrame())
-        this.#requests.set(page, request)
+        this.#requests.set(page, (request.url().includes('answer=') && request.redirectedFrom()) || request)
     })
   }
 

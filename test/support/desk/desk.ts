@@ -47,6 +47,9 @@ export interface DeskReply {
 /** Pages that are no part of the desk: letters and reports to print, and the voters' page. */
 const DOCUMENTS = /^(?:practice\/)?(?:letters-file|declaration-file|kept|vote|trial-letter)\b/
 
+/** The address of the answer to a form. A reply names the form's page instead. */
+const ANSWER = /[?&]answer=/
+
 /** A simulated browser without scripts. */
 export interface DeskBrowser {
   /** The opened desk, such as `127.0.0.1:4711`. */
@@ -94,7 +97,10 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
   const place = /url=\/([\w-]+)\//.exec(opened.text)?.[1] ?? ''
   const follow = async (reply: Omit<DeskReply, 'page'>, page: string): Promise<DeskReply> => {
     const { location } = reply.headers
-    if (location !== undefined) return open(location.slice(place.length + 2))
+    if (location !== undefined) {
+      const target = location.slice(place.length + 2)
+      return open(target, ANSWER.test(target) ? page : target)
+    }
     if (
       reply.headers['content-type']?.startsWith('text/html') === true &&
       !/^(?:letters|declaration)-file/.test(page)
@@ -108,12 +114,12 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const next = await post('unlock', { next: hidden('next'), form: hidden('form'), passphrase: PASSPHRASE })
     return next.page === 'unlock' ? { ...next, page } : next
   }
-  const open = async (page: string): Promise<DeskReply> => {
-    const get = (): ReturnType<typeof requestPage> => requestPage(`${origin}/${place}/${page}`, { cookie })
+  const open = async (address: string, page = address): Promise<DeskReply> => {
+    const get = (): ReturnType<typeof requestPage> => requestPage(`${origin}/${place}/${address}`, { cookie })
     const reply = await follow(await watch.get(page, get), page)
     if (reply.status !== 202) return reply
     await wait(LOOK_MS)
-    return open(page)
+    return open(address, page)
   }
   const post: DeskBrowser['send'] = async (page, fields) => {
     const data = new FormData()
@@ -123,10 +129,9 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
     const body = new Uint8Array(await encoded.arrayBuffer())
-    return follow(
-      await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body)),
-      page,
-    )
+    const reply = await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body))
+    assert.ok(!reply.text.includes('<main id="main">'), `${page} answers a POST with a screen`)
+    return follow(reply, page)
   }
   const sign: DeskBrowser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
     const form = signingForm(text)

@@ -23,7 +23,10 @@ const waiting = new WeakMap<Keyring, { readonly id: string; readonly submit: Sub
 
 export const unlockPage: DeskPage = {
   path: 'unlock',
-  show: (request) => screenOf(request, { next: request.query.next ?? 'elections' }),
+  show: async (request) => {
+    const { next = 'elections' } = request.query
+    return (await request.keyring.key('registrar')) ? { goTo: next } : screenOf(request, { next })
+  },
   submit: async (request, form) => {
     const fields = { next: form.text('next'), form: form.text('form') }
     const opened = await unlocked(request, 'registrar', form)

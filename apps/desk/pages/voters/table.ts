@@ -33,11 +33,14 @@ import { countMarks, listRows, marksOf, rowsWithStates, type VoterMark, type Vot
 
 const PATH = 'all-voters'
 
-export const voterTablePage: DeskPage = electionPage({
-  path: PATH,
-  show: (request, election) => screenOf(request, election, (name) => String(request.query[name] ?? '')),
-  submit: (request, election, form) => screenOf(request, election, form.text),
-})
+export const voterTablePage: DeskPage = {
+  onlyReads: true,
+  ...electionPage({
+    path: PATH,
+    show: (request, election) => screenOf(request, election, (name) => String(request.query[name] ?? '')),
+    submit: (request, election, form) => screenOf(request, election, form.text),
+  }),
+}
 
 /** Returns a field of the search, from the form or from the address. */
 type Wanted = (name: 'search' | 'only' | 'page' | 'offered') => string

@@ -22,8 +22,10 @@ import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
 import {
+  currentElection,
   electionOf,
   emptyMemory,
+  networkTime,
   ownBallot,
   type VoterSession,
   type VoteStep,
@@ -46,6 +48,10 @@ export type SessionDependencies = Pick<
 >
 
 const START: VoteStep = { name: 'start' }
+/** Maximum pause between two looks at an election that has not opened. Pauses are shorter near the opening. */
+const OPENING_POLL_MS = 60_000
+/** Maximum random delay of such a look, so that the waiting pages do not all ask at once. */
+const OPENING_SPREAD_MS = 4000
 /** The screens that a voter sees before the ballot has arrived. Reloading one of them interrupts the vote. */
 const BEFORE_CASTING: ReadonlySet<VoteStep['name']> = new Set(['question', 'check', 'casting'])
 
@@ -58,12 +64,31 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
     owner: session.owner,
     ...(session.enrolment && { hasKeys: true }),
   })
+  let openingTimer: ReturnType<typeof setTimeout> | undefined
   const show = (wanted: VoteStep): void => {
     const step = session.guide?.possible(wanted) ?? possibleStep(session, wanted)
     session.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => session.guide?.draw(step, () => draw(session, step)) ?? draw(session, step))
     session.guide?.shown(step)
+    watchOpening(step)
+  }
+  // The start screen of an election that has not opened is read again, until its status changes.
+  const watchOpening = (step: VoteStep): void => {
+    clearTimeout(openingTimer)
+    const election = session.guide?.leading ?? session.election
+    if (step.name !== 'start' || !election || !['draft', 'frozen'].includes(election.status)) return
+
+    const distance = Math.min(Math.abs(election.opensAt - networkTime(session)), OPENING_POLL_MS)
+    openingTimer = setTimeout(
+      async () => {
+        const current = await currentElection(session, election.uuid)
+        if (session.step !== step) return
+        if (current && current.status !== election.status) void session.restart()
+        else watchOpening(step)
+      },
+      distance + 1000 + Math.random() * OPENING_SPREAD_MS,
+    )
   }
   const session: VoterSession = {
     ...dependencies,

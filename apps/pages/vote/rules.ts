@@ -56,17 +56,19 @@ export async function openRules(
       const { min, max } = questionAt(index)
       return ruleAt(index)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
     },
+    seats: (index) => {
+      const count = seatsOf(questionAt(index))
+      return count > 1 ? rules().seats({ count }) : undefined
+    },
     // Answers that are plain in English need no sentence in any language.
     sides: (index) => sidesIn(RULES, index) && sidesIn(rules(), index),
     counting: (index) => {
-      const count = seatsOf(questionAt(index))
       const lines = ruleLines(
         { answers: rowsOf(questionAt(index)) },
         ruleAt(index),
         localeForRules(electionOf(session).rules, words()),
       )
-      const all = drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
-      return all && folded(texts().counting, all)
+      return lines.length > 0 && folded(texts().counting, drawn(lines))
     },
     cost: (index, answer) => {
       const cost = costText(answer, ruleAt(index), words())?.replace(' ', '\u00a0')

@@ -120,6 +120,8 @@ export interface ShownRules {
   quorum(): ElementChild
   /** Returns the instruction for a question that fills several seats. */
   task(index: number): string | undefined
+  /** Says how many are elected, if a ranking fills several seats. */
+  seats(index: number): string | undefined
   /** Says which answer carries a motion, if that is not plain. It is never folded. */
   sides(index: number): ElementChild
   counting(index: number): ElementChild

@@ -12,7 +12,7 @@ import {
   atHeading,
   loadLanguages,
 } from '../../support/browser/screen.ts'
-import { skipToResult } from '../../support/processes/town.ts'
+import { aRoll, skipToOpening, skipToResult } from '../../support/processes/town.ts'
 import { press, tabTo } from './keyboard.ts'
 import {
   aBrowser,
@@ -311,5 +311,19 @@ describe("the voters' page in trouble", () => {
     await assertScreen(late, 'Short vote', 'over')
     await page.context().close()
     await late.context().close()
+  })
+
+  it('offers to vote when the vote begins, on a page that was opened earlier', async () => {
+    const { page } = await aBrowser(stage)
+    await aRoll(stage.town, others.later, 2)
+    await page.clock.install({ time: Date.now() })
+    await page.goto(`${stage.town.pages[0]}#${others.later}`)
+    await page.getByText('This vote has not begun yet.').waitFor()
+
+    await skipToOpening(stage.town, others.later, others.skipTo)
+    await page.clock.setSystemTime(Date.now())
+    await page.clock.fastForward(70_000)
+    await page.getByRole('button', { name: 'Start' }).waitFor()
+    await page.context().close()
   })
 })

@@ -3,6 +3,7 @@
  * otherwise. For rankings, grades, points and lists, `kinds/` draws the answers.
  */
 
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { button, element, form, userText } from '../../parts/element.ts'
@@ -53,7 +54,12 @@ export function questionScreen(session: VoterSession, step: QuestionStep, mistak
     'fieldset',
     { 'aria-describedby': wrong ? 'range mistake' : 'range' },
     element('legend', {}, heading),
-    element('div', { id: 'range' }, strong(task), session.rules?.sides(step.place)),
+    element(
+      'div',
+      { id: 'range' },
+      strong(joinSentences([session.rules?.seats(step.place), task])),
+      session.rules?.sides(step.place),
+    ),
     ...(session.appearance?.notes(step.place) ?? []),
     session.notices?.withdrawals(step.place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),

@@ -58,6 +58,8 @@ export function binaryKind(bytes: Uint8Array): string | undefined {
   if (['\t\0\x04\0', '\t\x02\x06\0', '\t\x04\x06\0', '\t\x08\x06\0'].includes(start.slice(0, 4)))
     return 'a file of an old version of Excel (.xls)'
   if (start.startsWith('%PDF')) return 'a PDF'
+  if (/^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|II\*\0|MM\0\*|\0{3}.ftyp(?:hei|avi|mif))/s.test(start))
+    return 'a picture'
   if (start.startsWith('{\\rtf')) return 'a text with formats (.rtf)'
   if (/^\s*(?:<!doctype html|<html|<table|<\?xml)/i.test(start.replace('\xef\xbb\xbf', '')))
     return 'a web page or XML, whatever its name says'

@@ -7,7 +7,7 @@ import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
-import { addressLines } from '../../../office/reading/voters/addresses/address.ts'
+import { addressLines, isPrinted } from '../../../office/reading/voters/addresses/address.ts'
 import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
 import { finerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
@@ -241,7 +241,8 @@ function understood(
           NAMES_SHOWN,
         ),
       ],
-      window.length > 1 && [texts.columns.firstAddress, window.map((line) => html`${userText(line)}<br>`)],
+      isPrinted(list.address) &&
+        window.length > 1 && [texts.columns.firstAddress, window.map((line) => html`${userText(line)}<br>`)],
       ...(['added', 'removed', 'changed'] as const).map(
         (kind): LabelledValue | false => differences !== undefined && [t[kind], some(differences[kind])],
       ),

@@ -22,7 +22,7 @@ import { readAs, readBytesAs, requireFree, writeStacks } from '../../files/read-
 import { announcedEnd, machineTimeZone } from '../../format/local-time.ts'
 import * as limits from '../../limits.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
-import { isDeliverable } from '../../reading/voters/addresses/address.ts'
+import { isPrinted } from '../../reading/voters/addresses/address.ts'
 import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
 import { addressWarnings, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
 import {
@@ -279,7 +279,7 @@ async function readContent(
     assumedZone: knownZone === undefined ? zone : undefined,
     ...(pages && { pages }),
     ...(contact !== undefined && { contact }),
-    ...(isDeliverable(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
+    ...(isPrinted(address) && !laysOutAddress(address, columnsIn(template)) && { address }),
   }
 }
 

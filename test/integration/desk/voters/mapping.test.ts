@@ -193,6 +193,14 @@ describe('the mapping of a list at the desk', () => {
       assert.deepEqual(await take(), ['pia@club.example 12', 'quin@club.example 1'])
     }))
 
+  it('shows namesakes with their flats, and imports both', () =>
+    withClerk(async ({ upload, press, answer, take }) => {
+      await upload('Name,Flat\nJohn Smith,1A\nJohn Smith,7B\nMary Jones,2A\n')
+      assert.match(await answer(), /John Smith · 1A.*John Smith · 7B.*These are two people/s)
+      assert.match(await press('by-address'), /Address on the first letter.*Flat 1A/s)
+      assert.deepEqual(await take(), ['John Smith 1', 'John Smith 1', 'Mary Jones 1'])
+    }))
+
   it('offers to tell namesakes apart by their addresses, which other voters may share', () =>
     withClerk(async ({ folder, upload, press, answer, take }, scene) => {
       const list =
@@ -200,7 +208,7 @@ describe('the mapping of a list at the desk', () => {
       await upload(list.replace('Oak St 4', 'ash st 9'))
       assert.doesNotMatch(await answer(), /by-address/)
       await upload(list)
-      assert.match(await answer(), /Oak St 4 \/ Ash St 9.*apart by address.*Leave out line 3/s)
+      assert.match(await answer(), /Oak St 4.*Ash St 9.*These are two people.*Leave out line 3/s)
       assert.doesNotMatch(await press('by-address'), /same number/)
       assert.deepEqual(await take(), ['Eva Roth 1', 'Eva Roth 1', 'Bo Roth 1'])
       const station = await openPolling(scene, folder.uuid)

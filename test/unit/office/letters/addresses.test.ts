@@ -58,6 +58,12 @@ describe('the address on a letter', () => {
     assert.match(warnings, /columns: "Nr\.".*house number is missing for: Pia/s)
   })
 
+  it('is the flat alone, if the list has no street', async () => {
+    const { addresses, warnings } = await lettersFor('Name,Flat\nPia,1A')
+    assert.deepEqual(addresses, ['Pia / Flat 1A'])
+    assert.doesNotMatch(warnings, /address|leave out/)
+  })
+
   it('has apartment and state, and other columns are named', async () => {
     const { addresses, warnings } = await lettersFor(
       'Name,Address,Apt,City,State,ZIP,Wing,Address\nPia,12 Elm St,4B,Salem,OR,97477,East,Rear',

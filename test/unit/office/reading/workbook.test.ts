@@ -251,6 +251,8 @@ describe('a workbook', () => {
       [edited(anOds([]), String, { 'META-INF/manifest.xml': '<m:encryption-data/>' }), /with a password/],
       [anXlsx([{ name: 'A', rows: [[FORMULA]] }]), /cell A1 has a formula without a stored result/],
       [Uint8Array.of(9, 2, 6, 0, 0, 0, 16, 0), /old version of Excel/],
+      [Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 13, 10, 26, 10), /a picture/],
+      [Uint8Array.of(0xff, 0xd8, 0xff, 0xe0, 0, 16), /a picture/],
       [strToU8('%PDF-1.7'), /a PDF; open it/],
       [new Uint8Array([0xd0, 0xcf, 0x11, 0xe0, 0xa1]), /old version of Excel/],
       [strToU8('<html><table><tr><td>Ada'), /a web page/],

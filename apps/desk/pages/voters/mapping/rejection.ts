@@ -1,11 +1,12 @@
 /** Explains why a list cannot be read. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import type { Html } from '../../../../office/format/html.ts'
+import { type Html, userText } from '../../../../office/format/html.ts'
+import { ADDRESS_PARTS } from '../../../../office/reading/voters/addresses/address-roles.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import { nameKey } from '../../../../office/reading/voters/names.ts'
 import type { LineError, VoterListRejection } from '../../../../office/reading/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
-import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
+import { details, facts, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'
 import { warningTexts } from './warnings.ts'
 
@@ -26,18 +27,31 @@ export function linesToSkip(view: ListView): readonly number[] {
   return fault?.lines.slice(fault.kind === 'twice' ? 1 : 0) ?? []
 }
 
-/** Finds the column in which two refused namesakes have different addresses, if the list has no voter numbers. */
-export function namesakeAddresses(
-  view: ListView,
-): { readonly column: number; readonly cells: readonly string[] } | undefined {
-  const fault = lineErrorOf(view)
-  if (fault?.kind !== 'twice' || view.layout === undefined) return undefined
-  const { id = [], line = [], street = [] } = view.layout.roles
-  if (id.length > 0) return undefined
-  const rows = view.layout.rows.filter(({ number }) => fault.lines.includes(number))
-  return [...street, ...line]
-    .map((column) => ({ column, cells: rows.map(({ cells }) => cells[column] ?? '') }))
-    .find(({ cells }) => new Set(cells.map(nameKey).filter(Boolean)).size === rows.length)
+/** Finds a part of the address in which two refused namesakes differ, if the list has no voter numbers. */
+export function findNamesakeColumn(view: ListView): number | undefined {
+  const roles = view.layout?.roles
+  if (lineErrorOf(view)?.kind !== 'twice' || !roles || roles.id?.length) return undefined
+
+  const rows = selectRefusedRows(view)
+  const isDistinct = (column: number): boolean =>
+    new Set(rows.map(({ cells }) => nameKey(cells[column] ?? '')).filter(Boolean)).size === rows.length
+  return ADDRESS_PARTS.flatMap((part) => roles[part] ?? []).find(isDistinct)
+}
+
+/** Draws both lines of a name that is listed twice, with all their cells. */
+export function drawNamesakes(texts: Texts, view: ListView): Html | undefined {
+  if (lineErrorOf(view)?.kind !== 'twice') return undefined
+
+  return facts(
+    selectRefusedRows(view).map(({ number, cells }) => [
+      texts.voters.line({ number }),
+      userText(cells.filter(Boolean).join(' · ')),
+    ]),
+  )
+}
+
+function selectRefusedRows(view: ListView): VoterListLayout['rows'] {
+  return view.layout?.rows.filter(({ number }) => lineErrorOf(view)?.lines.includes(number)) ?? []
 }
 
 export function listRejectionHtml(

@@ -23,7 +23,13 @@ import { button, choices, electionForm, field, hidden } from '../../frame/fields
 import type { DeskPageRequest, DeskScreen, FieldErrors } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
 import { fileFields, fileOptionsFrom } from './file.ts'
-import { lineErrorOf, linesToSkip, listRejectionHtml, namesakeAddresses } from './rejection.ts'
+import {
+  drawNamesakes,
+  findNamesakeColumn,
+  lineErrorOf,
+  linesToSkip,
+  listRejectionHtml,
+} from './rejection.ts'
 import { rowsFields, rowsFrom } from './rows.ts'
 import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
 import { lineFields, linesFrom, linesToConfirm } from './warnings.ts'
@@ -180,15 +186,16 @@ export async function mappingScreen(
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
   const maySkip = lines.length > 0 && lines.length < layout.rows.length
-  const addresses = current.kind === 'voters' && namesakeAddresses(view)?.cells.join(' / ')
+  const mayBeTwo = current.kind === 'voters' && findNamesakeColumn(view) !== undefined
   return screen(
     t.refused,
     refusal,
-    paragraph(addresses ? t.otherAddresses({ addresses }) : t.remedies),
+    drawNamesakes(texts, view),
+    paragraph(mayBeTwo ? t.otherAddresses : t.remedies),
     maySkip &&
       formOf(
         current,
-        actions(addresses ? button(t.byAddress, 'by-address') : undefined, button(skip, 'skip', 'secondary')),
+        actions(mayBeTwo && button(t.byAddress, 'by-address'), button(skip, 'skip', 'secondary')),
       ),
   )
 }
@@ -272,13 +279,9 @@ async function answerIn(
         : unanswered
     }
     case 'preview by-address': {
-      const found = namesakeAddresses(view)
-      return (
-        found && {
-          ...offered,
-          options: { ...options, ...withRoles(options, { ...layout.roles, id: [found.column] }) },
-        }
-      )
+      const column = findNamesakeColumn(view)
+      if (column === undefined) return undefined
+      return { ...offered, options: { ...options, ...withRoles(options, { ...layout.roles, id: [column] }) } }
     }
     case 'preview skip':
       return {

@@ -2,7 +2,14 @@
 import { someOf, type TranslatableMessage } from '../../../diagnostics/message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
-import { type CellsByHeading, columnsFor, headingsOf, isDeliverable, textUnder } from './address.ts'
+import {
+  type CellsByHeading,
+  columnsFor,
+  headingsOf,
+  isDeliverable,
+  isPrinted,
+  textUnder,
+} from './address.ts'
 import { type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
 /** The columns that psephos itself writes into the file of credentials. */
@@ -22,7 +29,7 @@ export function addressWarnings(
   placed: readonly string[] = [],
   isMappingSeen = false,
 ): readonly TranslatableMessage[] {
-  const hasAddress = isDeliverable(address)
+  const hasAddress = isPrinted(address)
   const hasBlock = hasAddress && !laysOutAddress(address, placed)
   const unprinted = new Set<string>()
   const gaps: Record<AddressGap, string[]> = { missing: [], incomplete: [], noNumber: [] }

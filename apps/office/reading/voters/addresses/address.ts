@@ -14,6 +14,11 @@ export function isDeliverable(address: AddressColumns): boolean {
   return has('line') || (STREET_PARTS.some(has) && has('city'))
 }
 
+/** Whether a letter shows the address. A flat alone is enough for letters that are delivered by hand. */
+export function isPrinted(address: AddressColumns): boolean {
+  return isDeliverable(address) || Boolean(address.apartment?.length)
+}
+
 /** Returns the headings of all columns of an address. */
 export function headingsOf(address: AddressColumns): readonly string[] {
   // This runs for each voter, and `flat` is several times slower.

@@ -9,7 +9,7 @@ export {
   type PlainAnswer,
   signAnyBallot,
 } from './ballots/create-ballot.ts'
-export { anyBallotRejections } from './ballots/verify-ballot.ts'
+export { listBallotFaults } from './ballots/verify-ballot.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
   checkedExchangesAmong,
@@ -44,11 +44,11 @@ export {
 export { createShuffle, makeShuffle } from './mixnet/create-shuffle.ts'
 export { adoptGenerators, knownGenerators } from './mixnet/generators.ts'
 export { shuffledRows } from './mixnet/layout.ts'
-export { type FlatDecryption, type FlatResult, flatResult, plaintextsOf } from './mixnet/plaintexts.ts'
+export { computeFlatResult, decryptRows, type FlatDecryption, type FlatResult } from './mixnet/plaintexts.ts'
 export {
   compactDecryption,
-  decryptionError,
   factorsOfChunk,
+  findDecryptionError,
   makeDecryption,
   provedDecryptionBytes,
 } from './mixnet/proved-decryption.ts'
@@ -64,8 +64,8 @@ export {
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
-export { questionShuffleError, shuffleError } from './mixnet/verify-shuffle.ts'
+export { findQuestionShuffleError, findShuffleError } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
-export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './numbers/tally.ts'
+export { collectNumbersRows, decodeRow, encodeRow, replaceNumbersRows, sortedRow } from './numbers/tally.ts'
 export * from './question-types.ts'
 export { combineDecryptions, computeAnyResult, decryptTally } from './tally/result.ts'

@@ -5,7 +5,7 @@
  */
 import type { Ballot, Election, EncodedCiphertext, EncryptedAnswer, Proof, Question } from './types.ts'
 
-/** A question about lists (4.9.2): voters choose one list, and at least one of that list's candidates. */
+/** A question about lists (4.9.3): voters choose one list, and at least one of that list's candidates. */
 export interface ListsQuestion {
   readonly type: 'Lists'
   readonly question: string
@@ -17,7 +17,7 @@ export interface ListsQuestion {
   readonly extra?: string
 }
 
-/** A question for which voters give each answer a number from 0 to 255, such as a rank or a grade (4.9.3). */
+/** A question for which voters give each answer a number from 0 to 255, such as a rank or a grade (4.9.2). */
 export interface NumbersQuestion {
   readonly type: 'NonHomomorphic'
   readonly question: string
@@ -35,7 +35,7 @@ export type AnyQuestion = Question | ListsQuestion | NumbersQuestion
 export type AnyElection = Omit<Election, 'questions'> & { readonly questions: readonly AnyQuestion[] }
 
 /**
- * The encrypted answer to a question about lists (4.11.2). `choices` has one row per list of the question.
+ * The encrypted answer to a question about lists (4.11.3). `choices` has one row per list of the question.
  */
 export interface ListsAnswer {
   readonly choices: readonly (readonly EncodedCiphertext[])[]
@@ -55,7 +55,7 @@ export interface NonzeroProof {
   readonly response: readonly [bigint, bigint]
 }
 
-/** The encrypted numbers for one question, with a proof that the voter knows the randomness (4.11.3). */
+/** The encrypted numbers for one question, with a proof that the voter knows the randomness (4.11.2). */
 export interface NumbersAnswer {
   readonly choices: EncodedCiphertext
   readonly proof: Proof

@@ -1,6 +1,6 @@
 /**
  * Defines the types of the Belenios protocol, version 1, for the group Ed25519. Section numbers refer to the
- * Belenios specification (version 3.0).
+ * Belenios specification (version 3.1).
  */
 import type { CodedError } from '../base/index.ts'
 import type { Point } from '../crypto/index.ts'

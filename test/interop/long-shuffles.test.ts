@@ -5,10 +5,10 @@ import { MIN_SUBSET_PAIRS } from '../../core/crypto/kernel/limits.ts'
 import { auditArchive, ownedDecryptionJson, payloadHash, writeArchive } from '../../core/election/index.ts'
 import {
   compactDecryption,
-  decryptionError,
+  computeFlatResult,
   decryptionText,
   encodeRow,
-  flatResult,
+  findDecryptionError,
   flatRow,
   makeDecryption,
   makeShuffle,
@@ -60,10 +60,12 @@ describe('the official tool', () => {
     board.append('EndShuffles')
     const tally = shuffledRows(shuffle, 1)
     const decryption = makeDecryption(election, tally, keys[0]!, seeded('decryption'))
-    assert.equal(decryptionError(election, tally, election.publicKey, decryption), undefined)
+    assert.equal(findDecryptionError(election, tally, election.publicKey, decryption), undefined)
     const compact = compactDecryption(election, election.publicKey, decryption)
     publish('PartialDecryption', textOf(decryptionText(questions, tally, compact)))
-    const result = unwrap(flatResult(questions, trustees, tally, [{ owner: 1, decryption }], BigInt(voters)))
+    const result = unwrap(
+      computeFlatResult(questions, trustees, tally, [{ owner: 1, decryption }], BigInt(voters)),
+    )
     board.append('Result', textOf(resultText(questions, result)))
     assert.deepEqual(verdicts(), { tool: true, audit: true })
   })

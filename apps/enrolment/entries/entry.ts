@@ -13,7 +13,7 @@ import {
   SALT_BYTES,
   verifyEnrolment,
 } from '../../../core/election/index.ts'
-import { anyBallotRejections, groupOf, parseAnyBallot } from '../../../core/election/internal.ts'
+import { groupOf, listBallotFaults, parseAnyBallot } from '../../../core/election/internal.ts'
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
@@ -192,5 +192,5 @@ function ballotProblem(
   const ballot = parseAnyBallot(json)
   if (!ballot.ok) return ballot.error.detail
   if (!equalBytes(ballot.value.credential, own)) return 'the ballot belongs to another ticket'
-  return anyBallotRejections(belenios, [ballot.value])[0]?.[0]?.detail
+  return listBallotFaults(belenios, [ballot.value])[0]?.[0]?.detail
 }

@@ -16,7 +16,7 @@ import {
   type Random,
 } from '../../crypto/index.ts'
 import type { ByteSource } from '../archive/tar.ts'
-import { type BallotPlan, ballotValues, planBallots } from '../batch-verification/batch-plan.ts'
+import { type BallotPlan, concatBallotValues, planBallots } from '../batch-verification/batch-plan.ts'
 import { findInvalid } from '../batch-verification/bisection.ts'
 import { MAX_SEARCH_PASSES } from '../limits.ts'
 import type { Election } from '../types.ts'
@@ -48,7 +48,7 @@ export function createBatchVerifier(
   election: Election,
   hints?: AuditHints,
 ): (from: number, texts: readonly Uint8Array[]) => ProvenBallots {
-  const plan = planBallots(election, ballotValues)
+  const plan = planBallots(election, concatBallotValues)
   const given = hints !== undefined && areHintsOf(hints.source, election) ? hints : undefined
   return (from, texts) => {
     const to = from + texts.length

@@ -4,11 +4,11 @@
  */
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
 import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
-import { anyBallotRejections, verifyBallots } from '../ballots/verify-ballot.ts'
+import { listBallotFaults, verifyBallots } from '../ballots/verify-ballot.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
-import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally/encrypted-tally.ts'
+import { addBallots, assembleTally, emptyTally, tallyPoints } from '../tally/encrypted-tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
 import { type AuditHints, createBatchVerifier } from './batch-verify.ts'
 import type { AuditCheckId } from './checklist.ts'
@@ -105,7 +105,7 @@ function failuresOf(
   const ballots = read.map(({ ballot }) => ballot)
   const problems = isHomomorphic(election)
     ? ballots.map((ballot) => homomorphicFailures(election, ballot as Ballot, verify))
-    : anyBallotRejections(election, ballots)
+    : listBallotFaults(election, ballots)
   return problems.map((some, i) =>
     some.map(({ code, detail }): FailedBallotCheck => {
       const check = code === 'wrong-election' || code === 'wrong-shape' ? 'A11' : 'A14'
@@ -121,7 +121,7 @@ function homomorphicFailures(
 ): readonly BallotRefusal[] {
   const validation = verify(election, [ballot])[0]!
   if (validation.ok) return []
-  const faults = anyBallotRejections(election, [ballot])[0]!
+  const faults = listBallotFaults(election, [ballot])[0]!
   return faults.length === 0 ? [validation.error] : faults
 }
 
@@ -139,7 +139,7 @@ function sumOf(
 export function addSums(tally: EncryptedTally, sums: Uint8Array): EncryptedTally {
   const points = decodeCoordinates(sums)
   assert(points !== undefined, 'sums are points of the curve')
-  return tallyOf(
+  return assembleTally(
     tally,
     tallyPoints(tally).map((point, i) => point.add(points[i]!)),
   )

@@ -11,7 +11,7 @@ import type { FlatDecryption } from '../mixnet/plaintexts.ts'
 import { ALPHA, columnOf, joined } from '../mixnet/record-list.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
 import { isEncodedNumbers } from '../numbers/points.ts'
-import { factorStatement, verifyStatement } from '../proofs/factor-proof.ts'
+import { hashFactorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
@@ -50,7 +50,7 @@ export function auditFactors(
     const proof = proofs.get(owner)
     if (proof === undefined) unproven.push(owner)
     else if (
-      !verifyStatement(factorStatement(election, keys[owner - 1]!, lengths, alphas, decryption), proof)
+      !verifyStatement(hashFactorStatement(election, keys[owner - 1]!, lengths, alphas, decryption), proof)
     )
       checklist.fail(
         'A16',

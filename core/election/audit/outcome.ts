@@ -17,7 +17,7 @@ import { parseOwned } from '../archive/events.ts'
 import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { credentialsAmong, exchangeIn } from '../exchange/exchange.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
-import { type FlatDecryption, plaintextsOf } from '../mixnet/plaintexts.ts'
+import { decryptRows, type FlatDecryption } from '../mixnet/plaintexts.ts'
 import type { ListedDecryption } from '../mixnet/read-texts.ts'
 import {
   chunkIn,
@@ -34,10 +34,10 @@ import { isNumbers } from '../question-types.ts'
 import { parseSizedTally } from '../tally/encrypted-tally.ts'
 import {
   type DecryptionRejection,
-  decryptionRejections,
+  findDecryptionFaults,
   type StatedDecryption,
 } from '../tally/partial-decryption.ts'
-import { canCombine, missingDecryptions } from '../tally/result.ts'
+import { canCombine, listMissingDecryptions } from '../tally/result.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
@@ -86,12 +86,12 @@ export function auditOutcome(
   if (trustees === undefined && isDecrypted) checklist.unchecked('A17', 'the trustees cannot be used')
   else if (trustees === undefined) checklist.note('A17', NOT_YET)
   else
-    for (const missing of missingDecryptions(trustees, owners))
+    for (const missing of listMissingDecryptions(trustees, owners))
       if (isDecrypted) checklist.fail('A17', missing)
       else checklist.note('A17', `${NOT_YET}: ${missing}`)
   if (!isDecrypted) checklist.note('A18', NOT_YET)
   const canDecrypt = isDecrypted && trustees !== undefined && canCombine(trustees, owners)
-  const points = canDecrypt ? tally && plaintextsOf(trustees, tally, decryptions) : undefined
+  const points = canDecrypt ? tally && decryptRows(trustees, tally, decryptions) : undefined
   const [claimed] = results.map((event) => auditResult(board, event, setup, points, checklist))
   return { ...claimed, ...auditFactors({ ...setup, tally, decryptions, points }, proofs, checklist) }
 }
@@ -197,7 +197,7 @@ function auditDecryptions(
     if (election === undefined || keys === undefined || tally === undefined)
       checklist.unchecked('A16', `${by.place}: the election, the trustees or the tally cannot be used`)
     else if (decryption.ok && key !== undefined) {
-      const problems = [...decryptionRejections(election, key, stated(tally, decryption.value))]
+      const problems = [...findDecryptionFaults(election, key, stated(tally, decryption.value))]
       if (problems.length > 0) wrong.push({ owner, place: by.place, problems })
       else if (first === undefined) good.push({ owner, decryption: joined(decryption.value.factors) })
     }

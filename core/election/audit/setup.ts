@@ -4,7 +4,7 @@
  */
 import type { Result } from '../../base/index.ts'
 import { parseSetup } from '../archive/events.ts'
-import { electionKey, parseTrustees, trusteesErrors } from '../dkg/trustee-keys.ts'
+import { electionKey, listTrusteeErrors, parseTrustees } from '../dkg/trustee-keys.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
 import type { TrusteeKind } from '../types.ts'
@@ -98,7 +98,7 @@ function readTrustees(
     checklist.fail('A09', `the trustees: ${trustees.error.detail}`)
     return undefined
   }
-  const problems = trusteesErrors(trustees.value)
+  const problems = listTrusteeErrors(trustees.value)
   for (const error of problems) checklist.fail('A09', error)
   return problems.length === 0 ? trustees.value : undefined
 }

@@ -18,9 +18,9 @@ import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { compactRows, type ListedShuffle, parseLongShuffle } from '../mixnet/read-texts.ts'
 import type { StoredBytes } from '../mixnet/record-list.ts'
 import { type FlatTally, hasValidPoints } from '../mixnet/rows.ts'
-import { shuffleError } from '../mixnet/verify-shuffle.ts'
+import { findShuffleError } from '../mixnet/verify-shuffle.ts'
 import { type AnyElection, isNumbers } from '../question-types.ts'
-import { missingDecryptions } from '../tally/result.ts'
+import { listMissingDecryptions } from '../tally/result.ts'
 import type { TrusteeKind } from '../types.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
@@ -110,7 +110,7 @@ function failuresOf(election: AnyElection, before: Rows, shuffle: ListedShuffle)
   const rows = compactRows(shuffle, before)
   if (!rows.ok) return [rows.error.detail]
   return rows.value.flatMap((row, i) => {
-    const fault = shuffleError(election, [before[i]!], row)
+    const fault = findShuffleError(election, [before[i]!], row)
     return fault === undefined ? [] : [`the shuffle of row ${i + 1}: ${fault}`]
   })
 }
@@ -124,7 +124,7 @@ function checkShufflers(
   if (!isOver) checklist.note('A20', NOT_YET)
   else if (owners.size === 0) checklist.fail('A20', 'nobody shuffled the ballots')
   else if (trustees === undefined) checklist.unchecked('A20', 'the trustees cannot be used')
-  else if (missingDecryptions(trustees, owners).length > 0) {
+  else if (listMissingDecryptions(trustees, owners).length > 0) {
     const some = [...owners].sort((a, b) => a - b).map(String)
     const who = some.length === 1 ? `trustee ${some[0]}` : `trustees ${listText(some)}`
     checklist.note(

@@ -3,7 +3,7 @@
  * first, and cost almost nothing.
  */
 import { equalBytes, ok, type Result } from '../../base/index.ts'
-import { BLANK_BRANCHES, overallBranches } from '../homomorphic/proofs.ts'
+import { BLANK_BRANCHES, listOverallBranches } from '../homomorphic/proofs.ts'
 import {
   type AnyAnswer,
   type AnyBallot,
@@ -18,7 +18,7 @@ import {
 } from '../question-types.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { BallotRefusal, EncryptedAnswer, Place, Question } from '../types.ts'
-import { answerRejection, refuseBallot } from './rejection.ts'
+import { describeAnswerFault, refuseBallot } from './rejection.ts'
 
 type Checked = Result<void, BallotRefusal>
 
@@ -29,9 +29,11 @@ type Checked = Result<void, BallotRefusal>
 export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBallot): Checked {
   if (ballot.uuid !== uuid || !equalBytes(ballot.electionHash, hash))
     return refuseBallot('wrong-election', 'made for another election', {})
+
   const { answers } = ballot
   if (answers.length !== questions.length)
     return refuseBallot('wrong-shape', `${answers.length} answers to ${questions.length} questions`, {})
+
   for (const [index, question] of questions.entries()) {
     const shape = checkAnswer(question, answers[index]!, index)
     if (!shape.ok) return shape
@@ -40,16 +42,18 @@ export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBa
 }
 
 function checkAnswer(question: AnyQuestion, answer: AnyAnswer, index: number): Checked {
-  const wrong = (detail: string): Checked => ({
+  const refuseAnswer = (detail: string): Checked => ({
     ok: false,
-    error: answerRejection(index, 'wrong-shape', detail),
+    error: describeAnswerFault(index, 'wrong-shape', detail),
   })
-  if (isNumbers(question)) return isNumbersAnswer(answer) ? ok(undefined) : wrong('not an answer of numbers')
+
+  if (isNumbers(question))
+    return isNumbersAnswer(answer) ? ok(undefined) : refuseAnswer('not an answer of numbers')
   if (isLists(question)) {
-    const error = isListsAnswer(answer) ? listsError(question, answer) : 'not an answer about lists'
-    return error === undefined ? ok(undefined) : wrong(error)
+    const error = isListsAnswer(answer) ? findListsMismatch(question, answer) : 'not an answer about lists'
+    return error === undefined ? ok(undefined) : refuseAnswer(error)
   }
-  if (isListsAnswer(answer) || isNumbersAnswer(answer)) return wrong('not a homomorphic answer')
+  if (isListsAnswer(answer) || isNumbersAnswer(answer)) return refuseAnswer('not a homomorphic answer')
   return checkChoices(question, answer, { question: index })
 }
 
@@ -61,32 +65,38 @@ function checkChoices(
   const expected = choiceCount(question)
   if (choices.length !== expected)
     return refuseBallot('wrong-shape', `${choices.length} choices, not ${expected}`, place)
+
   if (individualProofs.length !== expected || individualProofs.some((proofs) => proofs.length !== 2))
     return refuseBallot('wrong-shape', 'a choice without a proof of two branches', {
       ...place,
       proof: 'individual',
     })
-  const branches = overallBranches(question).length
+
+  const branches = listOverallBranches(question).length
   if (overallProof.length !== branches) {
     const detail = `${overallProof.length} branches, not ${branches}`
     return refuseBallot('wrong-shape', detail, { ...place, proof: 'overall' })
   }
+
   if ((blankProof?.length ?? 0) !== (question.blank ? BLANK_BRANCHES.length : 0))
     return refuseBallot('wrong-shape', question.blank ? 'missing' : 'blank votes are not allowed', {
       ...place,
       proof: 'blank',
     })
+
   return ok(undefined)
 }
 
-function listsError({ answers }: ListsQuestion, answer: ListsAnswer): string | undefined {
-  const shape = (rows: readonly (readonly unknown[])[]): string => rows.map((row) => row.length).join(',')
-  const expected = shape(answers)
-  for (const [what, rows] of [
+function findListsMismatch({ answers }: ListsQuestion, answer: ListsAnswer): string | undefined {
+  const formatLengths = (rows: readonly (readonly unknown[])[]): string =>
+    rows.map((row) => row.length).join(',')
+  const expected = formatLengths(answers)
+  for (const [noun, rows] of [
     ['ciphertexts', answer.choices],
     ['0/1 proofs', answer.individualProofs],
   ] as const)
-    if (shape(rows) !== expected) return `lists of ${shape(rows)} ${what}, not ${expected}`
+    if (formatLengths(rows) !== expected) return `lists of ${formatLengths(rows)} ${noun}, not ${expected}`
+
   return answer.listProofs.length === answers.length
     ? undefined
     : `${answer.listProofs.length} proofs for ${answers.length} lists`

@@ -25,10 +25,10 @@ import {
 } from '../../crypto/index.ts'
 import { signatureText } from '../formats/ballot-json.ts'
 import { byList } from '../formats/rows.ts'
-import { choicesError, encryptChoices } from '../homomorphic/encrypt.ts'
-import { ballotText } from '../homomorphic/proofs.ts'
-import { encryptLists, listsError } from '../lists/encrypt.ts'
-import { encryptNumbers, numbersError } from '../numbers/encrypt.ts'
+import { encryptChoices, findChoicesError } from '../homomorphic/encrypt.ts'
+import { buildS0 } from '../homomorphic/proofs.ts'
+import { encryptLists, findListsError } from '../lists/encrypt.ts'
+import { encryptNumbers, findNumbersError } from '../numbers/encrypt.ts'
 import { encodeNumbers } from '../numbers/points.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
 import {
@@ -115,7 +115,7 @@ export function encryptBallot(
   answers: readonly (readonly number[])[],
   random: Random,
 ): Result<EncryptedBallot, CodedError<'answers-invalid'>> {
-  return encrypt(election, credential, answers, random) as Created<EncryptedBallot>
+  return encryptAnswers(election, credential, answers, random) as Created<EncryptedBallot>
 }
 
 /** Encrypts a ballot with questions of any type. `answers` has one flat array for each question. */
@@ -125,11 +125,11 @@ export function encryptAnyBallot(
   answers: readonly (readonly number[])[],
   random: Random,
 ): Created<UnsignedAnyBallot> {
-  const encrypted = encrypt(election, credential, answers, random)
+  const encrypted = encryptAnswers(election, credential, answers, random)
   return encrypted.ok ? ok(encrypted.value.unsigned) : encrypted
 }
 
-function encrypt(
+function encryptAnswers(
   election: AnyElection,
   credential: Uint8Array,
   answers: readonly (readonly number[])[],
@@ -139,23 +139,25 @@ function encrypt(
   if (answers.length !== questions.length)
     return refuse('answers-invalid', `${answers.length} answers to ${questions.length} questions`)
   for (const [index, question] of questions.entries()) {
-    const error = answerError(question, answers[index]!)
+    const error = findAnswerError(question, answers[index]!)
     if (error !== undefined) return refuse('answers-invalid', `question ${index + 1}: ${error}`)
   }
-  const s0 = ballotText(election.fingerprint, toHex(credential))
-  const key = precompute(election.publicKey)
+
+  const s0 = buildS0(election.fingerprint, toHex(credential))
+  const y = precompute(election.publicKey)
   const encrypted = questions.map((question, index) =>
-    encryptAnswer(key, question, s0, answers[index]!, random),
+    encryptAnswer(y, question, s0, answers[index]!, random),
   )
+
   return ok({
     unsigned: { uuid, electionHash, credential, answers: encrypted.map(({ answer }) => answer) },
     eighths: encrypted.flatMap((answer) => answer.eighths),
   })
 }
 
-function answerError(question: AnyQuestion, answer: readonly number[]): string | undefined {
-  if (isLists(question)) return listsError(question, answer)
-  return isNumbers(question) ? numbersError(question, answer) : choicesError(question, answer)
+function findAnswerError(question: AnyQuestion, answer: readonly number[]): string | undefined {
+  if (isLists(question)) return findListsError(question, answer)
+  return isNumbers(question) ? findNumbersError(question, answer) : findChoicesError(question, answer)
 }
 
 /**
@@ -163,42 +165,44 @@ function answerError(question: AnyQuestion, answer: readonly number[]): string |
  * have no accelerator.
  */
 function encryptAnswer(
-  key: Point,
+  y: Point,
   question: AnyQuestion,
   s0: string,
   answer: readonly number[],
   random: Random,
 ): { readonly answer: AnyAnswer; readonly eighths: readonly Point[] } {
   if (isLists(question))
-    return { answer: encryptLists(key, s0, byList(question.answers, answer), random), eighths: [] }
+    return { answer: encryptLists(y, s0, byList(question.answers, answer), random), eighths: [] }
   if (isNumbers(question))
-    return { answer: encryptNumbers(key, s0, encodeNumbers(answer), random), eighths: [] }
-  return encryptChoices(key, question, s0, answer, random)
+    return { answer: encryptNumbers(y, s0, encodeNumbers(answer), random), eighths: [] }
+  return encryptChoices(y, question, s0, answer, random)
 }
 
 /**
- * Signs an encrypted ballot (Schnorr, 4.16), and completes its accelerator. `secret` must be the secret of
- * the ballot's public credential.
+ * Signs an encrypted ballot with a Schnorr signature (4.16), and completes its accelerator. `secret` is the
+ * specification's s, the secret of the ballot's public credential g^s.
  */
 export function signBallot(
   { unsigned, eighths }: EncryptedBallot,
   secret: bigint,
   random: Random,
 ): AcceleratedBallot {
-  const nonce = randomScalar(random)
-  const [credentialEighth, eighth] = multiplySecrets([
+  const w = randomScalar(random)
+  const [credentialEighth, commitmentEighth] = multiplySecrets([
     [[GENERATOR, eighthOf(secret)]],
-    [[GENERATOR, eighthOf(nonce)]],
+    [[GENERATOR, eighthOf(w)]],
   ]) as [Point, Point]
-  const challenge = hashToScalar(signatureText(unsigned) + pointToHex(octupled(eighth)))
+
+  // A = g^w, and challenge = H("sig|hash|A").
+  const challenge = hashToScalar(signatureText(unsigned) + pointToHex(octupled(commitmentEighth)))
   return {
-    ballot: { ...unsigned, signature: { challenge, response: modOrder(nonce - secret * challenge) } },
-    accelerator: encodeCoordinates([credentialEighth, eighth, ...eighths]),
+    ballot: { ...unsigned, signature: { challenge, response: modOrder(w - secret * challenge) } },
+    accelerator: encodeCoordinates([credentialEighth, commitmentEighth, ...eighths]),
   }
 }
 
 /** Makes the same signature as {@link signBallot}, for a ballot of any type and without an accelerator. */
 export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
-  const text = signatureText(unsigned)
-  return { ...unsigned, signature: proveKnowledge(secret, (commitment) => text + commitment, random) }
+  const prefix = signatureText(unsigned)
+  return { ...unsigned, signature: proveKnowledge(secret, (A) => prefix + A, random) }
 }

@@ -1,34 +1,52 @@
 /**
- * Expresses the El Gamal encryption of a small number as sums for `multiplySecrets` to evaluate. Each sum
- * evaluates to an "eighth": a point of the ciphertext divided by 8 (`core/crypto/eighths.ts`). Accelerators
- * need these eighths. The caller gets the point itself by doubling its eighth three times.
+ * Encrypts a small number m with El Gamal (specification 4.11.1): alpha = g^r and beta = y^r g^m, for a random r
+ * and the election key y.
+ *
+ * This module only drafts the products, so that one call of `multiplySecrets` can compute all points of an
+ * answer. Each product gives an *eighth*, a point whose eighth power is the wanted point
+ * (`core/crypto/eighths.ts`). Accelerators need the eighths, and `octupled` gives the point itself.
  */
-import { eighthOf, GENERATOR, modOrder, type Point, type SecretSum } from '../../crypto/index.ts'
+import { fromHex } from '../../base/index.ts'
+import { eighthOf, GENERATOR, modOrder, type Point, pointsToHex, type SecretSum } from '../../crypto/index.ts'
+import type { EncodedCiphertext } from '../types.ts'
 
-/** A plaintext and the randomness with which it is encrypted. */
+/** A plaintext m, and the randomness r with which it is encrypted. */
 export interface EncryptionSecret {
-  readonly randomness: bigint
-  readonly plaintext: number
+  readonly r: bigint
+  readonly m: number
 }
 
-/** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
-export function encryptionOf(
-  key: Point,
-  { randomness, plaintext }: EncryptionSecret,
-): readonly [SecretSum, SecretSum] {
+/** Drafts the eighths of a ciphertext's alpha and beta. */
+export function draftCiphertext(y: Point, { r, m }: EncryptionSecret): readonly [SecretSum, SecretSum] {
   return [
-    [[GENERATOR, eighthOf(randomness)]],
+    [[GENERATOR, eighthOf(r)]],
     [
-      [key, eighthOf(randomness)],
-      [GENERATOR, eighthOf(BigInt(plaintext))],
+      [y, eighthOf(r)],
+      [GENERATOR, eighthOf(BigInt(m))],
     ],
   ]
 }
 
-/** Returns the plaintext and randomness of a sum of ciphertexts. */
-export function sumOfSecrets(secrets: readonly EncryptionSecret[]): EncryptionSecret {
+/** Returns the r and m of a product of ciphertexts. */
+export function addSecrets(secrets: readonly EncryptionSecret[]): EncryptionSecret {
   return {
-    randomness: modOrder(secrets.reduce((sum, { randomness }) => sum + randomness, 0n)),
-    plaintext: secrets.reduce((sum, { plaintext }) => sum + plaintext, 0),
+    r: modOrder(secrets.reduce((sum, { r }) => sum + r, 0n)),
+    m: secrets.reduce((sum, { m }) => sum + m, 0),
   }
+}
+
+/**
+ * Multiplies the ciphertexts with these indexes, and writes the product as `alpha,beta`. `points` begins with
+ * alpha and beta of each ciphertext.
+ */
+export function formatProduct(points: readonly Point[], indexes: readonly number[]): string {
+  const multiply = (half: number): Point =>
+    indexes.map((i) => points[2 * i + half]!).reduce((a, b) => a.add(b))
+  return pointsToHex([multiply(0), multiply(1)]).join(',')
+}
+
+/** Converts the text `alpha,beta` to an encoded ciphertext. */
+export function encodeCiphertextText(text: string): EncodedCiphertext {
+  const [alpha, beta] = text.split(',').map((half) => fromHex(half)!)
+  return { alpha: alpha!, beta: beta! }
 }

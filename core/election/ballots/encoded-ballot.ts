@@ -51,9 +51,10 @@ export class EncodedBallot implements Ballot {
     electionBy: (uuid: string) => AnyElection | undefined,
   ): EncodedBallot | undefined {
     const encoded = bytes.subarray(at)
-    const uuid = uuidIn(encoded)
+    const uuid = readUuid(encoded)
     const election = uuid === undefined ? undefined : electionBy(uuid)
     if (election === undefined || !isHomomorphic(election)) return undefined
+
     const plan = ballotPlan(election)
     return isRecord(plan, encoded) && areClearlyReduced(plan, encoded)
       ? new EncodedBallot(election, bytes, at)
@@ -95,6 +96,7 @@ export class EncodedBallot implements Ballot {
     const { choices } = ballotPlan(this.#election)
     const first = this.#at + choices[0]!.at
     if (choices.length === 1) return this.#bytes.subarray(first, first + 2 * POINT_BYTES)
+
     const points = new Uint8Array(choices.length * 2 * POINT_BYTES)
     for (const [i, { at }] of choices.entries()) {
       const from = this.#at + at
@@ -111,11 +113,13 @@ export class EncodedBallot implements Ballot {
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)
     if (accelerator.length !== points * COORDINATES_BYTES) return undefined
-    const [first, last] = [choices[0]!.place, choices.at(-1)!.place]
+
+    const first = choices[0]!.place
+    const last = choices.at(-1)!.place
     const areNeighbours = last - first === 2 * (choices.length - 1)
     return areNeighbours
-      ? eighthsIn(accelerator, first, last)
-      : concatAll(choices.map(({ place }) => eighthsIn(accelerator, place, place)))
+      ? sliceEighths(accelerator, first, last)
+      : concatAll(choices.map(({ place }) => sliceEighths(accelerator, place, place)))
   }
 
   /**
@@ -143,7 +147,7 @@ export class EncodedBallot implements Ballot {
  * Returns the slice of an accelerator that covers a run of ciphertexts. `from` and `to` are the indexes of
  * the first and the last ciphertext's alpha.
  */
-function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Array {
+function sliceEighths(accelerator: Uint8Array, from: number, to: number): Uint8Array {
   return accelerator.subarray(from * COORDINATES_BYTES, (to + 2) * COORDINATES_BYTES)
 }
 
@@ -151,14 +155,15 @@ function eighthsIn(accelerator: Uint8Array, from: number, to: number): Uint8Arra
  * The most recently read uuid. Most ballots are for the same election as the previous ballot, and comparing
  * the uuid's bytes is faster than decoding them.
  */
-let last: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
+let lastUuid: { readonly bytes: Uint8Array; readonly uuid: string | undefined } | undefined
 
-function uuidIn(encoded: Uint8Array): string | undefined {
+function readUuid(encoded: Uint8Array): string | undefined {
   const bytes = uuidBytesOf(encoded)
   if (bytes === undefined) return undefined
-  if (last === undefined || !equalBytes(last.bytes, bytes))
-    last = { bytes: new Uint8Array(bytes), uuid: fromUtf8(bytes) }
-  return last.uuid
+
+  if (lastUuid === undefined || !equalBytes(lastUuid.bytes, bytes))
+    lastUuid = { bytes: new Uint8Array(bytes), uuid: fromUtf8(bytes) }
+  return lastUuid.uuid
 }
 
 function areClearlyReduced({ signature, equations }: BallotPlan, encoded: Uint8Array): boolean {

@@ -19,8 +19,8 @@ import {
 } from '../../base/index.ts'
 import { type Random, randomScalars } from '../../crypto/index.ts'
 import { anyBallotCommitment } from '../formats/ballot-json.ts'
-import { answerStatements } from '../homomorphic/proofs.ts'
-import { listsLayout } from '../lists/proofs.ts'
+import { listAnswerStatements } from '../homomorphic/proofs.ts'
+import { layOutLists } from '../lists/proofs.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -33,7 +33,7 @@ import {
 import { choiceCount } from '../setup/questions.ts'
 import type { Question } from '../types.ts'
 import { encryptAnyBallot } from './create-ballot.ts'
-import { ballotDifference } from './opening-difference.ts'
+import { describeDifference } from './opening-difference.ts'
 
 /**
  * The data that opens a ballot: the answers that the device claims to have encrypted, and all random bytes of
@@ -55,30 +55,31 @@ export const DRAW_BYTES = 64
  * Returns the number of random bytes needed to encrypt a ballot. The number does not depend on the answers.
  */
 export function encryptionBytes(questions: readonly AnyQuestion[]): number {
-  return DRAW_BYTES * questions.reduce((sum, question) => sum + drawsFor(question), 0)
+  return DRAW_BYTES * questions.reduce((sum, question) => sum + countDraws(question), 0)
 }
 
 /**
  * Counts the random scalars needed to encrypt an answer: one for each ciphertext, two for each branch of a
  * proof, three for the proof that at least one candidate is chosen, and one for a proof of knowledge.
  */
-function drawsFor(question: AnyQuestion): number {
+function countDraws(question: AnyQuestion): number {
   if (isNumbers(question)) return 2
+
   const statements = isLists(question)
-    ? listsLayout(question.answers.map((list) => list.length)).statements
-    : answerStatements(question)
+    ? layOutLists(question.answers.map((list) => list.length)).statements
+    : listAnswerStatements(question)
   const branches = statements.reduce((sum, statement) => sum + statement.branches.length, 0)
   return choiceCount(question) + 2 * branches + (isLists(question) ? 3 : 0)
 }
 
 /** Returns the r of each ciphertext of each question. An answer draws these before those of its proofs. */
-export function choiceRandomness(
+export function extractChoiceRandomness(
   questions: readonly Question[],
   randomness: Uint8Array,
 ): readonly (readonly bigint[])[] {
   return questions.map((question, index) => {
     const drawn = randomness.subarray(encryptionBytes(questions.slice(0, index)))
-    return randomScalars(replayed(drawn), choiceCount(question))
+    return randomScalars(replayRandom(drawn), choiceCount(question))
   })
 }
 
@@ -95,7 +96,7 @@ export function recorded(random: Random): { readonly random: Random; readonly dr
   }
 }
 
-function replayed(bytes: Uint8Array): Random {
+function replayRandom(bytes: Uint8Array): Random {
   let at = 0
   return (length) => {
     assert(at + length <= bytes.length, 'as much is drawn again as was recorded')
@@ -117,19 +118,21 @@ export function verifyOpening(
 ): Result<void, CodedError<OpeningRefusalCode>> {
   if (ballot.uuid !== election.uuid || !equalBytes(ballot.electionHash, election.hash))
     return refuse('wrong-election', 'the ballot was made for another election')
+
   const expected = encryptionBytes(election.questions)
   if (randomness.length !== expected)
     return refuse('randomness', `${randomness.length} bytes were drawn, encrypting takes ${expected}`)
-  if (drawsOf(randomness).size * DRAW_BYTES !== randomness.length)
+  if (collectDraws(randomness).size * DRAW_BYTES !== randomness.length)
     return refuse('randomness', 'the device drew the same number twice, so others may guess what it draws')
-  const again = encryptAnyBallot(election, ballot.credential, answers, replayed(randomness))
-  if (!again.ok) return again
-  return equalBytes(anyBallotCommitment(ballot), anyBallotCommitment(again.value))
+
+  const recomputed = encryptAnyBallot(election, ballot.credential, answers, replayRandom(randomness))
+  if (!recomputed.ok) return recomputed
+  return equalBytes(anyBallotCommitment(ballot), anyBallotCommitment(recomputed.value))
     ? ok(undefined)
-    : refuse('other-ballot', ballotDifference(ballot, again.value, answers))
+    : refuse('other-ballot', describeDifference(ballot, recomputed.value, answers))
 }
 
-function drawsOf(randomness: Uint8Array): ReadonlySet<string> {
+function collectDraws(randomness: Uint8Array): ReadonlySet<string> {
   const draws = new Set<string>()
   for (let at = 0; at < randomness.length; at += DRAW_BYTES)
     draws.add(toHex(randomness.subarray(at, at + DRAW_BYTES)))
@@ -143,8 +146,8 @@ type AnyAnswers = Pick<AnyBallot, 'answers'>
  * decrypt that ciphertext in the other ballot.
  */
 export function shareRandomness(some: AnyAnswers, others: AnyAnswers): boolean {
-  const alphas = ({ answers }: AnyAnswers): readonly string[] =>
+  const listAlphas = ({ answers }: AnyAnswers): readonly string[] =>
     answers.flatMap((answer) => ciphertextsOf(answer).map(({ alpha }) => toHex(alpha)))
-  const known = new Set(alphas(some))
-  return alphas(others).some((alpha) => known.has(alpha))
+  const known = new Set(listAlphas(some))
+  return listAlphas(others).some((alpha) => known.has(alpha))
 }

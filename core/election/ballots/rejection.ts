@@ -9,12 +9,13 @@ export function refuseBallot(
   detail: string,
   place: Place,
 ): { readonly ok: false; readonly error: BallotRefusal } {
-  const where = [
+  const location = [
     ...(place.question === undefined ? [] : [`question ${place.question + 1}`]),
     ...(place.choice === undefined ? [] : [`choice ${place.choice + 1}`]),
     ...(place.proof === undefined ? [] : [place.proof]),
   ].join(', ')
-  const { error } = refuse(code, where === '' ? detail : `${where}: ${detail}`)
+
+  const { error } = refuse(code, location === '' ? detail : `${location}: ${detail}`)
   return { ok: false, error: { ...error, place } }
 }
 
@@ -23,13 +24,17 @@ export function refuseBallot(
  * `detail` names the question. `place` stays empty for compatibility with released versions, which return
  * these refusals without a place.
  */
-export function answerRejection(question: number, code: BallotRefusalCode, detail: string): BallotRefusal {
+export function describeAnswerFault(
+  question: number,
+  code: BallotRefusalCode,
+  detail: string,
+): BallotRefusal {
   return { code, detail: `question ${question + 1}: ${detail}`, place: {} }
 }
 
 /** Describes an invalid point in an answer with lists, rankings or grades. */
-export function pointRejection(question: number): BallotRefusal {
-  return answerRejection(question, 'point-malformed', 'a ciphertext has no valid points')
+export function describePointFault(question: number): BallotRefusal {
+  return describeAnswerFault(question, 'point-malformed', 'a ciphertext has no valid points')
 }
 
 export function pointCode(validity: PointValidity): BallotRefusalCode {

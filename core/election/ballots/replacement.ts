@@ -3,7 +3,7 @@
  * ballot that it replaces. So a ballot that a node held back no longer fits once another ballot counts (T27).
  *
  * Belenios has no such thing, and an archive has no replacements. The signature is a Schnorr proof like that
- * of a ballot (specification 4.5), but its text has a tag of its own. A ballot's id covers its election.
+ * of a ballot (specification 4.16), but its text has a tag of its own. A ballot's id covers its election.
  */
 import { bigEndian, concat, ok, type Result, toBigEndian, toHex } from '../../base/index.ts'
 import { decodePoint, ORDER, type Random } from '../../crypto/index.ts'
@@ -23,7 +23,7 @@ export interface BallotReplacement {
 
 const SCALAR_BYTES = 32
 
-function textOf(ballot: AnyBallot, replaced: Uint8Array): (commitment: string) => string {
+function buildSignedText(ballot: AnyBallot, replaced: Uint8Array): (commitment: string) => string {
   const parts = [ballot.credential, ballotId(ballot), replaced].map(toHex).join('|')
   return (commitment) => `psephos/replacement/1|${parts}|${commitment}`
 }
@@ -38,7 +38,7 @@ export function signReplacement(
   secret: bigint,
   random: Random,
 ): BallotReplacement {
-  const { challenge, response } = proveKnowledge(secret, textOf(ballot, replaced), random)
+  const { challenge, response } = proveKnowledge(secret, buildSignedText(ballot, replaced), random)
   const signature = concat(toBigEndian(challenge, SCALAR_BYTES), toBigEndian(response, SCALAR_BYTES))
   return { replaced, signature }
 }
@@ -51,12 +51,13 @@ export function verifyReplacement(
   const key = decodePoint(ballot.credential)
   const challenge = bigEndian(signature.subarray(0, SCALAR_BYTES))
   const response = bigEndian(signature.subarray(SCALAR_BYTES))
+
   // Scalars must be reduced. Otherwise a stranger could derive further valid transactions from one.
   const isSigned =
     key.ok &&
     challenge < ORDER &&
     response < ORDER &&
-    verifyKnowledge(key.value, { challenge, response }, textOf(ballot, replaced))
+    verifyKnowledge(key.value, { challenge, response }, buildSignedText(ballot, replaced))
   const detail = 'the voter has not signed that this ballot replaces the other one'
   return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail, {})
 }

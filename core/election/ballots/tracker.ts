@@ -22,6 +22,7 @@ export function isEncoded(ballot: AnyBallot): ballot is EncodedBallot {
  */
 export function ballotId(ballot: AnyBallot): Uint8Array {
   if (isEncoded(ballot)) return ballot.id()
+
   let id = ids.get(ballot)
   if (id === undefined) {
     id = sha256(anyBallotJson(ballot))
@@ -38,6 +39,7 @@ export function ballotIdOf(election: AnyElection, ballot: AnyBallot, encoded: Ui
   if (!isHomomorphic(election)) return ballotId(ballot)
   const plan = ballotPlan(election)
   if (ids.has(ballot) || !isRecord(plan, encoded)) return ballotId(ballot)
+
   const id = arithmetic().hashText(plan, encoded)
   ids.set(ballot, id)
   return id

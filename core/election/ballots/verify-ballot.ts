@@ -14,10 +14,10 @@
 import { ok, type Result, toHex } from '../../base/index.ts'
 import { arithmetic, GOOD_POINT, type GroupArithmetic, hashToScalar } from '../../crypto/index.ts'
 import { signatureText } from '../formats/ballot-json.ts'
-import { ballotText } from '../homomorphic/proofs.ts'
-import { choicesRejections } from '../homomorphic/verify.ts'
-import { listsRejections } from '../lists/verify.ts'
-import { numbersRejections } from '../numbers/verify.ts'
+import { buildS0 } from '../homomorphic/proofs.ts'
+import { verifyChoices } from '../homomorphic/verify.ts'
+import { verifyLists } from '../lists/verify.ts'
+import { verifyNumbers } from '../numbers/verify.ts'
 import { type AnyBallot, type AnyElection, isListsAnswer, isNumbersAnswer } from '../question-types.ts'
 import type { Ballot, BallotRefusal, Election, Place, Question } from '../types.ts'
 import { checkShape } from './check-shape.ts'
@@ -27,7 +27,7 @@ type ValidationResult = Result<void, BallotRefusal>
 const GOOD: ValidationResult = ok(undefined)
 
 /** One list of faults for each ballot, or for each answer. */
-type Rejections = readonly (readonly BallotRefusal[])[]
+type Faults = readonly (readonly BallotRefusal[])[]
 
 /**
  * Verifies a ballot's election, shape, points, proofs and signature. Does not check that its credential is on
@@ -46,7 +46,7 @@ export function verifyBallots(
   ballots: readonly Ballot[],
   by: GroupArithmetic = arithmetic(),
 ): readonly ValidationResult[] {
-  return validationResults(election, ballots, by)
+  return verifyEach(election, ballots, by)
 }
 
 /** Verifies ballots with questions of any type, and returns one result per ballot, in order. */
@@ -54,23 +54,23 @@ export function verifyAnyBallots(
   election: AnyElection,
   ballots: readonly AnyBallot[],
 ): readonly Result<void, BallotRefusal>[] {
-  return validationResults(election, ballots, arithmetic())
+  return verifyEach(election, ballots, arithmetic())
 }
 
 /**
  * Lists every fault of each ballot. If a ballot names the wrong election or has the wrong shape, only that
  * fault is reported.
  */
-export function anyBallotRejections(election: AnyElection, ballots: readonly AnyBallot[]): Rejections {
-  return rejections(election, ballots, true, arithmetic())
+export function listBallotFaults(election: AnyElection, ballots: readonly AnyBallot[]): Faults {
+  return findFaults(election, ballots, true, arithmetic())
 }
 
-function validationResults(
+function verifyEach(
   election: AnyElection,
   ballots: readonly AnyBallot[],
   by: GroupArithmetic,
 ): readonly ValidationResult[] {
-  return rejections(election, ballots, false, by).map(([first]) =>
+  return findFaults(election, ballots, false, by).map(([first]) =>
     first === undefined ? GOOD : { ok: false, error: first },
   )
 }
@@ -80,52 +80,55 @@ function validationResults(
  * answers with numbers. The first fault is reported as the reason for refusing the ballot. If a ballot's
  * signature is bad, its costly proofs are skipped unless `isEveryFault` is set.
  */
-function rejections(
+function findFaults(
   election: AnyElection,
   ballots: readonly AnyBallot[],
   isEveryFault: boolean,
   by: GroupArithmetic,
-): Rejections {
+): Faults {
   const { publicKey, questions, fingerprint } = election
-  const found: BallotRefusal[][] = ballots.map((ballot) => {
+  const faults: BallotRefusal[][] = ballots.map((ballot) => {
     const shape = checkShape(election, ballot)
     return shape.ok ? [] : [shape.error]
   })
-  const add = (checked: readonly { readonly index: number }[], more: Rejections): void => {
-    for (const [i, { index }] of checked.entries()) found[index]!.push(...more[i]!)
+  const addFaults = (checked: readonly { readonly index: number }[], more: Faults): void => {
+    for (const [i, { index }] of checked.entries()) faults[index]!.push(...more[i]!)
   }
-  const formed = ballots.flatMap((ballot, index) => (found[index]!.length === 0 ? [{ ballot, index }] : []))
-  add(formed, signatureRejections(formed, by))
-  const rest = isEveryFault ? formed : formed.filter(({ index }) => found[index]!.length === 0)
+
+  const wellFormed = ballots.flatMap((ballot, index) =>
+    faults[index]!.length === 0 ? [{ ballot, index }] : [],
+  )
+  addFaults(wellFormed, checkSignatures(wellFormed, by))
+  const remaining = isEveryFault ? wellFormed : wellFormed.filter(({ index }) => faults[index]!.length === 0)
+
   const choices = []
   const lists = []
   const numbers = []
-  for (const { ballot, index } of rest) {
-    const s0 = ballotText(fingerprint, toHex(ballot.credential))
+  for (const { ballot, index } of remaining) {
+    const s0 = buildS0(fingerprint, toHex(ballot.credential))
     // `checkShape` has ensured that each answer has the type of its question.
     for (const [at, answer] of ballot.answers.entries())
       if (isListsAnswer(answer)) lists.push({ index, at, s0, answer })
       else if (isNumbersAnswer(answer)) numbers.push({ index, at, s0, answer })
       else choices.push({ index, at, s0, answer, question: questions[at] as Question })
   }
-  add(choices, choicesRejections(publicKey, choices, by))
-  add(
+
+  addFaults(choices, verifyChoices(publicKey, choices, by))
+  addFaults(
     lists,
-    lists.map((stated) => listsRejections(publicKey, stated, by)),
+    lists.map((stated) => verifyLists(publicKey, stated, by)),
   )
-  add(numbers, numbersRejections(publicKey, numbers, by))
-  return found
+  addFaults(numbers, verifyNumbers(publicKey, numbers, by))
+  return faults
 }
 
 /** Checks the signatures (4.16): A = g^response credential^challenge, and challenge = H("sig|hash|A"). */
-function signatureRejections(
-  ballots: readonly { readonly ballot: AnyBallot }[],
-  by: GroupArithmetic,
-): Rejections {
+function checkSignatures(ballots: readonly { readonly ballot: AnyBallot }[], by: GroupArithmetic): Faults {
   const place: Place = { proof: 'signature' }
   const commitments = by.schnorrCommitments(
     ballots.map(({ ballot }) => ({ point: ballot.credential, ...ballot.signature })),
   )
+
   return ballots.map(({ ballot }, index) => {
     const { verdict, commitment } = commitments[index]!
     if (verdict !== GOOD_POINT)

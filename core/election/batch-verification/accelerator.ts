@@ -22,8 +22,8 @@ import {
 } from '../../crypto/index.ts'
 import { checkShape } from '../ballots/check-shape.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
-import { type AnswerStatement, answerStatements } from '../homomorphic/proofs.ts'
-import { ciphertextGroup } from '../homomorphic/verify.ts'
+import { type AnswerStatement, listAnswerStatements } from '../homomorphic/proofs.ts'
+import { buildCiphertextGroup } from '../homomorphic/verify.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedAnswer, Proof, Question } from '../types.ts'
 
@@ -31,6 +31,7 @@ export interface AcceleratorLayout {
   readonly answers: readonly AnswerLayout[]
   readonly points: number
 }
+
 /**
  * The indexes of an answer's points in the accelerator. Points come in pairs, and each field gives
  * the index of a pair's first point.
@@ -53,12 +54,12 @@ export interface AnswerLayout {
 export const CREDENTIAL_INDEX = 0
 export const SIGNATURE_INDEX = 1
 
-export function acceleratorLayout(questions: readonly Question[]): AcceleratorLayout {
+export function layOutAccelerator(questions: readonly Question[]): AcceleratorLayout {
   let end = SIGNATURE_INDEX + 1
   const answers = questions.map((question): AnswerLayout => {
     const choices = end
     end += 2 * choiceCount(question)
-    const statements = answerStatements(question).map((statement) => {
+    const statements = listAnswerStatements(question).map((statement) => {
       const commitments = end
       end += 2 * statement.branches.length
       return { ...statement, commitments }
@@ -69,7 +70,7 @@ export function acceleratorLayout(questions: readonly Question[]): AcceleratorLa
 }
 
 export function acceleratorBytes(questions: readonly Question[]): number {
-  return acceleratorLayout(questions).points * COORDINATES_BYTES
+  return layOutAccelerator(questions).points * COORDINATES_BYTES
 }
 
 /**
@@ -83,22 +84,25 @@ export function accelerateBallot(
 ): Result<Uint8Array, BallotRefusal> {
   const shape = checkShape(election, ballot)
   if (!shape.ok) return shape
+
   const signature = by.schnorrCommitments(
     [ITSELF, ballot.signature].map((proof) => ({ point: ballot.credential, ...eighthOfProof(proof) })),
   )
   const answers = by.ciphertextCommitments(
     election.publicKey,
-    ballot.answers.map((answer, index) => eighthsOf(election.questions[index]!, answer)),
+    ballot.answers.map((answer, index) => buildEighthEquations(election.questions[index]!, answer)),
   )
+
   const verdicts = [
     ...signature.map(({ verdict: validity }) => validity),
     ...answers.flatMap((answer) => answer.verdicts),
   ]
-  const bad = verdicts.find((validity) => validity !== GOOD_POINT)
-  if (bad !== undefined) return refuseBallot(pointCode(bad), 'it has an invalid point', {})
+  const fault = verdicts.find((validity) => validity !== GOOD_POINT)
+  if (fault !== undefined) return refuseBallot(pointCode(fault), 'it has an invalid point', {})
+
   const commitments = [
     ...signature.map(({ commitment }) => commitment),
-    ...answers.map((one) => one.commitments),
+    ...answers.map((answer) => answer.commitments),
   ]
   const coordinates = by.coordinates(concatAll(commitments))
   assert(coordinates !== undefined, 'computed commitments are on the curve')
@@ -116,9 +120,12 @@ function eighthOfProof({ challenge, response }: Proof): Proof {
  * Builds equations that yield the eighths of an answer's ciphertexts, and then the eighths of its proofs'
  * commitments.
  */
-function eighthsOf(question: Question, answer: EncryptedAnswer): CiphertextGroup {
-  const group = ciphertextGroup(question, answer)
+function buildEighthEquations(question: Question, answer: EncryptedAnswer): CiphertextGroup {
+  const group = buildCiphertextGroup(question, answer)
   const themselves = answer.choices.map((_, of) => ({ of, value: 0, ...ITSELF }))
-  const equations = [...themselves, ...group.equations].map((one) => ({ ...one, ...eighthOfProof(one) }))
+  const equations = [...themselves, ...group.equations].map((equation) => ({
+    ...equation,
+    ...eighthOfProof(equation),
+  }))
   return { ...group, equations }
 }

@@ -38,11 +38,17 @@ import {
 import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from '../formats/ballot-json.ts'
 import { encodeBallot } from '../formats/ballot-ssz.ts'
 import { textShape } from '../formats/json.ts'
-import { answerOf, ballotText, firstCounted, proofsOfAnswer, statementTexts } from '../homomorphic/proofs.ts'
+import {
+  assembleAnswer,
+  buildProofPrefixes,
+  buildS0,
+  firstCounted,
+  listAnswerProofs,
+} from '../homomorphic/proofs.ts'
 import { MAX_PLAN_TEMPLATES, MAX_UUID_LENGTH } from '../limits.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof } from '../types.ts'
-import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
+import { type AnswerLayout, CREDENTIAL_INDEX, layOutAccelerator, SIGNATURE_INDEX } from './accelerator.ts'
 
 const SCALAR_BYTES = 32
 
@@ -107,8 +113,9 @@ export interface BallotPlan extends BatchPlan {
  * must contain each of the ballot's values exactly once.
  */
 export function planBallots(election: Election, encode: EncodeRecord): BallotPlan {
-  const form = formOf(election)
-  const [templates, key] = [templatesOf(encode), JSON.stringify(form)]
+  const form = extractForm(election)
+  const templates = getTemplates(encode)
+  const key = JSON.stringify(form)
   const template = templates.get(key) ?? createTemplate(form, encode)
   templates.set(key, template)
 
@@ -117,6 +124,7 @@ export function planBallots(election: Election, encode: EncodeRecord): BallotPla
     bytes.length === template.shared.recordBytes,
     'only the length of the uuid moves the values of a record',
   )
+
   const texts = {
     uuid: textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1),
     hash: toBase64(election.hash),
@@ -130,17 +138,20 @@ export function planBallots(election: Election, encode: EncodeRecord): BallotPla
           ),
         }
       : part
+
   return {
     ...template.shared,
-    fixed: fixedParts(bytes, template.offsets),
+    fixed: findFixedParts(bytes, template.offsets),
     messages: template.messages.map(({ parts, challenges }) => ({ parts: parts.map(fill), challenges })),
     text: template.text.map(fill),
   }
 }
 
-const templatesOf = /* @__PURE__ */ memoize((_: EncodeRecord) => new LruMap<PlanTemplate>(MAX_PLAN_TEMPLATES))
+const getTemplates = /* @__PURE__ */ memoize(
+  (_: EncodeRecord) => new LruMap<PlanTemplate>(MAX_PLAN_TEMPLATES),
+)
 
-function formOf({ uuid, questions }: Election): ElectionForm {
+function extractForm({ uuid, questions }: Election): ElectionForm {
   return {
     uuid: '-'.repeat(utf8(uuid).length),
     questions: questions.map(({ answers, blank, min, max }) => ({
@@ -154,11 +165,11 @@ function formOf({ uuid, questions }: Election): ElectionForm {
 }
 
 function createTemplate(form: ElectionForm, encode: EncodeRecord): PlanTemplate {
-  const { answers, points } = acceleratorLayout(form.questions)
+  const { answers, points } = layOutAccelerator(form.questions)
   const hashed = answers.filter(({ isSumHashed }) => isSumHashed)
   const marked = markBallot(toHex(mark('uuid', 0)), answers, points + 2 * hashed.length)
   const neutral = encode({ ...marked.ballot, uuid: form.uuid })
-  const offsets = offsetsOf(neutral, marked)
+  const offsets = findOffsets(neutral, marked)
   const written = [...marked.points].flatMap(([mark, place]) => {
     const at = offsets.get(mark)
     return at === undefined ? [] : [{ place, at }]
@@ -170,13 +181,13 @@ function createTemplate(form: ElectionForm, encode: EncodeRecord): PlanTemplate 
     shared: {
       recordBytes: neutral.length,
       points,
-      sums: hashed.map(countedOf),
+      sums: hashed.map(findCountedRange),
       written,
       choices: written.filter(({ place }) => place !== CREDENTIAL_INDEX && place % 2 === 0),
       signature: proofAt(marked.ballot.signature, offsets),
-      equations: equationsOf(marked.ballot, answers, offsets),
+      equations: planEquations(marked.ballot, answers, offsets),
     },
-    messages: messagesOf(answers, marked, points, offsets),
+    messages: planMessages(answers, marked, points, offsets),
     text: cutAtMarks(ballotJson(marked.ballot), marked, offsets),
   }
 }
@@ -210,7 +221,7 @@ function isPart(part: Uint8Array, bytes: Uint8Array, at: number): boolean {
  * Returns the range of places that holds an answer's ciphertexts, without the ciphertext for a blank vote.
  * The alphas are at from, from + 2, ... below `to`.
  */
-function countedOf({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
+function findCountedRange({ question, choices }: AnswerLayout): readonly [from: number, to: number] {
   return [choices + 2 * firstCounted(question), choices + 2 * choiceCount(question)]
 }
 
@@ -225,24 +236,26 @@ const FINGERPRINT_MARK = 'fingerprint'.repeat(4)
 function markBallot(uuid: string, answers: readonly AnswerLayout[], places: number): MarkedBallot {
   const markAt = (place: number): Uint8Array => mark('point', place)
   let scalars = 0
-  const aScalar = (): bigint => modOrder(bigEndian(mark('scalar', scalars++)))
-  const proofs = (count: number): readonly Proof[] =>
-    Array.from({ length: count }, () => ({ challenge: aScalar(), response: aScalar() }))
+  const markScalar = (): bigint => modOrder(bigEndian(mark('scalar', scalars++)))
+  const markProofs = (count: number): readonly Proof[] =>
+    Array.from({ length: count }, () => ({ challenge: markScalar(), response: markScalar() }))
+
   const ballot = {
     uuid,
     electionHash: mark('election', 0),
     credential: markAt(CREDENTIAL_INDEX),
-    signature: proofs(1)[0]!,
+    signature: markProofs(1)[0]!,
     answers: answers.map(({ question, choices, statements }): EncryptedAnswer => {
       const ciphertexts = Array.from({ length: choiceCount(question) }, (_, choice) => {
         return { alpha: markAt(choices + 2 * choice), beta: markAt(choices + 2 * choice + 1) }
       })
-      return answerOf(
+      return assembleAnswer(
         ciphertexts,
-        statements.map(({ branches }) => proofs(branches.length)),
+        statements.map(({ branches }) => markProofs(branches.length)),
       )
     }),
   }
+
   const points = new Map(Array.from({ length: places }, (_, place) => [toHex(markAt(place)), place]))
   const others = new Map<string, ElectionText | MessagePart>([
     [ballot.uuid, { name: 'uuid' }],
@@ -254,8 +267,8 @@ function markBallot(uuid: string, answers: readonly AnswerLayout[], places: numb
   return { ballot, others, points, markAt }
 }
 
-function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
-  const proofs = [signature, ...answers.flatMap((answer) => proofsOfAnswer(answer).flat())]
+function listScalars({ answers, signature }: Ballot): readonly bigint[] {
+  const proofs = [signature, ...answers.flatMap((answer) => listAnswerProofs(answer).flat())]
   return proofs.flatMap(({ challenge, response }) => [challenge, response])
 }
 
@@ -263,19 +276,20 @@ function scalarsOf({ answers, signature }: Ballot): readonly bigint[] {
  * Concatenates all points and scalars of a ballot. This is the record format for ballots that are read from
  * JSON.
  */
-export function ballotValues(ballot: Ballot): Uint8Array {
+export function concatBallotValues(ballot: Ballot): Uint8Array {
   const choices = ballot.answers.flatMap((answer) =>
     answer.choices.flatMap(({ alpha, beta }) => [alpha, beta]),
   )
-  const scalars = scalarsOf(ballot).map((scalar) => toBigEndian(scalar, SCALAR_BYTES).reverse())
+  const scalars = listScalars(ballot).map((scalar) => toBigEndian(scalar, SCALAR_BYTES).reverse())
   return concatAll([ballot.credential, ...choices, ...scalars])
 }
 
-function offsetsOf(bytes: Uint8Array, { ballot, points }: MarkedBallot): Offsets {
-  const scalars = scalarsOf(ballot)
+function findOffsets(bytes: Uint8Array, { ballot, points }: MarkedBallot): Offsets {
+  const scalars = listScalars(ballot)
   const written = new Map<string, string>([...points.keys()].map((text) => [text, text]))
   for (const scalar of scalars)
     written.set(toHex(toBigEndian(scalar, SCALAR_BYTES).reverse()), scalar.toString())
+
   const offsets = new Map<string, number>()
   for (let at = 0; at + SCALAR_BYTES <= bytes.length; ) {
     const text = written.get(toHex(bytes.subarray(at, at + SCALAR_BYTES)))
@@ -285,12 +299,13 @@ function offsetsOf(bytes: Uint8Array, { ballot, points }: MarkedBallot): Offsets
     }
     at += text === undefined ? 1 : SCALAR_BYTES
   }
+
   const isComplete = scalars.every((scalar) => offsets.has(scalar.toString()))
   assert(isComplete, 'every scalar has a place')
   return offsets
 }
 
-function fixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['fixed'] {
+function findFixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['fixed'] {
   const parts: { at: number; bytes: Uint8Array }[] = []
   let from = 0
   for (const at of [...[...offsets].sort((a, b) => a - b), bytes.length]) {
@@ -302,7 +317,7 @@ function fixedParts(bytes: Uint8Array, offsets: readonly number[]): BallotPlan['
 
 // ---- messages ---------------------------------------------------------------------------------------------
 
-function messagesOf(
+function planMessages(
   answers: readonly AnswerLayout[],
   marked: MarkedBallot,
   sumsFrom: number,
@@ -310,29 +325,33 @@ function messagesOf(
 ): readonly TemplateMessage[] {
   const { ballot, markAt } = marked
   const cut = (text: string): readonly TemplatePart[] => cutAtMarks(text, marked, offsets)
-  const textOf = (place: number, count: number): string =>
+  const formatPoints = (place: number, count: number): string =>
     Array.from({ length: count }, (_, index) => toHex(markAt(place + index))).join(',')
-  const challengesOf = (proofs: readonly Proof[]): readonly number[] =>
+  const findChallenges = (proofs: readonly Proof[]): readonly number[] =>
     proofs.map(({ challenge }) => offsets.get(challenge.toString())!)
+
   const messages: TemplateMessage[] = [
     { parts: cut(unsignedBallotJson(ballot)), challenges: [] },
     {
-      parts: cut(signatureText(ballot) + textOf(SIGNATURE_INDEX, 1)),
-      challenges: challengesOf([ballot.signature]),
+      parts: cut(signatureText(ballot) + formatPoints(SIGNATURE_INDEX, 1)),
+      challenges: findChallenges([ballot.signature]),
     },
   ]
-  const s0 = ballotText(FINGERPRINT_MARK, textOf(CREDENTIAL_INDEX, 1))
+
+  const s0 = buildS0(FINGERPRINT_MARK, formatPoints(CREDENTIAL_INDEX, 1))
   let sum = sumsFrom
   for (const [index, { question, choices, statements, isSumHashed }] of answers.entries()) {
-    const proofs = proofsOfAnswer(ballot.answers[index]!)
+    const proofs = listAnswerProofs(ballot.answers[index]!)
     const ciphertexts = Array.from({ length: choiceCount(question) }, (_, choice) =>
-      textOf(choices + 2 * choice, 2),
+      formatPoints(choices + 2 * choice, 2),
     )
-    const texts = statementTexts(question, s0, ciphertexts, () => textOf(isSumHashed ? sum : choices, 2))
+    const texts = buildProofPrefixes(question, s0, ciphertexts, () =>
+      formatPoints(isSumHashed ? sum : choices, 2),
+    )
     for (const [i, { branches, commitments }] of statements.entries())
       messages.push({
-        parts: cut(texts[i]! + textOf(commitments, 2 * branches.length)),
-        challenges: challengesOf(proofs[i]!),
+        parts: cut(texts[i]! + formatPoints(commitments, 2 * branches.length)),
+        challenges: findChallenges(proofs[i]!),
       })
     if (isSumHashed) sum += 2
   }
@@ -355,7 +374,7 @@ function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): reado
   }
 
   for (const [index, piece] of text.split(MARK).entries()) {
-    const part = index % 2 === 0 ? piece : meaningOf(piece, marked, offsets)
+    const part = index % 2 === 0 ? piece : resolveMark(piece, marked, offsets)
     if (typeof part === 'string' || 'name' in part) literal.push(part)
     else {
       endLiteral()
@@ -366,7 +385,7 @@ function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): reado
   return parts
 }
 
-function meaningOf(
+function resolveMark(
   text: string,
   { others, points }: MarkedBallot,
   offsets: Offsets,
@@ -375,26 +394,26 @@ function meaningOf(
   if (point !== undefined) return { point }
   const scalar = offsets.get(text)
   if (scalar !== undefined) return { scalar }
-  const other = others.get(text)
-  assert(other !== undefined, 'the texts of a marked ballot have no other values than marks')
-  return other
+  const meaning = others.get(text)
+  assert(meaning !== undefined, 'the texts of a marked ballot have no other values than marks')
+  return meaning
 }
 
 // ---- equations --------------------------------------------------------------------------------------------
 
-function equationsOf(
+function planEquations(
   ballot: Ballot,
   answers: readonly AnswerLayout[],
   offsets: Offsets,
 ): readonly BatchEquation[] {
   return answers.flatMap((answer, index) => {
-    const proofs = proofsOfAnswer(ballot.answers[index]!)
+    const proofs = listAnswerProofs(ballot.answers[index]!)
     return answer.statements.flatMap(({ branches, commitments }, statement) =>
       branches.map(({ of, value }, branch): BatchEquation => {
         const alpha = of === 'sum' ? 0 : answer.choices + 2 * of
         return {
           commitment: commitments + 2 * branch,
-          of: of === 'sum' ? countedOf(answer) : [alpha, alpha + 2],
+          of: of === 'sum' ? findCountedRange(answer) : [alpha, alpha + 2],
           ...proofAt(proofs[statement]![branch]!, offsets),
           value,
         }

@@ -21,30 +21,34 @@ export function findInvalid<T>(
   areAllRight: (part: readonly T[]) => boolean,
   passes: number,
 ): readonly BisectionResult[] {
-  const found: BisectionResult[] = items.map(() => 'unknown')
-  let left = passes * items.length
+  const results: BisectionResult[] = items.map(() => 'unknown')
+  let budget = passes * items.length
+
   /**
    * Returns whether the items from..to-1 are all right. `isOneWrong` means that the group is known to have a
    * wrong item, so the test of the whole group is skipped.
    */
-  const search = (from: number, to: number, isOneWrong: boolean): boolean => {
-    if (!isOneWrong) {
-      left -= to - from
-      if (left < 0) return false
+  const search = (from: number, to: number, hasWrongItem: boolean): boolean => {
+    if (!hasWrongItem) {
+      budget -= to - from
+      if (budget < 0) return false
       if (areAllRight(items.slice(from, to))) {
-        found.fill('right', from, to)
+        results.fill('right', from, to)
         return true
       }
     }
+
     if (to - from === 1) {
-      found[from] = 'wrong'
+      results[from] = 'wrong'
       return false
     }
+
     const middle = (from + to) >> 1
     const isLeftRight = search(from, middle, false)
     search(middle, to, isLeftRight)
     return false
   }
+
   if (items.length > 0) search(0, items.length, false)
-  return found
+  return results
 }

@@ -63,18 +63,22 @@ export interface BatchTools {
  * Verifies many ballots, with the same results as `verifyBallot`. Ballots with a correct accelerator are
  * verified faster.
  */
-export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools): readonly BallotOutcome[] {
-  const sent = all.map(withAccelerator)
-  const found = verifyAccelerated(sent, tools)
-  const exact = verifyExactly(sent.filter((_, index) => found[index] !== 'right'))
+export function verifySentBallots(
+  received: readonly SentBallot[],
+  tools: BatchTools,
+): readonly BallotOutcome[] {
+  const sent = received.map(addAccelerator)
+  const results = verifyAccelerated(sent, tools)
+  const exact = verifyExactly(sent.filter((_, index) => results[index] !== 'right'))
+
   let next = 0
   return sent.map(({ accelerator }, index): BallotOutcome => {
-    const isMade = all[index]!.accelerator === undefined && accelerator !== undefined
-    const validation = found[index] === 'right' ? ok(undefined) : exact[next++]!
+    const isMade = received[index]!.accelerator === undefined && accelerator !== undefined
+    const validation = results[index] === 'right' ? ok(undefined) : exact[next++]!
     // `unknown` means that the accelerator passed every other check, but the search for invalid ballots
     // stopped before it could decide on this ballot's equations. Such an accelerator is right if the ballot
     // is valid.
-    const isRight = found[index] === 'right' || (validation.ok && found[index] === 'unknown')
+    const isRight = results[index] === 'right' || (validation.ok && results[index] === 'unknown')
     if (isMade) return { verdict: validation, accelerator: 'none', ...(isRight ? { made: accelerator } : {}) }
     if (accelerator === undefined) return { verdict: validation, accelerator: 'none' }
     return { verdict: validation, accelerator: isRight ? 'right' : 'wrong' }
@@ -85,13 +89,13 @@ export function verifySentBallots(all: readonly SentBallot[], tools: BatchTools)
  * Computes an accelerator if the ballot has none and `wantsAccelerator` is set. The batch then checks the
  * computed accelerator in the same way as a received one.
  */
-function withAccelerator(sent: SentBallot): SentBallot {
+function addAccelerator(sent: SentBallot): SentBallot {
   if (sent.accelerator !== undefined || sent.wantsAccelerator !== true) return sent
-  const accelerator = accelerateBallot(sent.election, decoded(sent))
+  const accelerator = accelerateBallot(sent.election, decodeSent(sent))
   return accelerator.ok ? { ...sent, accelerator: accelerator.value } : sent
 }
 
-function decoded({ encoded }: SentBallot): Ballot {
+function decodeSent({ encoded }: SentBallot): Ballot {
   const ballot = decodeBallot(encoded)
   assert(ballot.ok, 'a ballot is decoded before it is verified')
   return ballot.value
@@ -105,10 +109,10 @@ function verifyExactly(sent: readonly SentBallot[]): readonly BallotOutcome['ver
   const verdicts: BallotOutcome['verdict'][] = []
   for (let from = 0; from < sent.length; ) {
     const { election } = sent[from]!
-    const end = sent.findIndex((one, index) => index > from && one.election !== election)
-    const some = sent.slice(from, end === -1 ? sent.length : end)
-    verdicts.push(...verifyBallots(election, some.map(decoded)))
-    from += some.length
+    const end = sent.findIndex((ballot, index) => index > from && ballot.election !== election)
+    const sameElection = sent.slice(from, end === -1 ? sent.length : end)
+    verdicts.push(...verifyBallots(election, sameElection.map(decodeSent)))
+    from += sameElection.length
   }
   return verdicts
 }
@@ -122,17 +126,17 @@ export function verifyAccelerated(
   sent: readonly SentBallot[],
   { withBatch, random }: BatchTools,
 ): readonly BisectionResult[] {
-  const found: BisectionResult[] = sent.map(() => 'wrong')
-  for (const groups of batchesOf(sent)) {
+  const outcomes: BisectionResult[] = sent.map(() => 'wrong')
+  for (const groups of formBatches(sent)) {
     const indexes = groups.flatMap(({ records }) => records.map(({ index }) => index))
     withBatch(groups, random, (batch) => {
       const faithful = [...indexes.keys()].filter((number) => batch.isFaithful[number] === true)
       // The random weights are drawn here, after all contents of the batch are fixed.
       const results = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
-      for (const [i, number] of faithful.entries()) found[indexes[number]!] = results[i]!
+      for (const [i, number] of faithful.entries()) outcomes[indexes[number]!] = results[i]!
     })
   }
-  return found
+  return outcomes
 }
 
 /**
@@ -151,38 +155,43 @@ interface Candidates extends BatchGroup {
  * ballots of different elections, because a ballot takes several times as long to verify alone as in a large
  * batch.
  */
-function batchesOf(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
+function formBatches(sent: readonly SentBallot[]): readonly (readonly Candidates[])[] {
   const batches: Candidates[][] = []
-  let [ballots, points] = [MAX_BATCH_BALLOTS, 0]
-  for (const { plan, key, records } of candidatesOf(sent)) {
-    const [empty, more] = [batchPoints(plan, 0), batchPoints(plan, 1) - batchPoints(plan, 0)]
-    let own: Candidate[] | undefined
+  let ballots = MAX_BATCH_BALLOTS
+  let points = 0
+  for (const { plan, key, records } of groupCandidates(sent)) {
+    const groupPoints = batchPoints(plan, 0)
+    const ballotPoints = batchPoints(plan, 1) - groupPoints
+    let groupRecords: Candidate[] | undefined
     for (const record of records) {
-      const needed = more + (own === undefined ? empty : 0)
+      const needed = ballotPoints + (groupRecords === undefined ? groupPoints : 0)
       if (ballots === MAX_BATCH_BALLOTS || points + needed > MAX_BATCH_POINTS) {
         batches.push([])
-        own = undefined
+        groupRecords = undefined
         ballots = points = 0
       }
-      if (own === undefined) {
-        own = []
-        batches.at(-1)!.push({ plan, key, records: own })
-        points += empty
+
+      if (groupRecords === undefined) {
+        groupRecords = []
+        batches.at(-1)!.push({ plan, key, records: groupRecords })
+        points += groupPoints
       }
-      own.push(record)
+
+      groupRecords.push(record)
       ballots++
-      points += more
+      points += ballotPoints
     }
   }
   return batches
 }
 
-function candidatesOf(sent: readonly SentBallot[]): Iterable<Candidates> {
+function groupCandidates(sent: readonly SentBallot[]): Iterable<Candidates> {
   const byElection = new Map<Election, Candidates>()
   for (const [index, { election, encoded, accelerator }] of sent.entries()) {
     if (accelerator === undefined) continue
     const plan = ballotPlan(election)
     if (accelerator.length !== plan.points * COORDINATES_BYTES || !isRecord(plan, encoded)) continue
+
     const candidates = byElection.get(election) ?? { plan, key: election.publicKey, records: [] }
     byElection.set(election, candidates)
     candidates.records.push({ index, bytes: encoded, eighths: accelerator })

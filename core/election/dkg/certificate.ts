@@ -16,7 +16,7 @@ import { type CompactDecode, type CompactEncode, compactForm } from '../formats/
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import { base58Digits } from '../voters/credentials.ts'
-import { certificateText } from './messages.ts'
+import { writeCertificate } from './messages.ts'
 import type { CeremonyContext, CeremonyKeys, TrusteeCertificate } from './types.ts'
 
 const FORM = compactForm('certificate', 'certificate-malformed', {
@@ -43,8 +43,8 @@ export function trusteeSeedOf(bytes: Uint8Array): string {
  * ceremony, because a complaint reveals messages that were encrypted to the member's key.
  */
 export function ceremonyKeys(seed: string): CeremonyKeys {
-  const derived = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
-  return { signing: derived('sk'), decryption: derived('dk') }
+  const deriveKey = (purpose: 'sk' | 'dk'): bigint => modOrder(bigEndian(sha256(`${purpose}|${seed}`)))
+  return { signing: deriveKey('sk'), decryption: deriveKey('dk') }
 }
 
 export function createCertificate(
@@ -57,15 +57,16 @@ export function createCertificate(
     [[GENERATOR, keys.signing]],
     [[GENERATOR, keys.decryption]],
   ]) as [Point, Point]
-  const text = certificateText(context, index, { verification, encryption })
-  return { verification, encryption, signature: signMessage(keys.signing, text, random) }
+
+  const message = writeCertificate(context, index, { verification, encryption })
+  return { verification, encryption, signature: signMessage(keys.signing, message, random) }
 }
 
 /**
  * Whether a ceremony of this size and threshold is allowed: 1 <= threshold <= size, and both are within the
  * limits that an audit accepts (`limits.ts`). Never throws.
  */
-export function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
+function isCeremonyContext({ size, threshold }: CeremonyContext): boolean {
   return (
     isIntegerUpTo(size, MAX_TRUSTEES) &&
     isIntegerUpTo(threshold, size) &&
@@ -88,7 +89,7 @@ export function verifyCertificate(
   const { verification, encryption, signature } = certificate
   if (!isCeremonyContext(context) || !isIntegerUpTo(index, context.size)) return false
   if (verification.is0() || encryption.is0()) return false
-  return verifyMessage(verification, certificateText(context, index, certificate), signature)
+  return verifyMessage(verification, writeCertificate(context, index, certificate), signature)
 }
 
 /** Encodes a certificate in 128 bytes: verification key, encryption key and signature. */

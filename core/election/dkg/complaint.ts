@@ -24,18 +24,18 @@ import {
 } from '../../crypto/index.ts'
 import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
 import { proveSamePower, verifySamePower } from '../proofs/schnorr.ts'
-import { shareWithin } from './share.ts'
+import { decryptShare } from './share.ts'
 import type { Complaint, EncryptedShare, SharePlace } from './types.ts'
 
 const FORM = compactForm('complaint', 'complaint-malformed', { sharedSecret: 'point', proof: 'proof' })
 
 /** Creates a complaint with the member's decryption key. Does not check that the share is bad. */
 export function createComplaint(decryption: bigint, share: EncryptedShare, random: Random): Complaint {
-  const [key, sharedSecret] = multiplySecrets([[[GENERATOR, decryption]], [[share.alpha, decryption]]]) as [
+  const [ek, sharedSecret] = multiplySecrets([[[GENERATOR, decryption]], [[share.alpha, decryption]]]) as [
     Point,
     Point,
   ]
-  const text = complaintText(key, share, sharedSecret)
+  const text = buildComplaintText(ek, share, sharedSecret)
   return { sharedSecret, proof: proveSamePower(decryption, share.alpha, text, random) }
 }
 
@@ -48,19 +48,20 @@ export function judgeComplaint(
   complaint: Complaint,
 ): 'dealer' | 'complainer' | 'proof-invalid' {
   const { sharedSecret, proof } = complaint
-  const key = place.recipient.encryption
-  const statement = { key, base: share.alpha, power: sharedSecret }
-  if (!verifySamePower(statement, proof, complaintText(key, share, sharedSecret))) return 'proof-invalid'
-  return shareWithin(place, share, sharedSecret).ok ? 'complainer' : 'dealer'
+  const ek = place.recipient.encryption
+  const statement = { key: ek, base: share.alpha, power: sharedSecret }
+
+  if (!verifySamePower(statement, proof, buildComplaintText(ek, share, sharedSecret))) return 'proof-invalid'
+  return decryptShare(place, share, sharedSecret).ok ? 'complainer' : 'dealer'
 }
 
-function complaintText(
-  key: Point,
+function buildComplaintText(
+  ek: Point,
   { alpha, beta, data }: EncryptedShare,
   sharedSecret: Point,
 ): (commitments: readonly Point[]) => string {
   const prefix = `psephos/complaint/1|Ed25519|${toHex(sha256(data))}|`
-  return (commitments) => prefix + pointsToHex([key, alpha, beta, sharedSecret, ...commitments]).join(',')
+  return (commitments) => prefix + pointsToHex([ek, alpha, beta, sharedSecret, ...commitments]).join(',')
 }
 
 export const encodeComplaint: CompactEncode<Complaint> = FORM.encode

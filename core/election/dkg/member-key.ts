@@ -11,7 +11,7 @@ import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
 import { type CompactDecode, compactForm } from '../formats/compact.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import type { TrusteePublicKey } from '../types.ts'
-import { commitmentAt } from './coefficients.ts'
+import { evaluateCommitments } from './coefficients.ts'
 import { createTrusteeKey, verifyTrusteeKey } from './trustee-keys.ts'
 import type { TrusteeCertificate } from './types.ts'
 
@@ -46,7 +46,7 @@ export function verifyMemberKey(
   key: TrusteePublicKey,
 ): Result<void, CodedError<'member-key-invalid'>> {
   const { publicKey, signature } = key
-  if (!commitmentAt(combined, index).equals(publicKey))
+  if (!evaluateCommitments(combined, index).equals(publicKey))
     return refuse('member-key-invalid', 'the key does not follow from the coefficients')
   if (!verifyTrusteeKey(key))
     return refuse('member-key-invalid', 'the key is neutral, or its proof of knowledge does not verify')

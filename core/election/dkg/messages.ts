@@ -63,7 +63,7 @@ const certificatesShape = (): Shape<{
  * Returns the text that a member signs as its certificate: its keys, the ceremony's size and threshold, and
  * its `index`, counted from 1.
  */
-export function certificateText(
+export function writeCertificate(
   { size, threshold }: CeremonyContext,
   index: number,
   { verification, encryption }: Pick<TrusteeCertificate, 'verification' | 'encryption'>,
@@ -75,22 +75,22 @@ export function certificateText(
   })
 }
 
-export function certificateMessages(
+export function writeCertificateMessages(
   context: CeremonyContext,
   certificates: readonly TrusteeCertificate[],
 ): readonly SignedMessage[] {
   return certificates.map((certificate, i) => ({
-    message: certificateText(context, i + 1, certificate),
+    message: writeCertificate(context, i + 1, certificate),
     signature: certificate.signature,
   }))
 }
 
-export function coefficientsText(coefficients: readonly Point[]): string {
+export function writeCoefficients(coefficients: readonly Point[]): string {
   return coefficientsShape.write({ coefexps: coefficients })
 }
 
 /** Returns the text that a dealer signs to confirm which certificates it saw. */
-export function certificatesText(
+export function writeSeenCertificates(
   certificates: readonly SignedMessage[],
   coefficients: readonly Point[],
 ): string {
@@ -114,12 +114,12 @@ export function thresholdParameters(
   assert(members.length === context.size, 'threshold parameters have every member')
   return {
     threshold: context.threshold,
-    certificates: certificateMessages(
+    certificates: writeCertificateMessages(
       context,
       members.map(({ certificate }) => certificate),
     ),
     coefficients: members.map(({ polynomial }) => ({
-      message: coefficientsText(polynomial.coefficients),
+      message: writeCoefficients(polynomial.coefficients),
       signature: polynomial.signature,
     })),
     signatures: members.map(({ polynomial }) => polynomial.certificatesSignature),

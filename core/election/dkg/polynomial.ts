@@ -15,7 +15,7 @@ import { compactForm } from '../formats/compact.ts'
 import { MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
 import { coefficientBytes, coefficientPoints } from './coefficients.ts'
-import { certificateMessages, certificatesText, coefficientsText } from './messages.ts'
+import { writeCertificateMessages, writeCoefficients, writeSeenCertificates } from './messages.ts'
 import type { CeremonyKeys, PolynomialPlace, PublicPolynomial } from './types.ts'
 
 const SIGNATURES = compactForm('pair of signatures', 'polynomial-malformed', {
@@ -39,12 +39,13 @@ export function createPublicPolynomial(
     polynomial.every((coefficient) => coefficient > 0n),
     'no coefficient is zero',
   )
+
   const coefficients = coefficientPoints(polynomial)
-  const messages = certificateMessages(context, certificates)
+  const messages = writeCertificateMessages(context, certificates)
   return {
     coefficients,
-    signature: signMessage(keys.signing, coefficientsText(coefficients), random),
-    certificatesSignature: signMessage(keys.signing, certificatesText(messages, coefficients), random),
+    signature: signMessage(keys.signing, writeCoefficients(coefficients), random),
+    certificatesSignature: signMessage(keys.signing, writeSeenCertificates(messages, coefficients), random),
   }
 }
 
@@ -60,6 +61,7 @@ export function verifyPublicPolynomial(
   const dealer = certificates[index - 1]
   if (dealer === undefined || certificates.length !== context.size)
     return refuse('polynomial-invalid', `no dealer ${index} among ${certificates.length} certificates`)
+
   if (coefficients.length !== context.threshold)
     return refuse(
       'polynomial-invalid',
@@ -67,9 +69,10 @@ export function verifyPublicPolynomial(
     )
   if (coefficients.some((point) => point.is0()))
     return refuse('polynomial-invalid', 'a coefficient is the neutral element')
-  if (!verifyMessage(dealer.verification, coefficientsText(coefficients), signature))
+
+  if (!verifyMessage(dealer.verification, writeCoefficients(coefficients), signature))
     return refuse('polynomial-invalid', "the coefficients' signature does not verify")
-  const text = certificatesText(certificateMessages(context, certificates), coefficients)
+  const text = writeSeenCertificates(writeCertificateMessages(context, certificates), coefficients)
   return verifyMessage(dealer.verification, text, certificatesSignature)
     ? ok(undefined)
     : refuse('polynomial-invalid', 'the signature over certificates and coefficients does not verify')
@@ -93,8 +96,10 @@ export function decodePublicPolynomial(
       'polynomial-malformed',
       `${bytes.length} bytes are not those of 1 to ${MAX_TRUSTEES} points`,
     )
+
   const signatures = SIGNATURES.decode(bytes.subarray(0, SIGNATURES.bytes))
   if (!signatures.ok) return signatures
+
   const coefficients: Point[] = []
   for (let at = SIGNATURES.bytes; at < bytes.length; at += POINT_BYTES) {
     const point = decodePoint(bytes.subarray(at, at + POINT_BYTES))

@@ -1,7 +1,7 @@
 /**
  * Creates and opens the secret shares of the key ceremony (specification 4.6.4, 4.6.5). Dealer i sends the
  * share s_ij = f_i(j) to member j. The member checks that g^(s_ij) is the product of A_ik^(j^k) over all k,
- * where A_ik are the commitments to the coefficients of f_i. This check is in {@link shareWithin}. Validators
+ * where A_ik are the commitments to the coefficients of f_i. This check is in {@link decryptShare}. Validators
  * judge a complaint with the same function and inputs, so they cannot disagree with an honest member. An
  * encoded share consists of alpha, beta (32 bytes each) and the encrypted data.
  *
@@ -38,7 +38,7 @@ import { decodeJson, objectShape, type Shape, textShape } from '../formats/json.
 import { pointShape, scalarShape } from '../formats/json-values.ts'
 import { MAX_SHARE_BYTES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
-import { commitmentAt } from './coefficients.ts'
+import { evaluateCommitments } from './coefficients.ts'
 import { signedMessageShape } from './messages.ts'
 import type { CeremonyKeys, EncryptedMessage, EncryptedShare, SharePlace } from './types.ts'
 
@@ -79,14 +79,14 @@ export function openShare(
     multiplySecret(GENERATOR, decryption).equals(place.recipient.encryption),
     "a share is opened with its recipient's key",
   )
-  return shareWithin(place, share, multiplySecret(share.alpha, decryption))
+  return decryptShare(place, share, multiplySecret(share.alpha, decryption))
 }
 
 /**
  * Decrypts a share with the shared secret alpha^dk, and checks it against the dealer's coefficients. Never
  * throws.
  */
-export function shareWithin(
+export function decryptShare(
   { dealer, recipient, index, coefficients }: SharePlace,
   share: EncryptedShare,
   sharedSecret: Point,
@@ -98,8 +98,9 @@ export function shareWithin(
       'share-undecryptable',
       'the share does not open to a message of its dealer to its recipient',
     )
+
   const { secret } = content.value
-  return multiplySecret(GENERATOR, secret).equals(commitmentAt(coefficients, index))
+  return multiplySecret(GENERATOR, secret).equals(evaluateCommitments(coefficients, index))
     ? ok(secret)
     : refuse('share-wrong', "the share does not follow from the dealer's coefficients")
 }
@@ -117,6 +118,7 @@ export function decodeShare(bytes: Uint8Array): Result<EncryptedShare, CodedErro
       'share-malformed',
       `a share has ${MIN_SHARE_BYTES} to ${MAX_SHARE_BYTES} bytes, not ${bytes.length}`,
     )
+
   const points = CIPHERTEXT.decode(bytes.subarray(0, CIPHERTEXT.bytes))
   return points.ok ? ok({ ...points.value, data: bytes.slice(CIPHERTEXT.bytes) }) : points
 }
@@ -144,17 +146,19 @@ export function sendMessage(
     message: channel,
     signature: signMessage(signing, channel, random),
   })
+
+  // alpha = g^r and beta = ek^r g^s encrypt the point g^s, from which the AES key is derived (4.6.1).
   const r = randomScalar(random)
-  const k = randomScalar(random)
-  const [point, alpha, beta] = multiplySecrets([
-    [[GENERATOR, k]],
+  const s = randomScalar(random)
+  const [keyPoint, alpha, beta] = multiplySecrets([
+    [[GENERATOR, s]],
     [[GENERATOR, r]],
     [
       [recipient, r],
-      [GENERATOR, k],
+      [GENERATOR, s],
     ],
   ]) as [Point, Point, Point]
-  return { alpha, beta, data: encryptCcm(keyOf(point), nonceOf(alpha), utf8(signed)) }
+  return { alpha, beta, data: encryptCcm(deriveAesKey(keyPoint), deriveNonce(alpha), utf8(signed)) }
 }
 
 /**
@@ -167,14 +171,17 @@ export function openMessage(
   { alpha, beta, data }: EncryptedMessage,
   sharedSecret: Point,
 ): string | undefined {
-  const bytes = decryptCcm(keyOf(beta.subtract(sharedSecret)), nonceOf(alpha), data)
+  const bytes = decryptCcm(deriveAesKey(beta.subtract(sharedSecret)), deriveNonce(alpha), data)
   const text = bytes === undefined ? undefined : fromUtf8(bytes)
   if (text === undefined) return undefined
+
   const signed = decodeJson(signedMessageShape, text, MAX_CCM_BYTES)
   if (!signed.ok || !verifyMessage(sender, signed.value.message, signed.value.signature)) return undefined
+
   const channel = decodeJson(channelShape, signed.value.message, MAX_CCM_BYTES)
   return channel.ok && channel.value.recipient.equals(recipient) ? channel.value.message : undefined
 }
 
-const keyOf = (point: Point): Uint8Array => sha256(`key|${pointToHex(point)}`)
-const nonceOf = (alpha: Point): Uint8Array => sha256(`iv|${pointToHex(alpha)}`).subarray(0, CCM_NONCE_BYTES)
+const deriveAesKey = (point: Point): Uint8Array => sha256(`key|${pointToHex(point)}`)
+const deriveNonce = (alpha: Point): Uint8Array =>
+  sha256(`iv|${pointToHex(alpha)}`).subarray(0, CCM_NONCE_BYTES)

@@ -9,7 +9,7 @@
  * three rules that are stricter than the specification:
  * - No key may be the neutral element.
  * - A `Single` key must have no signature, because there is no key to verify that signature with.
- * - No two trustees may have the same key (`copiedKeys` has one exception). A trustee that copies another
+ * - No two trustees may have the same key (`findCopiedKeys` has one exception). A trustee that copies another
  *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
 import { assert, type CodedError, ok, type Result, refuse, unwrap } from '../../base/index.ts'
@@ -38,10 +38,10 @@ import {
 } from '../formats/json.ts'
 import { pointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from '../limits.ts'
-import { knowledgeText, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import { buildPokText, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from '../types.ts'
 import { signedMessageShape } from './messages.ts'
-import { thresholdErrors, thresholdKey } from './verify-parameters.ts'
+import { computeThresholdKey, listThresholdErrors } from './verify-parameters.ts'
 
 const FORM = compactForm("trustee's key", 'key-malformed', { publicKey: 'point', proof: 'proof' })
 
@@ -77,15 +77,15 @@ const trusteesShape = (): Shape<readonly TrusteeKind[]> =>
     1,
   )
 
-/** Creates a trustee's public key with its proof of knowledge. `privateKey` is in 1..q-1. */
+/** Creates a trustee's public key X = g^x with its proof of knowledge (4.5). `privateKey` is x, in 1..q-1. */
 export function createTrusteeKey(privateKey: bigint, random: Random): TrusteePublicKey {
   assert(privateKey > 0n, 'a private key is not zero')
   const publicKey = multiplySecret(GENERATOR, privateKey)
-  return { publicKey, proof: proveKnowledge(privateKey, knowledgeText(publicKey), random) }
+  return { publicKey, proof: proveKnowledge(privateKey, buildPokText(publicKey), random) }
 }
 
 export function verifyTrusteeKey(key: TrusteePublicKey): boolean {
-  return !key.publicKey.is0() && verifyKnowledge(key.publicKey, key.proof, knowledgeText(key.publicKey))
+  return !key.publicKey.is0() && verifyKnowledge(key.publicKey, key.proof, buildPokText(key.publicKey))
 }
 
 /** Encodes a `Single` key in 96 bytes: the key and its proof. */
@@ -119,7 +119,7 @@ export function parseTrustees(
 export function verifyTrustees(
   trustees: readonly TrusteeKind[],
 ): Result<void, CodedError<'trustees-invalid'>> {
-  const problems = trusteesErrors(trustees)
+  const problems = listTrusteeErrors(trustees)
   return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
 }
 
@@ -127,14 +127,15 @@ export function verifyTrustees(
  * Checks a list of trustees and returns one sentence for each problem. The result is empty if the list is
  * valid.
  */
-export function trusteesErrors(trustees: readonly TrusteeKind[]): readonly string[] {
+export function listTrusteeErrors(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   if (trustees.length === 0) problems.push('no trustee')
-  problems.push(...copiedKeys(trustees))
+  problems.push(...findCopiedKeys(trustees))
+
   for (const [index, item] of trustees.entries()) {
     const location = `item ${index + 1}`
     if (item.kind === 'pedersen')
-      problems.push(...thresholdErrors(item.parameters).map((error) => `${location}, ${error}`))
+      problems.push(...listThresholdErrors(item.parameters).map((error) => `${location}, ${error}`))
     else if (!verifyTrusteeKey(item.key))
       problems.push(`${location}: the key's proof of knowledge does not verify`)
   }
@@ -145,17 +146,17 @@ export function trusteesErrors(trustees: readonly TrusteeKind[]): readonly strin
  * Finds keys that two trustees share. Only the members of a group with threshold 1 may have the same key,
  * because each such member can decrypt alone.
  */
-function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
+function findCopiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
   const problems: string[] = []
   const owners = new Map<string, number>()
   let owner = 0
   for (const item of trustees) {
     const mayRepeat = item.kind === 'pedersen' && item.parameters.threshold === 1
-    const known = new Map(owners)
+    const earlierOwners = new Map(owners)
     for (const key of verificationKeys([item])) {
       owner += 1
       const text = pointToHex(key)
-      const first = (mayRepeat ? known : owners).get(text)
+      const first = (mayRepeat ? earlierOwners : owners).get(text)
       if (first !== undefined) problems.push(`trustee ${owner} has the key of trustee ${first}`)
       else owners.set(text, owner)
     }
@@ -169,7 +170,9 @@ function copiedKeys(trustees: readonly TrusteeKind[]): readonly string[] {
  */
 export function electionKey(trustees: readonly TrusteeKind[]): Point {
   return trustees
-    .map((item) => (item.kind === 'single' ? item.key.publicKey : unwrap(thresholdKey(item.parameters))))
+    .map((item) =>
+      item.kind === 'single' ? item.key.publicKey : unwrap(computeThresholdKey(item.parameters)),
+    )
     .reduce((product, key) => product.add(key), IDENTITY)
 }
 

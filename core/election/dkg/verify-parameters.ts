@@ -9,21 +9,22 @@
  * (3.0). Without these signatures, members cannot know that they all saw the same certificates. The
  * signatures cannot be optional, because an attacker could then remove them unnoticed.
  */
-import { type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../../crypto/index.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from '../limits.ts'
-import { knowledgeText, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
+import { buildPokText, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
 import type { ThresholdParameters } from '../types.ts'
-import { combinedCoefficients, commitmentAt } from './coefficients.ts'
-import { certificateShape, certificatesText, coefficientsShape } from './messages.ts'
+import { combinedCoefficients, evaluateCommitments } from './coefficients.ts'
+import { certificateShape, coefficientsShape, writeSeenCertificates } from './messages.ts'
 
 /**
- * Computes the joint public key of a threshold group. Each member commits to the constant term of its
- * polynomial, and the key is the product of these commitments. Returns a refusal if a commitment cannot be
- * parsed.
+ * Computes the joint public key of a threshold group: the product of A_z0 over all members z (4.6.4), where A_z0
+ * commits to the constant term of the member's polynomial. Returns a refusal if a commitment cannot be parsed.
  */
-export function thresholdKey(parameters: ThresholdParameters): Result<Point, CodedError<'trustees-invalid'>> {
+export function computeThresholdKey(
+  parameters: ThresholdParameters,
+): Result<Point, CodedError<'trustees-invalid'>> {
   let key = IDENTITY
   for (const [index, { message }] of parameters.coefficients.entries()) {
     const coefficients = decodeJson(coefficientsShape, message, MAX_TRUSTEES_JSON)
@@ -31,10 +32,10 @@ export function thresholdKey(parameters: ThresholdParameters): Result<Point, Cod
       return refuse('trustees-invalid', `member ${index + 1}: coefficients: ${coefficients.error.detail}`)
     key = key.add(coefficients.value.coefexps[0]!)
   }
-  return { ok: true, value: key }
+  return ok(key)
 }
 
-export function thresholdErrors(parameters: ThresholdParameters): readonly string[] {
+export function listThresholdErrors(parameters: ThresholdParameters): readonly string[] {
   const { threshold, certificates, coefficients, signatures, verificationKeys } = parameters
   const size = certificates.length
   if (signatures === undefined)
@@ -47,12 +48,15 @@ export function thresholdErrors(parameters: ThresholdParameters): readonly strin
   if (threshold < 1 || threshold > size) return [`threshold ${threshold} of ${size} members`]
   if (threshold * size > MAX_THRESHOLD_COEFFICIENTS)
     return [`${threshold * size} coefficients, at most ${MAX_THRESHOLD_COEFFICIENTS}`]
+
   const problems: string[] = []
   const commitments: (readonly Point[])[] = []
   for (let index = 1; index <= size; index++)
-    commitments.push(verifyMember(parameters, index, (what) => problems.push(`member ${index}: ${what}`)))
+    commitments.push(
+      verifyMember(parameters, index, (problem) => problems.push(`member ${index}: ${problem}`)),
+    )
   if (commitments.every((list) => list.length === threshold))
-    problems.push(...verificationKeyErrors(parameters, commitments))
+    problems.push(...checkVerificationKeys(parameters, commitments))
   return problems
 }
 
@@ -63,40 +67,44 @@ export function thresholdErrors(parameters: ThresholdParameters): readonly strin
 function verifyMember(
   parameters: ThresholdParameters,
   index: number,
-  report: (what: string) => void,
+  report: (problem: string) => void,
 ): readonly Point[] {
   const certificate = parameters.certificates[index - 1]!
   const signed = parameters.coefficients[index - 1]!
   const keys = decodeJson(certificateShape, certificate.message, MAX_TRUSTEES_JSON)
-  const list = decodeJson(coefficientsShape, signed.message, MAX_TRUSTEES_JSON)
-  const coefficients = list.ok ? list.value.coefexps : []
-  if (!list.ok) report(`coefficients: ${list.error.detail}`)
+  const decoded = decodeJson(coefficientsShape, signed.message, MAX_TRUSTEES_JSON)
+
+  const coefficients = decoded.ok ? decoded.value.coefexps : []
+  if (!decoded.ok) report(`coefficients: ${decoded.error.detail}`)
   else if (coefficients.length !== parameters.threshold)
     report(`${coefficients.length} coefficients for threshold ${parameters.threshold}`)
   if (!keys.ok) {
     report(`certificate: ${keys.error.detail}`)
     return coefficients
   }
+
   const { context, verification, encryption } = keys.value
   const { certificates, threshold, signatures, verificationKeys } = parameters
   if (context.size !== certificates.length) report(`certificate for ${context.size} members`)
   if (context.threshold !== threshold) report(`certificate for threshold ${context.threshold}`)
   if (context.index !== index) report(`certificate of member ${context.index}`)
   if (verification.is0() || encryption.is0()) report('certificate with a neutral key')
+
   const key = verificationKeys[index - 1]!
   if (key.signature === undefined) report("the verification key's signature is missing")
-  for (const [message, signature, what] of [
+
+  for (const [message, signature, subject] of [
     [certificate.message, certificate.signature, "the certificate's signature"],
     [signed.message, signed.signature, "the coefficients' signature"],
     [
-      certificatesText(certificates, coefficients),
+      writeSeenCertificates(certificates, coefficients),
       signatures?.[index - 1],
       'the signature over certificates and coefficients',
     ],
     [pointToHex(key.publicKey), key.signature, "the verification key's signature"],
   ] as const)
     if (signature !== undefined && !verifyMessage(verification, message, signature))
-      report(`${what} does not verify`)
+      report(`${subject} does not verify`)
   return coefficients
 }
 
@@ -104,7 +112,7 @@ function verifyMember(
  * Checks the members' verification keys (4.6.6). The key of member j must be the product of A_ik^(j^k) over
  * all i and k, where A_ik is member i's commitment to its coefficient k.
  */
-function verificationKeyErrors(
+function checkVerificationKeys(
   { verificationKeys }: ThresholdParameters,
   commitments: readonly (readonly Point[])[],
 ): readonly string[] {
@@ -112,10 +120,10 @@ function verificationKeyErrors(
   const problems: string[] = []
   for (const [index, { publicKey, proof }] of verificationKeys.entries()) {
     const member = `member ${index + 1}`
-    if (!commitmentAt(combined, index + 1).equals(publicKey))
+    if (!evaluateCommitments(combined, index + 1).equals(publicKey))
       problems.push(`${member}: the verification key does not follow from the coefficients`)
     if (publicKey.is0()) problems.push(`${member}: the verification key is neutral`)
-    if (!verifyKnowledge(publicKey, proof, knowledgeText(publicKey)))
+    if (!verifyKnowledge(publicKey, proof, buildPokText(publicKey)))
       problems.push(`${member}: the verification key's proof of knowledge does not verify`)
   }
   return problems

@@ -2,7 +2,7 @@
 import { assert, equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
 import { signAnyBallot } from '../ballots/create-ballot.ts'
-import { ballotText } from '../homomorphic/proofs.ts'
+import { buildS0 } from '../homomorphic/proofs.ts'
 import { encryptNumbers } from '../numbers/encrypt.ts'
 import type { AnyBallot, AnyElection } from '../question-types.ts'
 import { publicCredential } from '../voters/credentials.ts'
@@ -23,11 +23,6 @@ export function createExchangeBallot(
   const point = decodePoint(credential)
   assert(point.ok && !equalBytes(credential, NEUTRAL), 'a device hands in a credential of its own')
   const own = publicCredential(ticket)
-  const answer = encryptNumbers(
-    precompute(publicKey),
-    ballotText(fingerprint, toHex(own)),
-    point.value,
-    random,
-  )
+  const answer = encryptNumbers(precompute(publicKey), buildS0(fingerprint, toHex(own)), point.value, random)
   return signAnyBallot({ uuid, electionHash, credential: own, answers: [answer] }, ticket, random)
 }

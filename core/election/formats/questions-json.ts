@@ -9,7 +9,13 @@
 import { type CodedError, type Result, refuse } from '../../base/index.ts'
 import { MAX_CHOICES, MAX_EXTRA_LENGTH, MAX_NUMBERS, MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../limits.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
-import { choiceCost, questionOf, questionShape, withinLimits, writtenQuestion } from '../setup/questions.ts'
+import {
+  checkQuestionLimits,
+  choiceCost,
+  questionOf,
+  questionShape,
+  writtenQuestion,
+} from '../setup/questions.ts'
 import {
   arrayShape,
   decodeJson,
@@ -138,7 +144,7 @@ export function readAnyQuestions(
         'questions-invalid',
         `question ${index + 1} has ${question.answers.length} answers; a ballot has room for ${MAX_NUMBERS} numbers`,
       )
-  return withinLimits(questions, (question) => {
+  return checkQuestionLimits(questions, (question) => {
     if (isNumbers(question)) return 1
     return isLists(question) ? question.answers.flat().length : choiceCost(question)
   })

@@ -2,7 +2,6 @@
  * Encrypts the answer to a homomorphic question, and proves that the answer is allowed (specification
  * 4.11.1).
  */
-import { fromHex } from '../../base/index.ts'
 import {
   multiplySecrets,
   octupled,
@@ -11,18 +10,19 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { encryptionOf, sumOfSecrets } from '../ballots/elgamal.ts'
-import { type BranchWitness, draftDisjunction } from '../proofs/disjunction.ts'
+import { addSecrets, draftCiphertext, encodeCiphertextText, formatProduct } from '../ballots/elgamal.ts'
+import { draftDisjunction } from '../proofs/disjunction.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { EncryptedAnswer, Question } from '../types.ts'
-import { answerOf, answerStatements, firstCounted, statementTexts } from './proofs.ts'
+import { assembleAnswer, buildProofPrefixes, firstCounted, listAnswerStatements } from './proofs.ts'
 
 /** Says why an answer is not allowed; undefined if the answer is allowed. */
-export function choicesError(question: Question, answer: readonly number[]): string | undefined {
+export function findChoicesError(question: Question, answer: readonly number[]): string | undefined {
   const choices = choiceCount(question)
   if (answer.length !== choices)
     return `${answer.length} numbers for ${choices} choices${question.blank ? ', blank first' : ''}`
   if (!answer.every((value) => value === 0 || value === 1)) return 'every choice is 0 or 1'
+
   const chosen = answer.slice(firstCounted(question)).reduce<number>((sum, value) => sum + value, 0)
   if (question.blank && answer[0] === 1) return chosen === 0 ? undefined : 'a blank vote has no other choice'
   return chosen >= question.min && chosen <= question.max
@@ -35,45 +35,35 @@ export function choicesError(question: Question, answer: readonly number[]): str
  * an accelerator stores them (`batch-verification/accelerator.ts`).
  */
 export function encryptChoices(
-  key: Point,
+  y: Point,
   question: Question,
   s0: string,
   answer: readonly number[],
   random: Random,
 ): { readonly answer: EncryptedAnswer; readonly eighths: readonly Point[] } {
-  const choices = answer.map((plaintext) => ({ plaintext, randomness: randomScalar(random) }))
-  const sum = sumOfSecrets(choices.slice(firstCounted(question)))
-  const drafts = answerStatements(question).map(({ branches }) => {
-    const witnesses = branches.map(({ of, value }): BranchWitness => {
-      return { ...(of === 'sum' ? sum : choices[of]!), value }
-    })
-    const truth = witnesses.findIndex(({ plaintext, value }) => plaintext === value)
-    return draftDisjunction(key, witnesses, truth, random)
-  })
-  const encryptions = choices.flatMap((choice) => encryptionOf(key, choice))
+  const secrets = answer.map((m) => ({ m, r: randomScalar(random) }))
+  // The specification calls these sums R and M, or r_Sigma and m_Sigma if blank votes are allowed.
+  const sum = addSecrets(secrets.slice(firstCounted(question)))
+  const drafts = listAnswerStatements(question).map(({ branches }) =>
+    draftDisjunction(
+      y,
+      branches.map(({ of, value }) => ({ ...(of === 'sum' ? sum : secrets[of]!), value })),
+      random,
+    ),
+  )
+
+  // The points are alpha and beta of each choice, and then A and B of each branch of each proof.
+  const encryptions = secrets.flatMap((secret) => draftCiphertext(y, secret))
   const eighths = multiplySecrets([...encryptions, ...drafts.flatMap((draft) => draft.eighths)])
   const points = eighths.map(octupled)
-  const texts = pointsToHex(points)
-  const ciphertexts = choices.map((_, i) => `${texts[2 * i]},${texts[2 * i + 1]}`)
-  const sumText = (): string => {
-    const counted = points.slice(2 * firstCounted(question), encryptions.length)
-    const half = (which: number): Point =>
-      counted.filter((_, i) => i % 2 === which).reduce((a, b) => a.add(b))
-    return pointsToHex([half(0), half(1)]).join(',')
-  }
-  const proofTexts = statementTexts(question, s0, ciphertexts, sumText)
-  let at = encryptions.length
-  const proofs = drafts.map((draft, i) => {
-    const commitments = texts.slice(at, at + draft.eighths.length)
-    at += draft.eighths.length
-    return draft.complete(proofTexts[i]! + commitments.join(','))
-  })
-  const encoded = (i: number): Uint8Array => fromHex(texts[i]!)!
-  return {
-    answer: answerOf(
-      choices.map((_, i) => ({ alpha: encoded(2 * i), beta: encoded(2 * i + 1) })),
-      proofs,
-    ),
-    eighths,
-  }
+  const texts = [...pointsToHex(points)]
+
+  const ciphertexts = secrets.map(() => texts.splice(0, 2).join(','))
+  const counted = [...secrets.keys()].slice(firstCounted(question))
+  const prefixes = buildProofPrefixes(question, s0, ciphertexts, () => formatProduct(points, counted))
+  const proofs = drafts.map((draft, i) =>
+    draft.complete(prefixes[i]! + texts.splice(0, draft.eighths.length).join(',')),
+  )
+
+  return { answer: assembleAnswer(ciphertexts.map(encodeCiphertextText), proofs), eighths }
 }

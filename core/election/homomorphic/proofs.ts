@@ -26,39 +26,42 @@ export interface AnswerStatement {
   readonly branches: readonly ProofBranch[]
 }
 
-export function answerStatements(question: Question): readonly AnswerStatement[] {
-  const individual = Array.from({ length: choiceCount(question) }, (_, choice): AnswerStatement => {
-    return { choice, proof: 'individual', branches: individualBranches(choice) }
+/** Lists the statements of an answer's proofs, in order. */
+export function listAnswerStatements(question: Question): readonly AnswerStatement[] {
+  const statements = Array.from({ length: choiceCount(question) }, (_, choice): AnswerStatement => {
+    return { choice, proof: 'individual', branches: [0, 1].map((value) => ({ of: choice, value })) }
   })
-  const all: readonly AnswerStatement[] = [
-    ...individual,
-    { proof: 'overall', branches: overallBranches(question) },
-    { proof: 'blank', branches: BLANK_BRANCHES },
-  ]
-  return question.blank ? all : all.slice(0, -1)
+
+  statements.push({ proof: 'overall', branches: listOverallBranches(question) })
+  if (question.blank) statements.push({ proof: 'blank', branches: BLANK_BRANCHES })
+  return statements
 }
 
 /**
- * Returns the prefix of each proof's hashed text, in order. `sum` returns the text of the combined ciphertext
- * of all choices except the blank vote.
+ * Returns the prefix of each proof's hashed text, in order. The commitments `A0,B0,A1,B1,...` follow it.
+ * `formatSum` returns `alpha,beta` of the product of all ciphertexts except that of the blank vote.
  */
-export function statementTexts(
+export function buildProofPrefixes(
   question: Question,
   s0: string,
   ciphertexts: readonly string[],
-  sum: () => string,
+  formatSum: () => string,
 ): readonly string[] {
-  const s = answerText(s0, ciphertexts)
-  const individual = ciphertexts.map((ciphertext) => intervalText(s0, ciphertext))
-  return [...individual, ...(question.blank ? [blankOverallText(s), blankText(s)] : [intervalText(s, sum())])]
+  const s = buildS(s0, ciphertexts)
+  const individual = ciphertexts.map((ciphertext) => buildIntervalPrefix(s0, ciphertext))
+
+  // With blank votes, the overall proof uses H_bproof1, and the blank proof uses H_bproof0 (4.13).
+  return question.blank
+    ? [...individual, `bproof1|${s}|`, `bproof0|${s}|`]
+    : [...individual, buildIntervalPrefix(s, formatSum())]
 }
 
-export function proofsOfAnswer(answer: EncryptedAnswer): readonly (readonly Proof[])[] {
+export function listAnswerProofs(answer: EncryptedAnswer): readonly (readonly Proof[])[] {
   const { individualProofs, overallProof, blankProof } = answer
   return [...individualProofs, overallProof, ...(blankProof === undefined ? [] : [blankProof])]
 }
 
-export function answerOf(
+export function assembleAnswer(
   choices: readonly EncodedCiphertext[],
   proofs: readonly (readonly Proof[])[],
 ): EncryptedAnswer {
@@ -71,61 +74,32 @@ export function answerOf(
  * Returns the specification's `S0`: the election's fingerprint, "|" and the credential. Every proof of a
  * ballot is bound to this text.
  */
-export function ballotText(fingerprint: string, credential: string): string {
+export function buildS0(fingerprint: string, credential: string): string {
   return `${fingerprint}|${credential}`
 }
 
 /** Returns `S` = S0|alpha1,beta1,alpha2,beta2,... The proofs over a whole answer are bound to this text. */
-export function answerText(s0: string, ciphertexts: readonly string[]): string {
+export function buildS(s0: string, ciphertexts: readonly string[]): string {
   return `${s0}|${ciphertexts.join(',')}`
 }
 
-/**
- * Returns the prefix of the hashed text for a proof that `ciphertext` (`alpha,beta`) encrypts a value in an
- * interval.
- */
-export function intervalText(s: string, ciphertext: string): string {
+/** Returns the prefix of the text of H_iprove (4.12). `ciphertext` is `alpha,beta`. */
+export function buildIntervalPrefix(s: string, ciphertext: string): string {
   return `prove|${s}|${ciphertext}|`
 }
 
 /**
- * Returns the prefix of the hashed text for the blank proof. That proof shows that either the vote is not
- * blank, or no option is chosen.
+ * Returns the branches of the overall proof: M is in min..max (4.11.1). If blank votes are allowed, they state
+ * that m_0 = 1 or m_Sigma is in min..max (4.13).
  */
-export function blankText(s: string): string {
-  return `bproof0|${s}|`
-}
-
-/**
- * Returns the prefix of the hashed text for the overall proof, when blank votes are allowed. That proof shows
- * that either the vote is blank, or the number of chosen options is in min..max.
- */
-export function blankOverallText(s: string): string {
-  return `bproof1|${s}|`
-}
-
-export function individualBranches(choice: number): readonly ProofBranch[] {
-  return [
-    { of: choice, value: 0 },
-    { of: choice, value: 1 },
-  ]
-}
-
-/**
- * Returns the branches of the overall proof. They state that the number of chosen options is in min..max or,
- * if blank is allowed, that the vote is blank.
- */
-export function overallBranches(question: Question): readonly ProofBranch[] {
+export function listOverallBranches(question: Question): readonly ProofBranch[] {
   const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): ProofBranch => {
     return { of: 'sum', value: question.min + index }
   })
   return question.blank ? [{ of: 0, value: 1 }, ...interval] : interval
 }
 
-/**
- * The branches of the blank proof: either the vote is not blank (choice 0 is 0), or all other choices add up
- * to 0.
- */
+/** The branches of the blank proof: m_0 = 0 (the vote is not blank) or m_Sigma = 0 (nothing is chosen; 4.13). */
 export const BLANK_BRANCHES: readonly ProofBranch[] = [
   { of: 0, value: 0 },
   { of: 'sum', value: 0 },

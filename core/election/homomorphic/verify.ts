@@ -12,12 +12,12 @@ import {
   type Point,
 } from '../../crypto/index.ts'
 import { pointCode, refuseBallot } from '../ballots/rejection.ts'
-import { isChallenge, pointsText } from '../proofs/disjunction.ts'
+import { formatPoints, isChallenge } from '../proofs/disjunction.ts'
 import type { BallotRefusal, EncryptedAnswer, Question } from '../types.ts'
-import { answerStatements, firstCounted, proofsOfAnswer, statementTexts } from './proofs.ts'
+import { buildProofPrefixes, firstCounted, listAnswerProofs, listAnswerStatements } from './proofs.ts'
 
 /**
- * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the text S0 that its
  * proofs hash.
  */
 interface StatedAnswer {
@@ -31,24 +31,24 @@ interface StatedAnswer {
  * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
  * each answer.
  */
-export function choicesRejections(
-  key: Point,
+export function verifyChoices(
+  y: Point,
   answers: readonly StatedAnswer[],
   by: GroupArithmetic,
 ): readonly (readonly BallotRefusal[])[] {
-  const groups = answers.map(({ question, answer }) => ciphertextGroup(question, answer))
-  const commitments = by.ciphertextCommitments(key, groups)
-  return answers.map((stated, i) => answerRejections(stated, commitments[i]!))
+  const groups = answers.map(({ question, answer }) => buildCiphertextGroup(question, answer))
+  const commitments = by.ciphertextCommitments(y, groups)
+  return answers.map((stated, i) => findAnswerFaults(stated, commitments[i]!))
 }
 
 /**
- * Builds the input for `ciphertextCommitments`: an answer's ciphertexts, their sum, and the equations of its
- * proofs in order.
+ * Builds the input for `ciphertextCommitments`, which checks the points and recomputes A and B of each branch: an
+ * answer's ciphertexts, their sum, and the equations of its proofs in order.
  */
-export function ciphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
+export function buildCiphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const { choices } = answer
-  const proofs = proofsOfAnswer(answer)
-  const equations = answerStatements(question).flatMap(({ branches }, index) =>
+  const proofs = listAnswerProofs(answer)
+  const equations = listAnswerStatements(question).flatMap(({ branches }, index) =>
     branches.map(({ of, value }, branch) => {
       return { of: of === 'sum' ? choices.length : of, value, ...proofs[index]![branch]! }
     }),
@@ -62,29 +62,34 @@ const UNPROVED = {
   blank: 'does not prove that a blank vote has no other choice',
 } as const
 
-function answerRejections(
+function findAnswerFaults(
   { question, s0, answer, at }: StatedAnswer,
   { verdicts, sums, commitments }: CiphertextCommitments,
 ): readonly BallotRefusal[] {
-  const points = verdicts.flatMap((validity, index) => {
+  const pointFaults = verdicts.flatMap((validity, index) => {
     if (validity === GOOD_POINT) return []
-    const where = { question: at, choice: Math.floor(index / 2) }
+    const place = { question: at, choice: Math.floor(index / 2) }
     return [
-      refuseBallot(pointCode(validity), `${index % 2 === 0 ? 'alpha' : 'beta'} is no valid point`, where)
+      refuseBallot(pointCode(validity), `${index % 2 === 0 ? 'alpha' : 'beta'} is no valid point`, place)
         .error,
     ]
   })
   // If a ciphertext is invalid, no proof of the answer can be checked.
-  if (points.length > 0) return points
+  if (pointFaults.length > 0) return pointFaults
+
   const ciphertexts = answer.choices.map(({ alpha, beta }) => `${toHex(alpha)},${toHex(beta)}`)
-  const texts = statementTexts(question, s0, ciphertexts, () => pointsText(sums))
-  const proofs = proofsOfAnswer(answer)
+  const prefixes = buildProofPrefixes(question, s0, ciphertexts, () => formatPoints(sums))
+  const proofs = listAnswerProofs(answer)
+
   let from = 0
-  return answerStatements(question).flatMap(({ branches, ...of }, index) => {
-    const part = commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
-    from += part.length
-    return isChallenge(texts[index]!, part, proofs[index]!)
+  return listAnswerStatements(question).flatMap(({ branches, ...statement }, index) => {
+    const branchCommitments = commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
+    from += branchCommitments.length
+    return isChallenge(prefixes[index]!, branchCommitments, proofs[index]!)
       ? []
-      : [refuseBallot(`${of.proof}-proof`, UNPROVED[of.proof], { question: at, ...of }).error]
+      : [
+          refuseBallot(`${statement.proof}-proof`, UNPROVED[statement.proof], { question: at, ...statement })
+            .error,
+        ]
   })
 }

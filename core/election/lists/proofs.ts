@@ -1,6 +1,6 @@
 /**
  * Defines what each proof in an answer to a `Lists` question claims, and which text it hashes (specification
- * 4.11.2). The prover and the verifier share this code. An answer has one ciphertext for each list and each
+ * 4.11.3, 4.14, 4.15). The prover and the verifier share this code. An answer has one ciphertext for each list and each
  * candidate. It encrypts 1 if the voter chose that list or candidate.
  *
  * An answer's `CiphertextGroup` holds the ciphertexts of all lists, then the ciphertexts of all candidates,
@@ -9,7 +9,7 @@
  */
 import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
-import { answerText, intervalText } from '../homomorphic/proofs.ts'
+import { buildIntervalPrefix, buildS } from '../homomorphic/proofs.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { Proof } from '../types.ts'
 
@@ -41,9 +41,9 @@ export interface ListsLayout {
   readonly statements: readonly ListsStatement[]
 }
 
-export function listsLayout(lengths: readonly number[]): ListsLayout {
+export function layOutLists(lengths: readonly number[]): ListsLayout {
   const lists = lengths.length
-  const all = lengths.reduce((sum, length) => sum + length, 0)
+  const count = lengths.reduce((sum, length) => sum + length, 0)
   let next = lists
   const ranges = lengths.map((length): readonly [number, number] => {
     const from = next
@@ -54,18 +54,21 @@ export function listsLayout(lengths: readonly number[]): ListsLayout {
     list,
     ...Array.from({ length: to - from }, (_, i) => from + i),
   ])
+
   const sums = [
     [0, lists] as const,
-    ...ranges.map(([from, to]) => (from < to ? ([from, to] as const) : ([all, all + 1] as const))),
-    [lists, all + 1] as const,
+    ...ranges.map(([from, to]) => (from < to ? ([from, to] as const) : ([count, count + 1] as const))),
+    [lists, count + 1] as const,
   ]
-  const sumAt = (index: number): number => all + 1 + index
+  const sumAt = (index: number): number => count + 1 + index
+
   const individual = places.flatMap((row, list) =>
     row.map((of, candidate): ListsStatement => {
       return { proof: 'individual', list, candidate, branches: [0, 1].map((value) => ({ of, value })) }
     }),
   )
-  const ofLists = lengths.map((_, list): ListsStatement => {
+  // The list is chosen (L_i = 1), or none of its candidates is (4.14).
+  const perList = lengths.map((_, list): ListsStatement => {
     const branches = [
       { of: list, value: 1 },
       { of: sumAt(1 + list), value: 0 },
@@ -73,20 +76,22 @@ export function listsLayout(lengths: readonly number[]): ListsLayout {
     return { proof: 'list', list, branches }
   })
   const overall: ListsStatement = { proof: 'overall', branches: [{ of: sumAt(0), value: 1 }] }
-  const statements = [...individual, overall, ...ofLists]
+  const statements = [...individual, overall, ...perList]
   return { places, sums, chosenLists: 0, chosenCandidates: sums.length - 1, statements }
 }
 
 /** Builds the ciphertexts, sums and equations of an answer. The answer must have passed the shape check. */
-export function listsGroup(answer: ListsAnswer, layout: ListsLayout): CiphertextGroup {
+export function buildListsGroup(answer: ListsAnswer, layout: ListsLayout): CiphertextGroup {
   const neutral = encodePoint(IDENTITY)
   const ciphertexts: EncodedPair[] = []
   for (const [list, row] of answer.choices.entries())
     for (const [i, ciphertext] of row.entries()) ciphertexts[layout.places[list]![i]!] = ciphertext
-  const proofs = proofsOfLists(answer)
+
+  const proofs = listListsProofs(answer)
   const equations = layout.statements.flatMap(({ branches }, index) =>
     branches.map((branch, i): CiphertextEquation => ({ ...branch, ...proofs[index]![i]! })),
   )
+
   return {
     ciphertexts: [...ciphertexts, { alpha: neutral, beta: neutral }],
     sums: layout.sums,
@@ -95,7 +100,7 @@ export function listsGroup(answer: ListsAnswer, layout: ListsLayout): Ciphertext
 }
 
 /** Returns the proofs in the order of the statements. */
-export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[] {
+export function listListsProofs(answer: ListsAnswer): readonly (readonly Proof[])[] {
   return [...answer.individualProofs.flat(), [answer.overallProof], ...answer.listProofs]
 }
 
@@ -103,20 +108,20 @@ export function proofsOfLists(answer: ListsAnswer): readonly (readonly Proof[])[
  * Returns the prefix of each statement's hashed text, in order. `ciphertexts` holds the text of each
  * ciphertext. `chosenLists` is the text of the encrypted sum that counts the chosen lists.
  */
-export function listsTexts(
+export function buildListsPrefixes(
   { statements }: ListsLayout,
   s0: string,
   ciphertexts: readonly (readonly string[])[],
   chosenLists: string,
 ): readonly string[] {
-  const s = answerText(s0, ciphertexts.flat())
+  const s = buildS(s0, ciphertexts.flat())
   return statements.map(({ proof, list = 0, candidate = 0 }) => {
-    if (proof === 'individual') return intervalText(s0, ciphertexts[list]![candidate]!)
-    return proof === 'overall' ? intervalText(s, chosenLists) : `lproof|${s}|`
+    if (proof === 'individual') return buildIntervalPrefix(s0, ciphertexts[list]![candidate]!)
+    return proof === 'overall' ? buildIntervalPrefix(s, chosenLists) : `lproof|${s}|`
   })
 }
 
 /** Returns the prefix of the hashed text for the proof that at least one candidate is chosen. */
-export function nonzeroText(s0: string, ciphertexts: readonly (readonly string[])[]): string {
-  return `nonzero|${answerText(s0, ciphertexts.flat())}|`
+export function buildNonzeroPrefix(s0: string, ciphertexts: readonly (readonly string[])[]): string {
+  return `nonzero|${buildS(s0, ciphertexts.flat())}|`
 }

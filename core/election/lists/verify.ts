@@ -1,5 +1,5 @@
 /**
- * Verifies the answers to `Lists` questions (specification 4.11.2). `proofs.ts` defines the statements that
+ * Verifies the answers to `Lists` questions (specification 4.11.3). `proofs.ts` defines the statements that
  * their proofs make.
  */
 import { toHex } from '../../base/index.ts'
@@ -14,14 +14,20 @@ import {
   type Point,
   pointsToHex,
 } from '../../crypto/index.ts'
-import { answerRejection, pointRejection } from '../ballots/rejection.ts'
-import { isChallenge, pointsText } from '../proofs/disjunction.ts'
+import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
+import { formatPoints, isChallenge } from '../proofs/disjunction.ts'
 import type { ListsAnswer } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
-import { listsGroup, listsLayout, listsTexts, nonzeroText, proofsOfLists } from './proofs.ts'
+import {
+  buildListsGroup,
+  buildListsPrefixes,
+  buildNonzeroPrefix,
+  layOutLists,
+  listListsProofs,
+} from './proofs.ts'
 
 /**
- * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the text S0 that its
  * proofs hash.
  */
 interface StatedAnswer {
@@ -37,58 +43,72 @@ const UNPROVED = {
 } as const
 
 /** Verifies an answer to a `Lists` question and returns its faults. */
-export function listsRejections(
-  key: Point,
+export function verifyLists(
+  y: Point,
   { at, s0, answer }: StatedAnswer,
   by: GroupArithmetic,
 ): readonly BallotRefusal[] {
-  const layout = listsLayout(answer.choices.map((row) => row.length))
-  const [found] = by.ciphertextCommitments(key, [listsGroup(answer, layout)])
-  if (found?.verdicts.every((validity) => validity === GOOD_POINT) !== true) return [pointRejection(at)]
+  const layout = layOutLists(answer.choices.map((row) => row.length))
+  const [recomputed] = by.ciphertextCommitments(y, [buildListsGroup(answer, layout)])
+  if (recomputed?.verdicts.every((validity) => validity === GOOD_POINT) !== true)
+    return [describePointFault(at)]
+
   const sumAt = (index: number): Uint8Array =>
-    found.sums.subarray(2 * POINT_BYTES * index, 2 * POINT_BYTES * (index + 1))
+    recomputed.sums.subarray(2 * POINT_BYTES * index, 2 * POINT_BYTES * (index + 1))
   const ciphertexts = answer.choices.map((row) =>
     row.map(({ alpha, beta }) => `${toHex(alpha)},${toHex(beta)}`),
   )
-  const texts = listsTexts(layout, s0, ciphertexts, pointsText(sumAt(layout.chosenLists)))
-  const proofs = proofsOfLists(answer)
+  const prefixes = buildListsPrefixes(layout, s0, ciphertexts, formatPoints(sumAt(layout.chosenLists)))
+  const proofs = listListsProofs(answer)
+
   let from = 0
   const faults = layout.statements.flatMap(({ proof, branches }, index) => {
-    const commitments = found.commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
+    const commitments = recomputed.commitments.subarray(from, from + 2 * POINT_BYTES * branches.length)
     from += commitments.length
     const [code, detail] = UNPROVED[proof]
-    return isChallenge(texts[index]!, commitments, proofs[index]!) ? [] : [answerRejection(at, code, detail)]
+    return isChallenge(prefixes[index]!, commitments, proofs[index]!)
+      ? []
+      : [describeAnswerFault(at, code, detail)]
   })
-  const isChosen = isNonzero(key, nonzeroText(s0, ciphertexts), sumAt(layout.chosenCandidates), answer)
+
+  const isChosen = verifyNonzero(
+    y,
+    buildNonzeroPrefix(s0, ciphertexts),
+    sumAt(layout.chosenCandidates),
+    answer,
+  )
   return isChosen
     ? faults
-    : [...faults, answerRejection(at, 'nonzero-proof', 'does not prove that a candidate is chosen')]
+    : [...faults, describeAnswerFault(at, 'nonzero-proof', 'does not prove that a candidate is chosen')]
 }
 
-/**
- * Verifies the proof that a ciphertext does not encrypt 0. Recomputes the commitments A1 = alpha^t1 g^t2 and
- * A2 = beta^t1 y^t2 A0^challenge, where t1 and t2 are the responses. The given commitment A0 must not be
- * neutral.
- */
-function isNonzero(
-  key: Point,
-  text: string,
+/** Verifies the proof that an encoded ciphertext does not encrypt 0 (4.15). */
+function verifyNonzero(
+  y: Point,
+  prefix: string,
   encoded: Uint8Array,
-  { nonzeroProof: { commitment, challenge, response } }: ListsAnswer,
+  {
+    nonzeroProof: {
+      commitment,
+      challenge: c,
+      response: [t1, t2],
+    },
+  }: ListsAnswer,
 ): boolean {
   const points = [encoded.subarray(0, POINT_BYTES), encoded.subarray(POINT_BYTES), commitment].map(
     decodePoint,
   )
-  const [alpha, beta, first] = points.map((point) => (point.ok ? point.value : undefined))
-  if (alpha === undefined || beta === undefined || first === undefined || first.is0()) return false
-  const second = linearCombination([
-    [alpha, response[0]],
-    [GENERATOR, response[1]],
+  const [alpha, beta, A0] = points.map((point) => (point.ok ? point.value : undefined))
+  if (alpha === undefined || beta === undefined || A0 === undefined || A0.is0()) return false
+
+  const A1 = linearCombination([
+    [alpha, t1],
+    [GENERATOR, t2],
   ])
-  const third = linearCombination([
-    [beta, response[0]],
-    [key, response[1]],
-    [first, challenge],
+  const A2 = linearCombination([
+    [beta, t1],
+    [y, t2],
+    [A0, c],
   ])
-  return hashToScalar(text + pointsToHex([first, second, third]).join(',')) === challenge
+  return hashToScalar(prefix + pointsToHex([A0, A1, A2]).join(',')) === c
 }

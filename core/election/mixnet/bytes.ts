@@ -37,14 +37,14 @@ export function encodeShuffle({ ciphertexts, proofs }: Shuffle): Uint8Array {
       t3,
       t41,
       t42,
-      ...[s1, s2, s3, s4].map(scalarBytes),
+      ...[s1, s2, s3, s4].map(encodeScalar),
       ...row.flatMap(({ alpha, beta }, k) => [
         alpha,
         beta,
         c[k]!,
         cHats[k]!,
         tHats[k]!,
-        ...[sHats[k]!, sPrimes[k]!].map(scalarBytes),
+        ...[sHats[k]!, sPrimes[k]!].map(encodeScalar),
       ]),
     ]
   })
@@ -62,21 +62,24 @@ export function decodeShuffle(
   const expected = shuffleBytes(rows, count)
   if (bytes.length !== expected)
     return refuse('shuffle-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
-  const words = wordsOf(bytes)
-  const scalar = (): bigint => bigEndian(words.next())
+
+  const words = iterateWords(bytes)
+  const nextScalar = (): bigint => bigEndian(words.next())
   const ciphertexts: (readonly EncodedCiphertext[])[] = []
   const proofs: ShuffleProof[] = []
   for (let row = 0; row < rows; row++) {
     const [t1, t2, t3, t41, t42] = [words.next(), words.next(), words.next(), words.next(), words.next()]
-    const [s1, s2, s3, s4] = [scalar(), scalar(), scalar(), scalar()]
+    const [s1, s2, s3, s4] = [nextScalar(), nextScalar(), nextScalar(), nextScalar()]
+
     const after: EncodedCiphertext[] = []
     const [c, cHats, tHats]: [Uint8Array[], Uint8Array[], Uint8Array[]] = [[], [], []]
     const [sHats, sPrimes]: [bigint[], bigint[]] = [[], []]
     for (let i = 0; i < count; i++) {
       after.push({ alpha: words.next(), beta: words.next() })
       for (const points of [c, cHats, tHats]) points.push(words.next())
-      for (const scalars of [sHats, sPrimes]) scalars.push(scalar())
+      for (const scalars of [sHats, sPrimes]) scalars.push(nextScalar())
     }
+
     if ([s1, s2, s3, s4, ...sHats, ...sPrimes].some((value) => value >= ORDER)) return UNREDUCED
     ciphertexts.push(after)
     proofs.push({ t1, t2, t3, t41, t42, s1, s2, s3, s4, c, cHats, tHats, sHats, sPrimes })
@@ -92,11 +95,15 @@ export function decryptionBytes(count: number): number {
 }
 
 export function encodeLongDecryption({ factors, proofs }: PartialDecryption): Uint8Array {
-  const all = proofs.flat()
+  const flatProofs = proofs.flat()
   return concatAll(
     factors
       .flat()
-      .flatMap((factor, i) => [factor, scalarBytes(all[i]!.challenge), scalarBytes(all[i]!.response)]),
+      .flatMap((factor, i) => [
+        factor,
+        encodeScalar(flatProofs[i]!.challenge),
+        encodeScalar(flatProofs[i]!.response),
+      ]),
   )
 }
 
@@ -108,13 +115,15 @@ export function decodeLongDecryption(
   const expected = decryptionBytes(lengths.reduce((sum, length) => sum + length, 0))
   if (bytes.length !== expected)
     return refuse('decryption-malformed', `${bytes.length} bytes, and the ciphertexts need ${expected}`)
-  const words = wordsOf(bytes)
+
+  const words = iterateWords(bytes)
   const rows = lengths.map((length) =>
     Array.from({ length }, () => {
       const factor = words.next()
       return { factor, proof: { challenge: bigEndian(words.next()), response: bigEndian(words.next()) } }
     }),
   )
+
   const isReduced = ({ challenge, response }: Proof): boolean => challenge < ORDER && response < ORDER
   return rows.flat().every(({ proof }) => isReduced(proof))
     ? ok({
@@ -124,11 +133,11 @@ export function decodeLongDecryption(
     : refuse('decryption-malformed', 'a scalar is not reduced modulo the order')
 }
 
-function scalarBytes(scalar: bigint): Uint8Array {
+function encodeScalar(scalar: bigint): Uint8Array {
   return toBigEndian(scalar, WORD_BYTES)
 }
 
-function wordsOf(bytes: Uint8Array): { next(): Uint8Array } {
+function iterateWords(bytes: Uint8Array): { next(): Uint8Array } {
   let at = 0
   return {
     next: () => {

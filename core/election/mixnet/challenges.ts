@@ -1,6 +1,7 @@
 /**
- * Computes the hashes in a shuffle proof. The prover and the verifier share this code. In the hashed texts, a
- * comma follows every element of a list, including the last element.
+ * Computes the hashes in a shuffle proof: GetNIZKPChallenges and GetNIZKPChallenge (specification 6). The prover
+ * and the verifier share this code. In the hashed texts, a comma follows every element of a list, including the
+ * last element.
  */
 import { sha256HexOf, utf8 } from '../../base/index.ts'
 import { hashToScalar, modOrder, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
@@ -24,19 +25,19 @@ export interface ShuffledElection {
  * Hashes the ciphertexts before and after the shuffle (e, e') and the commitments c. Returns a function that
  * derives any chunk of the challenges u_1 to u_N from that hash.
  */
-export function challengesOf(
+export function deriveChallenges(
   { fingerprint }: ShuffledElection,
   before: StoredBytes,
   { records }: ShuffleRow,
 ): (chunk: RecordChunk) => readonly bigint[] {
   const lists = [before, columnOf(records, AFTER), columnOf(records, C)]
-  const prefix = sha256HexOf(textOf(`shuffle-challenges|${fingerprint}|`, lists, ''))
+  const prefix = sha256HexOf(writeHashedText(`shuffle-challenges|${fingerprint}|`, lists, ''))
   return ([from, to]) =>
     Array.from({ length: to - from }, (_, i) => hashToScalar(prefix + sha256Hex(String(from + i))))
 }
 
 /** Derives the challenge to which the proof responds. It covers all points of the row. */
-export function challengeOf(
+export function deriveChallenge(
   { fingerprint, publicKey }: ShuffledElection,
   before: StoredBytes,
   { head, records }: ShuffleRow,
@@ -47,17 +48,17 @@ export function challengeOf(
     before,
     ...[AFTER, C, C_HAT].map((field) => columnOf(records, field)),
   ]
-  const hash = sha256HexOf(textOf(`shuffle-challenge|${fingerprint}|`, lists, pointToHex(publicKey)))
+  const hash = sha256HexOf(writeHashedText(`shuffle-challenge|${fingerprint}|`, lists, pointToHex(publicKey)))
   return modOrder(BigInt(`0x${hash}`))
 }
 
-function* textOf(start: string, lists: readonly StoredBytes[], end: string): Generator<Uint8Array> {
+function* writeHashedText(start: string, lists: readonly StoredBytes[], end: string): Generator<Uint8Array> {
   yield utf8(start)
-  for (const list of lists) for (const points of allChunksIn(list)) yield pointsText(points)
+  for (const list of lists) for (const points of allChunksIn(list)) yield writePoints(points)
   yield utf8(end)
 }
 
-function pointsText(points: Uint8Array): Uint8Array {
+function writePoints(points: Uint8Array): Uint8Array {
   const digits = utf8('0123456789abcdef')
   const text = new Uint8Array(2 * points.length + points.length / WORD_BYTES).fill(','.charCodeAt(0))
   for (let from = 0, at = 0; from < points.length; at++)

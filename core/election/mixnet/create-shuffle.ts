@@ -1,7 +1,8 @@
 /**
- * Shuffles the ciphertexts of a question and proves that the shuffle is correct (`shuffle.ts`). The new order
- * and all randomness are secret. There is a known weakness: the memory access pattern depends on the order,
- * and other programs on the same machine might observe that pattern.
+ * Shuffles the ciphertexts of a question and proves that the shuffle is correct: GenShuffle and GenShuffleProof
+ * (specification 6; `shuffle.ts` explains the letters). The new order and all randomness are secret. There is a
+ * known weakness: the memory access pattern depends on the order, and other programs on the same machine might
+ * observe that pattern.
  *
  * The proof contains a chain of commitments, each defined by the previous one (`c^` is read "c hat"):
  *
@@ -24,8 +25,8 @@ import {
 } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import { decodeShuffle, shuffleBytes } from './bytes.ts'
-import { challengeOf, challengesOf, type ShuffledElection } from './challenges.ts'
-import { generators } from './generators.ts'
+import { deriveChallenge, deriveChallenges, type ShuffledElection } from './challenges.ts'
+import { getGenerators } from './generators.ts'
 import {
   AFTER_ALPHA,
   AFTER_BETA,
@@ -70,7 +71,8 @@ export function makeShuffle(
   for (const [i, before] of rows.entries()) {
     assert(countOf(before) === count, 'the rows of a shuffle have equal lengths')
     const bytes = shuffle.subarray(shuffleBytes(i, count), shuffleBytes(i + 1, count))
-    const [head, records] = [chunkIn(bytes, [0, HEAD_WORDS]), bytes.subarray(HEAD_WORDS * WORD_BYTES)]
+    const head = chunkIn(bytes, [0, HEAD_WORDS])
+    const records = bytes.subarray(HEAD_WORDS * WORD_BYTES)
     shuffleRow({ election, before, count, head, records }, random)
   }
   return shuffle
@@ -134,19 +136,25 @@ const drawnAtOnce = (count: number): number => (count > 2 * SHUFFLED_AT_ONCE ? 6
 
 function shuffleRow(row: Row, random: Random): void {
   const { count } = row
-  const order = randomOrder(count, random)
+  const order = drawOrder(count, random)
   const places = new Uint32Array(count)
   for (const [to, from] of order.entries()) places[from] = to
+
   const newList = (length = count): Uint8Array => new Uint8Array(length * WORD_BYTES)
   const [first, second, third, w] = [newList(), newList(), newList(), newList(4)]
   const draw = (list: Uint8Array): Uint8Array => fillRandomly(list, drawnAtOnce(count), random)
+
   try {
     const permutation = { order, places, fresh: draw(first), r: draw(second) }
-    permute(row, permutation)
-    const u = challengeWords(row)
-    const sums = sumsOf(permutation, u)
+    permuteCiphertexts(row, permutation)
+    const u = deriveChallengeWords(row)
+    const sums = computeSums(permutation, u)
     // The proof needs only these sums of r and r', so new scalars overwrite their lists.
-    prove(row, { order, sums, chain: draw(first), w: draw(w), wHats: draw(second), wPrimes: draw(third) }, u)
+    proveShuffle(
+      row,
+      { order, sums, chain: draw(first), w: draw(w), wHats: draw(second), wPrimes: draw(third) },
+      u,
+    )
   } finally {
     for (const list of [order, places, first, second, third, w]) list.fill(0)
   }
@@ -166,36 +174,41 @@ function fillRandomly(list: Uint8Array, atOnce: number, random: Random): Uint8Ar
  * Draws a uniformly random permutation of 0 to count - 1 (Fisher-Yates shuffle). Each step uses 16 random
  * bytes, so the bias is below 2^-100.
  */
-function randomOrder(count: number, random: Random): Uint32Array {
+function drawOrder(count: number, random: Random): Uint32Array {
   const order = Uint32Array.from({ length: count }, (_, i) => i)
   for (let last = count - 1; last > 0; last--) {
-    const other = Number(bigEndian(random(16)) % BigInt(last + 1))
+    const picked = Number(bigEndian(random(16)) % BigInt(last + 1))
     const moved = order[last]!
-    order[last] = order[other]!
-    order[other] = moved
+    order[last] = order[picked]!
+    order[picked] = moved
   }
   return order
 }
 
-const scalarsOf = (list: Uint8Array, chunk: RecordChunk): readonly bigint[] => scalarsIn(chunkIn(list, chunk))
+const readScalars = (list: Uint8Array, chunk: RecordChunk): readonly bigint[] =>
+  scalarsIn(chunkIn(list, chunk))
 
 /** Reads a chunk of a list of scalars in the new order. */
-const permuted = (list: Uint8Array, order: Uint32Array, chunk: RecordChunk): readonly bigint[] =>
+const readPermuted = (list: Uint8Array, order: Uint32Array, chunk: RecordChunk): readonly bigint[] =>
   Array.from(order.subarray(...chunk), (from) => bigEndian(wordAt(list, from)))
 
 /**
  * Writes the new ciphertexts e' and the commitments c. The inputs are read in their public order, because the
  * time to decode a point depends on the point.
  */
-function permute({ election, before, count, records }: Row, { order, places, fresh, r }: Permutation): void {
+function permuteCiphertexts(
+  { election, before, count, records }: Row,
+  { order, places, fresh, r }: Permutation,
+): void {
   const bulk = bulkSecretsFor(count)
   for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
-    const [old, masks] = [chunkIn(before, chunk, 2), scalarsOf(fresh, chunk)]
-    const hs = chunkIn(generators(count).points, chunk)
+    const old = chunkIn(before, chunk, 2)
+    const masks = readScalars(fresh, chunk)
+    const hs = chunkIn(getGenerators(count).points, chunk)
     for (const [field, to, points] of [
       [AFTER_ALPHA, places, bulk.ofBases([GENERATOR], [masks], fieldIn(old, ALPHA))],
       [AFTER_BETA, places, bulk.ofBases([election.publicKey], [masks], fieldIn(old, BETA))],
-      [C, order, bulk.ofBases([GENERATOR], [permuted(r, order, chunk)], hs)],
+      [C, order, bulk.ofBases([GENERATOR], [readPermuted(r, order, chunk)], hs)],
     ] as const) {
       setField(records, field, points, to.subarray(...chunk))
       points.fill(0)
@@ -204,65 +217,72 @@ function permute({ election, before, count, records }: Row, { order, places, fre
 }
 
 /** Derives the challenges u from the permuted ciphertexts and the commitments c. */
-function challengeWords(row: Row): Uint8Array {
-  const challenges = challengesOf(row.election, row.before, row)
+function deriveChallengeWords(row: Row): Uint8Array {
+  const challenges = deriveChallenges(row.election, row.before, row)
   const u = new Uint8Array(row.count * WORD_BYTES)
   for (const chunk of chunksOf(row.count, SHUFFLED_AT_ONCE))
     chunkIn(u, chunk).set(scalarWords(challenges(chunk)))
   return u
 }
 
-function sumsOf({ order, fresh, r }: Permutation, u: Uint8Array): Secrets['sums'] {
+function computeSums({ order, fresh, r }: Permutation, u: Uint8Array): Secrets['sums'] {
   let [sumOfR, weightedR, weightedFresh] = [0n, 0n, 0n]
   for (const chunk of chunksOf(order.length, SHUFFLED_AT_ONCE)) {
-    const [someU, someR] = [scalarsOf(u, chunk), scalarsOf(r, chunk)]
-    sumOfR = someR.reduce((sum, value) => sum + value, sumOfR)
-    weightedR += innerProduct(someR, someU)
-    weightedFresh += innerProduct(scalarsOf(fresh, chunk), someU)
+    const us = readScalars(u, chunk)
+    const rs = readScalars(r, chunk)
+    sumOfR = rs.reduce((sum, value) => sum + value, sumOfR)
+    weightedR += innerProduct(rs, us)
+    weightedFresh += innerProduct(readScalars(fresh, chunk), us)
   }
   return [sumOfR, weightedR, weightedFresh]
 }
 
-function prove(row: Row, secrets: Secrets, u: Uint8Array): void {
+function proveShuffle(row: Row, secrets: Secrets, u: Uint8Array): void {
   const { election, before, count, head, records } = row
   const { order, sums, chain, w, wHats, wPrimes } = secrets
   const [sumOfR, weightedR, weightedFresh] = sums
+
   const lastExponent = commitToChain(row, secrets, u)
   commitToProducts(row, secrets)
-  const challenge = challengeOf(election, before, row)
+  const challenge = deriveChallenge(election, before, row)
+
   const respond = (nonces: readonly bigint[], values: readonly bigint[]): Uint8Array =>
     scalarWords(nonces.map((nonce, i) => modOrder(nonce + challenge * values[i]!)))
   head.set(respond(scalarsIn(w), [sumOfR, lastExponent, weightedR, weightedFresh]), HEAD_POINTS * WORD_BYTES)
   for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
-    const some = chunkIn(records, chunk, SHUFFLE_WORDS)
-    setField(some, S_HAT, respond(scalarsOf(wHats, chunk), scalarsOf(chain, chunk)))
-    setField(some, S_PRIME, respond(scalarsOf(wPrimes, chunk), permuted(u, order, chunk)))
+    const chunkRecords = chunkIn(records, chunk, SHUFFLE_WORDS)
+    setField(chunkRecords, S_HAT, respond(readScalars(wHats, chunk), readScalars(chain, chunk)))
+    setField(chunkRecords, S_PRIME, respond(readScalars(wPrimes, chunk), readPermuted(u, order, chunk)))
   }
 }
 
 /** Writes c^ and t^. Returns R_N, the exponent of g in the last c^. */
 function commitToChain({ count, records }: Row, secrets: Secrets, u: Uint8Array): bigint {
   const bulk = bulkSecretsFor(count)
-  const bases = [GENERATOR, generators(count).h]
-  let [ofG, ofH] = [0n, 1n]
+  const bases = [GENERATOR, getGenerators(count).h]
+
+  let R = 0n
+  let U = 1n
   for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
-    const chain = scalarsOf(secrets.chain, chunk)
-    const [wHats, wPrimes] = [scalarsOf(secrets.wHats, chunk), scalarsOf(secrets.wPrimes, chunk)]
-    const ofTHats: [bigint[], bigint[]] = [[], []]
-    const ofCHats: [bigint[], bigint[]] = [[], []]
-    for (const [i, prime] of permuted(u, secrets.order, chunk).entries()) {
-      ofTHats[0].push(modOrder(wHats[i]! + wPrimes[i]! * ofG))
-      ofTHats[1].push(modOrder(wPrimes[i]! * ofH))
-      ofG = modOrder(chain[i]! + prime * ofG)
-      ofH = modOrder(prime * ofH)
-      ofCHats[0].push(ofG)
-      ofCHats[1].push(ofH)
+    const chain = readScalars(secrets.chain, chunk)
+    const wHats = readScalars(secrets.wHats, chunk)
+    const wPrimes = readScalars(secrets.wPrimes, chunk)
+    const tHatExponents: [bigint[], bigint[]] = [[], []]
+    const cHatExponents: [bigint[], bigint[]] = [[], []]
+    for (const [i, uPrime] of readPermuted(u, secrets.order, chunk).entries()) {
+      tHatExponents[0].push(modOrder(wHats[i]! + wPrimes[i]! * R))
+      tHatExponents[1].push(modOrder(wPrimes[i]! * U))
+      R = modOrder(chain[i]! + uPrime * R)
+      U = modOrder(uPrime * U)
+      cHatExponents[0].push(R)
+      cHatExponents[1].push(U)
     }
-    const some = chunkIn(records, chunk, SHUFFLE_WORDS)
-    setField(some, T_HAT, bulk.ofBases(bases, ofTHats))
-    setField(some, C_HAT, bulk.ofBases(bases, ofCHats))
+
+    const chunkRecords = chunkIn(records, chunk, SHUFFLE_WORDS)
+    setField(chunkRecords, T_HAT, bulk.ofBases(bases, tHatExponents))
+    setField(chunkRecords, C_HAT, bulk.ofBases(bases, cHatExponents))
   }
-  return ofG
+  return R
 }
 
 /** Writes t1, t2, t3, t41 and t42. */
@@ -274,14 +294,17 @@ function commitToProducts({ election, count, head, records }: Row, { w, wPrimes 
     [[election.publicKey, modOrder(-w4)]],
     [[GENERATOR, modOrder(-w4)]],
   ])
+
   for (const chunk of chunksOf(count, SHUFFLED_AT_ONCE)) {
-    const [some, nonces] = [chunkIn(records, chunk, SHUFFLE_WORDS), scalarsOf(wPrimes, chunk)]
+    const chunkRecords = chunkIn(records, chunk, SHUFFLE_WORDS)
+    const nonces = readScalars(wPrimes, chunk)
     const lists = [
-      chunkIn(generators(count).points, chunk),
-      fieldIn(some, AFTER_BETA),
-      fieldIn(some, AFTER_ALPHA),
+      chunkIn(getGenerators(count).points, chunk),
+      fieldIn(chunkRecords, AFTER_BETA),
+      fieldIn(chunkRecords, AFTER_ALPHA),
     ]
     products = products.map((product, i) => product.add(bulk.sum(lists[i]!, nonces)))
   }
+
   head.set(encodePoints([...multiplySecrets([[[GENERATOR, w1]], [[GENERATOR, w2]]]), ...products]))
 }

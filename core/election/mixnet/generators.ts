@@ -1,5 +1,5 @@
 /**
- * Derives the points h, h_1, h_2, ... from which shuffle proofs build their commitments (specification 4.19).
+ * Derives the points h, h_1, h_2, ... from which shuffle proofs build their commitments (specification 6).
  * The points come from hashes, so no discrete logarithm between two of them, or between one of them and g, is
  * known. All elections use the same points.
  */
@@ -22,30 +22,31 @@ export interface ShuffleGenerators {
 }
 
 /** Cache of the generators computed so far. */
-let known: ShuffleGenerators | undefined
+let cached: ShuffleGenerators | undefined
 
 /** Returns h and h_1 to h_count. */
-export function generators(count: number): ShuffleGenerators {
-  known ??= { h: unwrap(decodePoint(derive(-1, 0))), points: new Uint8Array() }
-  const { h } = known
-  const start = known.points.length / WORD_BYTES
+export function getGenerators(count: number): ShuffleGenerators {
+  cached ??= { h: unwrap(decodePoint(deriveGenerators(-1, 0))), points: new Uint8Array() }
+  const { h } = cached
+
+  const start = cached.points.length / WORD_BYTES
   if (start < count) {
-    const more = chunksOf(count - start).map(([from, to]) => derive(start + from, start + to))
-    const all = concatAll([encodePoints([IDENTITY, GENERATOR, h]), known.points, ...more])
-    assert(areDifferent(all), 'the generators differ from each other and from g')
-    known = { h, points: all.subarray(3 * WORD_BYTES) }
+    const more = chunksOf(count - start).map(([from, to]) => deriveGenerators(start + from, start + to))
+    const points = concatAll([encodePoints([IDENTITY, GENERATOR, h]), cached.points, ...more])
+    assert(areDifferent(points), 'the generators differ from each other and from g')
+    cached = { h, points: points.subarray(3 * WORD_BYTES) }
   }
-  return { h, points: chunkIn(known.points, [0, count]) }
+  return { h, points: chunkIn(cached.points, [0, count]) }
 }
 
 /** Returns the encodings of all h_i that this thread has derived. */
 export function knownGenerators(): Uint8Array {
-  return known?.points ?? new Uint8Array()
+  return cached?.points ?? new Uint8Array()
 }
 
 /** Takes the {@link knownGenerators} of another thread of this process, instead of deriving them again. */
 export function adoptGenerators(points: Uint8Array): void {
-  if (points.length > knownGenerators().length) known = { h: generators(0).h, points }
+  if (points.length > knownGenerators().length) cached = { h: getGenerators(0).h, points }
 }
 
 /** Whether points differ already in their first eight bytes. */
@@ -61,16 +62,18 @@ function areDifferent(points: Uint8Array): boolean {
  * Derives the generators with indexes from..to-1, where h has index -1. For each generator, reads a hash as
  * an integer and increments it until it encodes a curve point. The generator is 8 times that point.
  */
-function derive(from: number, to: number): Uint8Array {
+function deriveGenerators(from: number, to: number): Uint8Array {
   const bulk = bulkFor(to - from)
   const numbers = Array.from(
     { length: to - from },
     (_, i) => BigInt(`0x${sha256Hex(`ggen|${from + i}`)}`) >> 2n,
   )
+
   for (let missing = [...numbers.keys()]; missing.length > 0; ) {
     const areFound = bulk.areOnCurve(scalarWords(missing.map((i) => numbers[i]!)))
     missing = missing.filter((_, at) => !areFound[at])
     for (const i of missing) numbers[i]! += 1n
   }
+
   return bulk.addRows([{ points: scalarWords(numbers), weight: 8n }])
 }

@@ -36,7 +36,7 @@ export interface ShuffleRow {
 }
 
 /** Splits a shuffle into its `count` rows, which have equal lengths. */
-export function rowsIn(shuffle: StoredBytes, count: number): readonly ShuffleRow[] {
+export function splitShuffle(shuffle: StoredBytes, count: number): readonly ShuffleRow[] {
   const headBytes = HEAD_WORDS * WORD_BYTES
   return equalParts(shuffle, count).map((row) => ({
     head: row.subarray(0, headBytes),
@@ -46,5 +46,5 @@ export function rowsIn(shuffle: StoredBytes, count: number): readonly ShuffleRow
 
 /** Returns the flat rows of ciphertexts after a shuffle of `count` rows. */
 export function shuffledRows(shuffle: StoredBytes, count: number): readonly StoredBytes[] {
-  return rowsIn(shuffle, count).map(({ records }) => columnOf(records, AFTER))
+  return splitShuffle(shuffle, count).map(({ records }) => columnOf(records, AFTER))
 }

@@ -7,7 +7,7 @@ import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { numberBytes } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
-import { invert, sharesOf } from '../tally/result.ts'
+import { invert, selectDecryptions } from '../tally/result.ts'
 import type { Counts, TrusteeKind } from '../types.ts'
 import { factorsIn } from './proved-decryption.ts'
 import { BETA, chunkIn, columnOf, computed, joined, type StoredBytes, wholeOf } from './record-list.ts'
@@ -27,26 +27,28 @@ export interface FlatResult {
 }
 
 /** Returns the encoded plaintext points of each row. There must be enough decryptions. */
-export function plaintextsOf(
+export function decryptRows(
   trustees: readonly TrusteeKind[],
   tally: FlatTally,
   decryptions: readonly FlatDecryption[],
 ): readonly Uint8Array[] {
-  const shares = unwrap(sharesOf(trustees, decryptions))
+  const shares = unwrap(selectDecryptions(trustees, decryptions))
   const count = countOf(joined(tally))
+
   // Lagrange coefficients are fractions of small numbers. With their common denominator, only one row is
   // multiplied by a large scalar, and none if they are whole numbers.
   const scale = shares.reduce(
-    (all, { denominator }) => (all % denominator === 0n ? all : all * denominator),
+    (product, { denominator }) => (product % denominator === 0n ? product : product * denominator),
     1n,
   )
   const terms = [
-    { list: columnOf(joined(tally), BETA), weight: nearZero(scale) },
+    { list: columnOf(joined(tally), BETA), weight: reduceNearZero(scale) },
     ...shares.map(({ decryption, coefficient }) => ({
       list: factorsIn(decryption, count),
-      weight: nearZero(-coefficient * scale),
+      weight: reduceNearZero(-coefficient * scale),
     })),
   ]
+
   const bulk = bulkFor(count)
   const plaintexts = computed(count, 1, (chunk) => {
     const points = bulk.addRows(terms.map(({ list, weight }) => ({ points: chunkIn(list, chunk), weight })))
@@ -56,12 +58,12 @@ export function plaintextsOf(
 }
 
 /** Reduces a number modulo q to -q/2..q/2. */
-function nearZero(value: bigint): bigint {
+function reduceNearZero(value: bigint): bigint {
   return modOrder(value + ORDER / 2n) - ORDER / 2n
 }
 
 /** Like `computeAnyResult`, with the same refusals. */
-export function flatResult(
+export function computeFlatResult(
   questions: readonly AnyQuestion[],
   trustees: readonly TrusteeKind[],
   tally: FlatTally,
@@ -70,18 +72,20 @@ export function flatResult(
 ): Result<FlatResult, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>> {
   if (totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
-  const shares = sharesOf(trustees, decryptions)
+  const shares = selectDecryptions(trustees, decryptions)
   if (!shares.ok) return shares
-  const rows = plaintextsOf(trustees, tally, decryptions)
+
+  const rows = decryptRows(trustees, tally, decryptions)
   const sums = rows.map((row, i) => (isNumbers(questions[i]!) ? [] : decodePoints(row)!))
   const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, sums.flat().length))
   const counts: (readonly bigint[])[] = []
   for (const [i, points] of sums.entries()) {
-    const found = points.map((point) => logarithms.find(point))
-    if (!found.every((count) => count !== undefined))
+    const rowCounts = points.map((point) => logarithms.find(point))
+    if (!rowCounts.every((count) => count !== undefined))
       return refuse('logarithm-not-found', `question ${i + 1}: no count up to ${totalWeight}`)
-    counts.push(found)
+    counts.push(rowCounts)
   }
+
   const votes = questions.flatMap((question, i) =>
     isNumbers(question) ? [numberBytes(rows[i]!, question.answers.length)] : [],
   )

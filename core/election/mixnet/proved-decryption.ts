@@ -29,13 +29,13 @@ import {
 } from '../../crypto/index.ts'
 import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import {
+  deriveFactorWeights,
   type FactorStatement,
-  factorStatement,
-  factorWeights,
+  hashFactorStatement,
   proveStatement,
   verifyFactorSums,
 } from '../proofs/factor-proof.ts'
-import { decryptionPrefix } from '../tally/partial-decryption.ts'
+import { buildDecryptionPrefix } from '../tally/partial-decryption.ts'
 import type { Election } from '../types.ts'
 import { CHALLENGE, DECRYPTION_WORDS, FACTOR, RESPONSE } from './layout.ts'
 import {
@@ -88,10 +88,11 @@ export function makeDecryption(
   random: Random,
 ): Uint8Array {
   assert(privateKey > 0n, 'a private key is not zero')
-  const key = multiplySecret(GENERATOR, privateKey)
+  const X = multiplySecret(GENERATOR, privateKey)
   const ciphertexts = joined(tally)
   const count = countOf(ciphertexts)
   const bulk = bulkSecretsFor(count)
+
   const decryption = new Uint8Array(provedDecryptionBytes(count))
   for (const chunk of chunksOf(count, DECRYPTED_AT_ONCE)) {
     const records = chunkIn(decryption, chunk, WORDS)
@@ -100,12 +101,14 @@ export function makeDecryption(
     setField(records, FIELDS.factor, factors)
     setField(records, FIELDS.a, bulk.ofBases([GENERATOR], [nonces]))
     setField(records, FIELDS.b, b)
-    const responses = challengesIn(election, key, records).map((c, i) =>
+
+    const responses = deriveChallenges(election, X, records).map((c, i) =>
       modOrder(nonces[i]! - privateKey * c),
     )
     setField(records, FIELDS.response, scalarWords(responses))
   }
-  const proof = proveStatement(statementOf(election, tally, key, decryption), privateKey, random)
+
+  const proof = proveStatement(buildStatement(election, tally, X, decryption), privateKey, random)
   decryption.set(proof, decryption.length - FACTOR_PROOF_BYTES)
   return decryption
 }
@@ -114,10 +117,10 @@ export function makeDecryption(
  * Verifies Belenios' proofs and the factor proof of a decryption, which may be any bytes. Returns a
  * description of the fault, or undefined if the decryption is valid.
  */
-export function decryptionError(
+export function findDecryptionError(
   election: Decrypted,
   tally: FlatTally,
-  key: Point,
+  X: Point,
   decryption: StoredBytes,
   atOnce?: number,
 ): string | undefined {
@@ -125,33 +128,40 @@ export function decryptionError(
   const expected = provedDecryptionBytes(countOf(ciphertexts))
   if (decryption.length !== expected)
     return `${decryption.length} bytes, and the ciphertexts need ${expected}`
-  const statement = statementOf(election, tally, key, decryption)
+
+  const statement = buildStatement(election, tally, X, decryption)
   const seed = decryptionSeed(statement.digest, decryption)
   let [base, power] = [IDENTITY, IDENTITY]
   for (const chunk of chunksOf(countOf(ciphertexts), atOnce)) {
     const records = chunkIn(decryption, chunk, WORDS)
     const responses = scalarsIn(fieldIn(records, FIELDS.response))
     if (!areReduced(responses)) return 'a scalar is not reduced modulo the order'
-    const challenges = challengesIn(election, key, records)
+
+    const challenges = deriveChallenges(election, X, records)
     const weights = shortWeights(seed, chunk[0], responses.length)
     // Pairs of alpha and its factor.
     const pairs = new Uint8Array(chunkIn(ciphertexts, chunk, 2))
     setField(pairs, BETA, fieldIn(records, FIELDS.factor))
-    const ofPairs = weights.flatMap((w, i) => [modOrder(w * responses[i]!), modOrder(w * challenges[i]!)])
+    const pairScalars = weights.flatMap((w, i) => [modOrder(w * responses[i]!), modOrder(w * challenges[i]!)])
+
     const bulk = bulkFor(weights.length)
-    const [left] = bulk.sumsOfPairs(fieldIn(records, FIELDS.commitments), [weights], 'subgroup') ?? []
-    const [right, proved] =
-      bulk.sumsOfPairs(pairs, [ofPairs, factorWeights(statement, chunk)], 'subgroup') ?? []
-    if (left === undefined || right === undefined || proved === undefined) return 'it has an invalid point'
-    const a = linearCombination([
+    const [commitments] = bulk.sumsOfPairs(fieldIn(records, FIELDS.commitments), [weights], 'subgroup') ?? []
+    const [expectedB, proved] =
+      bulk.sumsOfPairs(pairs, [pairScalars, deriveFactorWeights(statement, chunk)], 'subgroup') ?? []
+    if (commitments === undefined || expectedB === undefined || proved === undefined)
+      return 'it has an invalid point'
+
+    const expectedA = linearCombination([
       [GENERATOR, modOrder(innerProduct(weights, responses))],
-      [key, modOrder(innerProduct(weights, challenges))],
+      [X, modOrder(innerProduct(weights, challenges))],
     ])
-    if (!left[0].equals(a) || !left[1].equals(right[0].add(right[1])))
+    if (!commitments[0].equals(expectedA) || !commitments[1].equals(expectedB[0].add(expectedB[1])))
       return 'the proof of a factor does not verify'
+
     base = base.add(proved[0])
     power = power.add(proved[1])
   }
+
   const proof = decryption.subarray(expected - FACTOR_PROOF_BYTES, expected)
   return verifyFactorSums(statement, base, power, proof) ? undefined : 'its factor proof does not verify'
 }
@@ -162,12 +172,12 @@ export function decryptionSeed(digest: string, decryption: StoredBytes): string 
 }
 
 /** Converts a decryption to the compact form of `bytes.ts`, which has challenges and no factor proof. */
-export function compactDecryption(election: Decrypted, key: Point, decryption: StoredBytes): StoredBytes {
-  return computed(factorsOf(decryption).length / WORD_BYTES, DECRYPTION_WORDS, (chunk) => {
+export function compactDecryption(election: Decrypted, X: Point, decryption: StoredBytes): StoredBytes {
+  return computed(extractFactors(decryption).length / WORD_BYTES, DECRYPTION_WORDS, (chunk) => {
     const records = chunkIn(decryption, chunk, WORDS)
     const compact = new Uint8Array((records.length / WORDS) * DECRYPTION_WORDS)
     setField(compact, FACTOR, fieldIn(records, FIELDS.factor))
-    setField(compact, CHALLENGE, scalarWords(challengesIn(election, key, records)))
+    setField(compact, CHALLENGE, scalarWords(deriveChallenges(election, X, records)))
     setField(compact, RESPONSE, fieldIn(records, FIELDS.response))
     return compact
   })
@@ -179,37 +189,37 @@ export function factorsOfChunk(chunk: Uint8Array): Uint8Array {
   return fieldIn(chunk, FIELDS.factor)
 }
 
-function factorsOf(decryption: StoredBytes): StoredBytes {
+function extractFactors(decryption: StoredBytes): StoredBytes {
   return columnOf(sliceOf(decryption, 0, decryption.length - FACTOR_PROOF_BYTES), FIELDS.factor)
 }
 
 /** Returns the factors of `count` ciphertexts from this form, from the compact form, or from a bare list. */
 export function factorsIn(decryption: StoredBytes, count: number): StoredBytes {
   if (decryption.length === count * WORD_BYTES) return decryption
-  if (decryption.length === provedDecryptionBytes(count)) return factorsOf(decryption)
+  if (decryption.length === provedDecryptionBytes(count)) return extractFactors(decryption)
   assert(decryption.length === count * DECRYPTION_WORDS * WORD_BYTES, 'a decryption fits its tally')
   return columnOf(decryption, FACTOR)
 }
 
-function statementOf(
+function buildStatement(
   election: Decrypted,
   tally: FlatTally,
-  key: Point,
+  X: Point,
   decryption: StoredBytes,
 ): FactorStatement {
-  return factorStatement(
+  return hashFactorStatement(
     election,
-    key,
+    X,
     tally.map(countOf),
     columnOf(joined(tally), ALPHA),
-    factorsOf(decryption),
+    extractFactors(decryption),
   )
 }
 
-function challengesIn(election: Decrypted, key: Point, records: Uint8Array): readonly bigint[] {
-  const prefix = decryptionPrefix(election, key)
-  const text = (i: number, { at }: RecordField): string => toHex(wordAt(records, i * WORDS + at))
+function deriveChallenges(election: Decrypted, X: Point, records: Uint8Array): readonly bigint[] {
+  const prefix = buildDecryptionPrefix(election, X)
+  const formatField = (i: number, { at }: RecordField): string => toHex(wordAt(records, i * WORDS + at))
   return Array.from({ length: records.length / (WORDS * WORD_BYTES) }, (_, i) =>
-    hashToScalar(`${prefix}${text(i, FIELDS.a)},${text(i, FIELDS.b)}`),
+    hashToScalar(`${prefix}${formatField(i, FIELDS.a)},${formatField(i, FIELDS.b)}`),
   )
 }

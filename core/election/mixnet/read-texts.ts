@@ -62,9 +62,9 @@ export function parseLongTally(
   questions: Questions,
   json: Iterable<string>,
 ): Result<FlatTally, CodedError<'tally-malformed'>> {
-  const rows = scanLong(table(questions, CIPHERTEXTS), json, 'tally-malformed')
-  const wrong = rows.ok ? rows.value.findIndex((row) => !hasValidPoints(row)) : -1
-  return wrong < 0 ? rows : refuse('tally-malformed', `question ${wrong + 1} has an invalid point`)
+  const rows = scanLong(tableShape(questions, CIPHERTEXTS), json, 'tally-malformed')
+  const invalidRow = rows.ok ? rows.value.findIndex((row) => !hasValidPoints(row)) : -1
+  return invalidRow < 0 ? rows : refuse('tally-malformed', `question ${invalidRow + 1} has an invalid point`)
 }
 
 /** Parses a partial decryption from canonical JSON. Checks neither its points nor its proofs. */
@@ -73,8 +73,8 @@ export function parseLongDecryption(
   json: Iterable<string>,
 ): Result<ListedDecryption, CodedError<'decryption-malformed'>> {
   const shape = objectShape({
-    factors: named('decryption_factors', table(questions, POINTS)),
-    proofs: named('decryption_proofs', table(questions, PROOFS)),
+    factors: named('decryption_factors', tableShape(questions, POINTS)),
+    proofs: named('decryption_proofs', tableShape(questions, PROOFS)),
   })
   return scanLong(shape, json, 'decryption-malformed')
 }
@@ -83,17 +83,24 @@ export function parseLongDecryption(
 export function parseLongShuffle(
   json: Iterable<string>,
 ): Result<ListedShuffle, CodedError<'shuffle-malformed'>> {
-  const list = <T>(elements: Elements<T>): Shape<StoredBytes> =>
-    flat(elements, (element) => arrayShape(element, MAX_ROLL_ENTRIES))
-  const [point, scalar, points, scalars] = [encodedPointShape, scalarShape, list(POINTS), list(SCALARS)]
+  const listShape = <T>(elements: Elements<T>): Shape<StoredBytes> =>
+    flatShape(elements, (element) => arrayShape(element, MAX_ROLL_ENTRIES))
+  const [point, scalar, points, scalars] = [
+    encodedPointShape,
+    scalarShape,
+    listShape(POINTS),
+    listShape(SCALARS),
+  ]
+
   const proof = tupleShape<ListedProof>([
     tupleShape<Commitments>([point, point, point, pairShape(point, point), points]),
     tupleShape<Responses>([scalar, scalar, scalar, scalar, scalars, scalars]),
     points,
     points,
   ])
+
   const shape = objectShape({
-    ciphertexts: arrayShape(list(CIPHERTEXTS), MAX_QUESTIONS),
+    ciphertexts: arrayShape(listShape(CIPHERTEXTS), MAX_QUESTIONS),
     proofs: arrayShape(proof, MAX_QUESTIONS),
   })
   return scanLong(shape, json, 'shuffle-malformed')
@@ -109,6 +116,7 @@ export function compactRows(
       'shuffle-malformed',
       `${ciphertexts.length} rows and ${proofs.length} proofs for ${before.length} questions`,
     )
+
   const rows: StoredBytes[] = []
   for (const [i, after] of ciphertexts.entries()) {
     const row = compactRow(after, proofs[i]!, countOf(before[i]!))
@@ -128,13 +136,15 @@ function compactRow(after: StoredBytes, proof: ListedProof, count: number): Stor
     [S_HAT, sHats],
     [S_PRIME, sPrimes],
   ]
+
   if (countOf(after) !== count) return `${countOf(after)} ciphertexts for ${count}`
   if (columns.some(([{ words }, { length }]) => length !== count * words * WORD_BYTES))
     return `the proof is not one for ${count} ciphertexts`
+
   const records = computed(count, SHUFFLE_WORDS, (chunk) => {
-    const some = new Uint8Array((chunk[1] - chunk[0]) * SHUFFLE_WORDS * WORD_BYTES)
-    for (const [field, list] of columns) setField(some, field, chunkIn(list, chunk, field.words))
-    return some
+    const chunkRecords = new Uint8Array((chunk[1] - chunk[0]) * SHUFFLE_WORDS * WORD_BYTES)
+    for (const [field, list] of columns) setField(chunkRecords, field, chunkIn(list, chunk, field.words))
+    return chunkRecords
   })
   return joined([concat(t1, t2, t3, ...t4, scalarWords([s1, s2, s3, s4])), records])
 }
@@ -166,11 +176,11 @@ function scanLong<T, C extends string>(
   json: Iterable<string>,
   code: C,
 ): Result<T, CodedError<C>> {
-  return scanWhole(shape, filled({ text: '', at: 0, rest: json[Symbol.iterator]() }), code)
+  return scanWhole(shape, fillWindow({ text: '', at: 0, rest: json[Symbol.iterator]() }), code)
 }
 
 /** Moves the window on, until it has AHEAD characters left or holds the end of the text. */
-function filled(cursor: LongCursor): LongCursor {
+function fillWindow(cursor: LongCursor): LongCursor {
   while (cursor.text.length - cursor.at < AHEAD) {
     const next = cursor.rest.next()
     if (next.done) break
@@ -180,32 +190,33 @@ function filled(cursor: LongCursor): LongCursor {
   return cursor
 }
 
-function table<T>(questions: Questions, elements: Elements<T>): Shape<readonly StoredBytes[]> {
+function tableShape<T>(questions: Questions, elements: Elements<T>): Shape<readonly StoredBytes[]> {
   return tupleShape<readonly StoredBytes[]>(
-    questions.map((question) => flat(elements, (element) => rowShape(question, element))),
+    questions.map((question) => flatShape(elements, (element) => rowShape(question, element))),
   )
 }
 
 /** Builds a shape that reads a list as `listOf` describes it, but keeps only its words. It cannot write. */
-function flat<T>(
-  [shape, wordsOf]: Elements<T>,
+function flatShape<T>(
+  [shape, toWords]: Elements<T>,
   listOf: (element: Shape<number>) => Shape<readonly number[]>,
 ): Shape<StoredBytes> {
   const write = (): never => {
     assert(false, 'texts.ts writes flat lists')
   }
+
   return shapeOf({
     write,
     scan: (cursor) => {
       const [parts, values]: [Uint8Array[], T[]] = [[], []]
       const scan = (): number | undefined => {
-        if (values.length === CONVERTED_AT_ONCE) parts.push(wordsOf(values.splice(0)))
-        const value = shape.scan(filled(cursor as LongCursor))
+        if (values.length === CONVERTED_AT_ONCE) parts.push(toWords(values.splice(0)))
+        const value = shape.scan(fillWindow(cursor as LongCursor))
         return value === undefined ? undefined : values.push(value)
       }
       return (
-        listOf(shapeOf({ scan, write })).scan(filled(cursor as LongCursor)) &&
-        joined([...parts, wordsOf(values)])
+        listOf(shapeOf({ scan, write })).scan(fillWindow(cursor as LongCursor)) &&
+        joined([...parts, toWords(values)])
       )
     },
   })

@@ -65,14 +65,15 @@ export function joined(parts: readonly StoredBytes[]): StoredBytes {
   return {
     length: parts.reduce((sum, { length }) => sum + length, 0),
     subarray: (from, to) => {
-      const found: Uint8Array[] = []
+      const pieces: Uint8Array[] = []
       let start = 0
       for (const part of parts) {
-        const [first, end] = [Math.max(0, from - start), Math.min(part.length, to - start)]
-        if (first < end) found.push(part.subarray(first, end))
+        const first = Math.max(0, from - start)
+        const end = Math.min(part.length, to - start)
+        if (first < end) pieces.push(part.subarray(first, end))
         start += part.length
       }
-      return found.length === 1 ? found[0]! : concatAll(found)
+      return pieces.length === 1 ? pieces[0]! : concatAll(pieces)
     },
   }
 }
@@ -87,8 +88,9 @@ export function computed(
   return {
     length: count * size,
     subarray: (from, to) => {
-      const [first, end] = [Math.floor(from / size), Math.ceil(to / size)]
-      const chunks = chunksOf(end - first).map(([a, b]) => compute([first + a, first + b]))
+      const first = Math.floor(from / size)
+      const end = Math.ceil(to / size)
+      const chunks = chunksOf(end - first).map(([start, stop]) => compute([first + start, first + stop]))
       return (chunks.length === 1 ? chunks[0]! : concatAll(chunks)).subarray(
         from - first * size,
         to - first * size,

@@ -3,7 +3,7 @@
  * of a question and puts them into a secret order.
  *
  * The proof is by Terelius and Wikstrom ("Proofs of Restricted Shuffles", 2010), as specified in CHVote 1.3.2
- * (Haenni, Koenig, Locher, Dubuis). This folder uses CHVote's variable names:
+ * (Haenni, Koenig, Locher, Dubuis) and repeated in section 6. This folder uses CHVote's variable names:
  * - e and e' are the ciphertexts before and after the shuffle.
  * - c and c^ ("c hat") are commitments to the order.
  * - The t values are the proof's commitments, and the s values are its responses.
@@ -48,11 +48,11 @@ type Commitments = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8
 type Responses = readonly [bigint, bigint, bigint, bigint, readonly bigint[], readonly bigint[]]
 type WrittenProof = readonly [t: Commitments, s: Responses, c: Points, cHats: Points]
 
-const row = <T>(element: Shape<T>): Shape<readonly T[]> => arrayShape(element, MAX_ROLL_ENTRIES)
+const rowShape = <T>(element: Shape<T>): Shape<readonly T[]> => arrayShape(element, MAX_ROLL_ENTRIES)
 
 function proofShape(): Shape<ShuffleProof> {
   const [point, scalar] = [encodedPointShape, scalarShape]
-  const [points, scalars] = [row(point), row(scalar)]
+  const [points, scalars] = [rowShape(point), rowShape(scalar)]
   return mappedShape(
     tupleShape<WrittenProof>([
       tupleShape<Commitments>([point, point, point, pairShape(point, point), points]),
@@ -72,7 +72,7 @@ function proofShape(): Shape<ShuffleProof> {
 
 function shuffleShape(): Shape<Shuffle> {
   return objectShape({
-    ciphertexts: arrayShape(row(ciphertextShape), MAX_QUESTIONS),
+    ciphertexts: arrayShape(rowShape(ciphertextShape), MAX_QUESTIONS),
     proofs: arrayShape(proofShape(), MAX_QUESTIONS),
   })
 }

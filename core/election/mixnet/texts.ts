@@ -14,11 +14,11 @@ import {
   DECRYPTION_WORDS,
   FACTOR,
   RESPONSE,
-  rowsIn,
   S_HAT,
   S_PRIME,
   SHUFFLE_WORDS,
   type ShuffleRow,
+  splitShuffle,
   T_HAT,
 } from './layout.ts'
 import type { FlatResult } from './plaintexts.ts'
@@ -33,38 +33,47 @@ type Write = (record: Uint8Array) => string
 /** Number of elements in one chunk of text, which then has at most 100 kB. */
 const WRITTEN_AT_ONCE = 512
 
-const point =
+const writePoint =
   (at: number): Write =>
   (record) =>
     `"${toHex(wordAt(record, at))}"`
-const scalar =
+const writeScalar =
   (at: number): Write =>
   (record) =>
     `"${bigEndian(wordAt(record, at))}"`
-const ciphertext: Write = (record) => `{"alpha":${point(0)(record)},"beta":${point(1)(record)}}`
-const proof: Write = (record) =>
-  `{"challenge":${scalar(CHALLENGE.at)(record)},"response":${scalar(RESPONSE.at)(record)}}`
+const writeCiphertext: Write = (record) =>
+  `{"alpha":${writePoint(0)(record)},"beta":${writePoint(1)(record)}}`
+const writeProof: Write = (record) =>
+  `{"challenge":${writeScalar(CHALLENGE.at)(record)},"response":${writeScalar(RESPONSE.at)(record)}}`
 
 export function tallyText(questions: Questions, tally: FlatTally): Iterable<Uint8Array> {
-  return bytesOf(table(questions, tally, CIPHERTEXT_BYTES, ciphertext))
+  return encodeText(writeTable(questions, tally, CIPHERTEXT_BYTES, writeCiphertext))
 }
 
 /** Writes a shuffle of `count` rows from its compact form. */
 export function shuffleText(shuffle: StoredBytes, count: number): Iterable<Uint8Array> {
-  const rows = rowsIn(shuffle, count)
-  const ciphertexts = rows.map(({ records }) => list(records, SHUFFLE_WORDS * WORD_BYTES, ciphertext))
-  return bytesOf(['{"ciphertexts":', array(ciphertexts), ',"proofs":', array(rows.map(shuffleProof)), '}'])
+  const rows = splitShuffle(shuffle, count)
+  const ciphertexts = rows.map(({ records }) =>
+    writeList(records, SHUFFLE_WORDS * WORD_BYTES, writeCiphertext),
+  )
+  return encodeText([
+    '{"ciphertexts":',
+    writeArray(ciphertexts),
+    ',"proofs":',
+    writeArray(rows.map(writeShuffleProof)),
+    '}',
+  ])
 }
 
-function shuffleProof({ head, records }: ShuffleRow): Text {
-  const all = (write: Write): Text => list(records, SHUFFLE_WORDS * WORD_BYTES, write)
-  const t = (at: number): Text => point(at)(head)
-  const s = [5, 6, 7, 8].map((at) => scalar(at)(head))
-  return array([
-    array([t(0), t(1), t(2), array([t(3), t(4)]), all(point(T_HAT.at))]),
-    array([...s, all(scalar(S_HAT.at)), all(scalar(S_PRIME.at))]),
-    all(point(C.at)),
-    all(point(C_HAT.at)),
+function writeShuffleProof({ head, records }: ShuffleRow): Text {
+  const writeColumn = (write: Write): Text => writeList(records, SHUFFLE_WORDS * WORD_BYTES, write)
+  const t = (at: number): Text => writePoint(at)(head)
+  const s = [5, 6, 7, 8].map((at) => writeScalar(at)(head))
+  return writeArray([
+    writeArray([t(0), t(1), t(2), writeArray([t(3), t(4)]), writeColumn(writePoint(T_HAT.at))]),
+    writeArray([...s, writeColumn(writeScalar(S_HAT.at)), writeColumn(writeScalar(S_PRIME.at))]),
+    writeColumn(writePoint(C.at)),
+    writeColumn(writePoint(C_HAT.at)),
   ])
 }
 
@@ -75,69 +84,78 @@ export function decryptionText(
   compact: StoredBytes,
 ): Iterable<Uint8Array> {
   const rows = inRowsOf(tally, compact, DECRYPTION_WORDS)
-  const all = (write: Write): Text => table(questions, rows, DECRYPTION_WORDS * WORD_BYTES, write)
-  return bytesOf(['{"decryption_factors":', all(point(FACTOR.at)), ',"decryption_proofs":', all(proof), '}'])
+  const writeColumn = (write: Write): Text =>
+    writeTable(questions, rows, DECRYPTION_WORDS * WORD_BYTES, write)
+  return encodeText([
+    '{"decryption_factors":',
+    writeColumn(writePoint(FACTOR.at)),
+    ',"decryption_proofs":',
+    writeColumn(writeProof),
+    '}',
+  ])
 }
 
 export function resultText(questions: Questions, { counts, votes }: FlatResult): Iterable<Uint8Array> {
   const ballots =
     votes.length / questions.filter(isNumbers).reduce((sum, { answers }) => sum + answers.length, 0)
   const natural = naturalShape(MAX_TOTAL_WEIGHT)
+
   let end = 0
   const rows = questions.map((question, i) => {
     if (!isNumbers(question))
-      return shortRow(
+      return writeShortRow(
         question,
         counts[i]!.map((count) => natural.write(count)),
       )
     const { length } = question.answers
     end += ballots * length
-    return list(votes.subarray(end - ballots * length, end), length, (vote) => `[${vote.join()}]`)
+    return writeList(votes.subarray(end - ballots * length, end), length, (vote) => `[${vote.join()}]`)
   })
-  return bytesOf(['{"result":', array(rows), '}'])
+
+  return encodeText(['{"result":', writeArray(rows), '}'])
 }
 
-function table(questions: Questions, rows: readonly StoredBytes[], size: number, write: Write): Text {
-  return array(
+function writeTable(questions: Questions, rows: readonly StoredBytes[], size: number, write: Write): Text {
+  return writeArray(
     questions.map((question, i) => {
       const row = rows[i]!
       return isNumbers(question)
-        ? list(row, size, write)
-        : shortRow(question, elements(row.subarray(0, row.length), size, write))
+        ? writeList(row, size, write)
+        : writeShortRow(question, writeElements(row.subarray(0, row.length), size, write))
     }),
   )
 }
 
-function shortRow(question: AnyQuestion, row: readonly string[]): Text {
-  return array(isLists(question) ? byList(question.answers, row).map(array) : row)
+function writeShortRow(question: AnyQuestion, row: readonly string[]): Text {
+  return writeArray(isLists(question) ? byList(question.answers, row).map(writeArray) : row)
 }
 
 /** Writes an array with an element for each record of `size` bytes. */
-function list(records: StoredBytes, size: number, write: Write): Text {
+function writeList(records: StoredBytes, size: number, write: Write): Text {
   const chunks = chunksOf(records.length / size, WRITTEN_AT_ONCE)
-  return array(
+  return writeArray(
     chunks.map(
       ([from, to]) =>
         () =>
-          elements(records.subarray(from * size, to * size), size, write).join(),
+          writeElements(records.subarray(from * size, to * size), size, write).join(),
     ),
   )
 }
 
-function elements(records: Uint8Array, size: number, write: Write): readonly string[] {
+function writeElements(records: Uint8Array, size: number, write: Write): readonly string[] {
   return Array.from({ length: records.length / size }, (_, i) =>
     write(records.subarray(i * size, (i + 1) * size)),
   )
 }
 
-function array(parts: readonly Text[]): Text {
+function writeArray(parts: readonly Text[]): Text {
   return ['[', parts.map((part, i) => (i === 0 ? part : [',', part])), ']']
 }
 
-function bytesOf(whole: Text): Iterable<Uint8Array> {
-  function* pieces(text: Text): Generator<Uint8Array> {
-    if (typeof text === 'object') for (const part of text) yield* pieces(part)
+function encodeText(whole: Text): Iterable<Uint8Array> {
+  function* encodePieces(text: Text): Generator<Uint8Array> {
+    if (typeof text === 'object') for (const part of text) yield* encodePieces(part)
     else yield utf8(typeof text === 'string' ? text : text())
   }
-  return { [Symbol.iterator]: () => pieces(whole) }
+  return { [Symbol.iterator]: () => encodePieces(whole) }
 }

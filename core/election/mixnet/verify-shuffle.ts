@@ -1,6 +1,7 @@
 /**
- * Verifies the proof of a shuffle (`shuffle.ts`). For N ciphertexts and the challenge k, it has N + 5
- * equations. They are written with sums here, and c^_0 is h:
+ * Verifies the proof of a shuffle: CheckShuffleProof (specification 6; `shuffle.ts` explains the letters). For N
+ * ciphertexts, it has N + 5 equations. They are written with sums here, k is the challenge (the specification's
+ * c), and c^_0 is h:
  *
  *     t1   + k (SUM c_i - SUM h_i)      = s1 g
  *     t2   + k (c^_N - u_1 ... u_N h)   = s2 g
@@ -31,19 +32,19 @@ import {
 } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import { encodeShuffle, shuffleBytes } from './bytes.ts'
-import { challengeOf, challengesOf, type ShuffledElection } from './challenges.ts'
-import { generators } from './generators.ts'
+import { deriveChallenge, deriveChallenges, type ShuffledElection } from './challenges.ts'
+import { getGenerators } from './generators.ts'
 import {
   AFTER,
   C,
   C_HAT,
   HEAD_POINTS,
   HEAD_WORDS,
-  rowsIn,
   S_HAT,
   S_PRIME,
   SHUFFLE_WORDS,
   type ShuffleRow,
+  splitShuffle,
   T_HAT,
 } from './layout.ts'
 import {
@@ -72,7 +73,7 @@ const UNREDUCED = 'a scalar is not reduced modulo the order'
  * Verifies a shuffle in compact form, which may be any bytes. Returns a description of the fault, or
  * undefined if the shuffle is valid. The flat `rows` must have equal lengths and valid points.
  */
-export function shuffleError(
+export function findShuffleError(
   election: ShuffledElection,
   rows: readonly StoredBytes[],
   shuffle: StoredBytes,
@@ -82,15 +83,16 @@ export function shuffleError(
     const expected = shuffleBytes(rows.length, countOf(row))
     if (shuffle.length !== expected) return `${shuffle.length} bytes, and the ciphertexts need ${expected}`
   }
-  for (const [i, row] of rowsIn(shuffle, rows.length).entries()) {
-    const error = rowError(election, rows[i]!, row, atOnce)
+
+  for (const [i, row] of splitShuffle(shuffle, rows.length).entries()) {
+    const error = findRowError(election, rows[i]!, row, atOnce)
     if (error !== undefined) return error
   }
   return undefined
 }
 
-/** Like {@link shuffleError} for one question, with an object for each ciphertext. */
-export function questionShuffleError(
+/** Like {@link findShuffleError} for one question, with an object for each ciphertext. */
+export function findQuestionShuffleError(
   election: ShuffledElection,
   before: readonly EncodedCiphertext[],
   after: readonly EncodedCiphertext[],
@@ -101,10 +103,15 @@ export function questionShuffleError(
   if (after.length !== count) return `${after.length} ciphertexts for ${count}`
   if ([tHats, sHats, sPrimes, c, cHats].some(({ length }) => length !== count))
     return `the proof is not one for ${count} ciphertexts`
-  return shuffleError(election, [flatRow(before)], encodeShuffle({ ciphertexts: [after], proofs: [proof] }))
+
+  return findShuffleError(
+    election,
+    [flatRow(before)],
+    encodeShuffle({ ciphertexts: [after], proofs: [proof] }),
+  )
 }
 
-function rowError(
+function findRowError(
   election: ShuffledElection,
   before: StoredBytes,
   row: ShuffleRow,
@@ -114,14 +121,17 @@ function rowError(
   if (commitments === undefined) return INVALID_POINT
   const responses = scalarsIn(chunkIn(row.head, [HEAD_POINTS, HEAD_WORDS]))
   if (!areReduced(responses)) return UNREDUCED
+
   const [t1, t2, t3, t41, t42] = commitments as [Point, Point, Point, Point, Point]
   const [s1, s2, s3, s4] = responses as [bigint, bigint, bigint, bigint]
-  const k = challengeOf(election, before, row)
+
+  const k = deriveChallenge(election, before, row)
   const seed = weightsSeed(k, row)
   const w1 = shortWeights(seed, 0, 1)[0]!
-  const sums = sumsOf(election, before, row, { k, seed, w1 }, atOnce)
+  const sums = computeSums(election, before, row, { k, seed, w1 }, atOnce)
   if (typeof sums === 'string') return sums
-  const { h } = generators(0)
+
+  const { h } = getGenerators(0)
   const times = (scalar: bigint, point: Point): readonly [Point, bigint] => [point, modOrder(scalar)]
   const isZero = (first: Point, ...terms: (readonly [Point, bigint])[]): boolean =>
     first.add(linearCombination(terms)).is0()
@@ -147,15 +157,15 @@ interface Sums {
 }
 
 /** Adds up the terms chunk by chunk. Returns a description of the fault if a point or scalar is invalid. */
-function sumsOf(
+function computeSums(
   election: ShuffledElection,
   before: StoredBytes,
   row: ShuffleRow,
   { k, seed, w1 }: { readonly k: bigint; readonly seed: string; readonly w1: bigint },
   atOnce: number,
 ): Sums | string {
-  const { h, points: hs } = generators(countOf(before))
-  const challenges = challengesOf(election, before, row)
+  const { h, points: hs } = getGenerators(countOf(before))
+  const challenges = deriveChallenges(election, before, row)
   let sums: Sums = {
     weighted: IDENTITY,
     sHats: 0n,
@@ -164,21 +174,27 @@ function sumsOf(
     product: 1n,
     lastCHat: h,
   }
+
   for (const chunk of chunksOf(countOf(before), atOnce)) {
     const records = chunkIn(row.records, chunk, SHUFFLE_WORDS)
-    const [sHats, sPrimes] = [scalarsIn(fieldIn(records, S_HAT)), scalarsIn(fieldIn(records, S_PRIME))]
+    const sHats = scalarsIn(fieldIn(records, S_HAT))
+    const sPrimes = scalarsIn(fieldIn(records, S_PRIME))
     if (!areReduced(sHats) || !areReduced(sPrimes)) return UNREDUCED
+
     const u = challenges(chunk)
     const ku = u.map((value) => modOrder(k * value))
     const w = shortWeights(seed, 1 + chunk[0], u.length)
     const kw1 = modOrder(k * w1)
+
     // Each c^ is on the left side of its own equation, and on the right side of the next one.
     const chain = concat(encodePoint(sums.lastCHat), fieldIn(records, C_HAT))
-    const ofChain = [0n, ...w].map((own, i) => modOrder(k * own - (i < w.length ? w[i]! * sPrimes[i]! : 0n)))
+    const chainScalars = [0n, ...w].map((weight, i) =>
+      modOrder(k * weight - (i < w.length ? w[i]! * sPrimes[i]! : 0n)),
+    )
     const terms = [
       sumOfPoints(
         concat(fieldIn(records, C), chain),
-        [...ku.map((value) => modOrder(kw1 + value)), ...ofChain],
+        [...ku.map((value) => modOrder(kw1 + value)), ...chainScalars],
         'subgroup',
       ),
       sumOfPoints(fieldIn(records, T_HAT), w, 'subgroup'),
@@ -188,11 +204,13 @@ function sumsOf(
         'curve',
       ),
     ]
+
     const bulk = bulkFor(u.length)
     const old = bulk.sumsOfPairs(chunkIn(before, chunk, 2), [ku], 'curve')?.[0]
     const shuffled = bulk.sumsOfPairs(fieldIn(records, AFTER), [sPrimes], 'subgroup')?.[0]
     if (old === undefined || shuffled === undefined || !terms.every((term) => term !== undefined))
       return INVALID_POINT
+
     sums = {
       weighted: terms.reduce((sum, term) => sum.add(term), sums.weighted),
       sHats: sums.sHats + innerProduct(w, sHats),

@@ -1,5 +1,5 @@
 /**
- * Encrypts rankings and grades (specification 4.11.3).
+ * Encrypts rankings and grades (specification 4.11.2).
  *
  * Remaining risks (docs/security/risks.md):
  * - The bits of a ballot that no counting method reads are published too, so a coercer can demand a mark in
@@ -15,24 +15,28 @@ import {
 } from '../../crypto/index.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
 import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
-import { numbersText } from './verify.ts'
+import { buildNumbersPrefix } from './verify.ts'
 
 /**
  * Says why these ranks or grades cannot be encrypted; undefined if they can be. An answer that passes this
  * check may still be invalid under the counting method.
  */
-export function numbersError({ answers }: NumbersQuestion, answer: readonly number[]): string | undefined {
+export function findNumbersError(
+  { answers }: NumbersQuestion,
+  answer: readonly number[],
+): string | undefined {
   if (answer.length !== answers.length) return `${answer.length} numbers for ${answers.length} answers`
   return answer.every((number) => Number.isInteger(number) && number >= 0 && number <= 255)
     ? undefined
     : 'every answer has a whole number from 0 to 255'
 }
 
-/** Encrypts a point, and proves that the voter knows the randomness. */
-export function encryptNumbers(key: Point, s0: string, point: Point, random: Random): NumbersAnswer {
-  const randomness = randomScalar(random)
-  const [alpha, masked] = multiplySecrets([[[GENERATOR, randomness]], [[key, randomness]]]) as [Point, Point]
-  const choices = { alpha: encodePoint(alpha), beta: encodePoint(masked.add(point)) }
-  const text = numbersText(key, s0, choices)
-  return { choices, proof: proveKnowledge(randomness, (commitment) => text + commitment, random) }
+/** Encrypts the point xi as alpha = g^r and beta = y^r xi, and proves that the voter knows r. */
+export function encryptNumbers(y: Point, s0: string, xi: Point, random: Random): NumbersAnswer {
+  const r = randomScalar(random)
+  const [alpha, mask] = multiplySecrets([[[GENERATOR, r]], [[y, r]]]) as [Point, Point]
+  const choices = { alpha: encodePoint(alpha), beta: encodePoint(mask.add(xi)) }
+
+  const prefix = buildNumbersPrefix(y, s0, choices)
+  return { choices, proof: proveKnowledge(r, (A) => prefix + A, random) }
 }

@@ -1,10 +1,11 @@
 /**
- * Encodes ranks or grades as a curve point (specification 4.11.3). A single ciphertext can then hold one
- * number from 0 to 255 for each answer of a question. The counting method defines what the numbers mean.
+ * Encodes ranks or grades as a curve point: `of_ints` and `to_ints` (specification 4.11.2, 5.2.1). A single
+ * ciphertext can then hold one number from 0 to 255 for each answer of a question. The counting method defines
+ * what the numbers mean.
  *
  * The numbers form the digits of a large base-256 integer, with the first answer's number as the highest
- * digit. After these digits come 14 bits of padding (called `FILLING` in the code). The padding is the
- * smallest value for which the resulting 32 bytes encode a point of the subgroup.
+ * digit. After these digits come 14 bits of padding. The padding is the smallest value for which the resulting
+ * 32 bytes encode a point of the subgroup.
  *
  * A voter could also encrypt a point that does not follow this rule. The official Belenios tool still reads
  * the numbers from the same bit positions (found by running the tool), and so does this code.
@@ -21,7 +22,7 @@ import {
 import { MAX_NUMBERS } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'
 
-const FILLING_BITS = 14n
+const PADDING_BITS = 14n
 /**
  * Number of padding values that the encoder tries in one call to `arithmetic()`. About one value in 16 gives
  * a point of the subgroup, so the first call nearly always succeeds. The search then takes the same steps,
@@ -36,13 +37,14 @@ export function encodeNumbers(numbers: readonly number[]): Point {
     numbers.every((number) => Number.isInteger(number) && number >= 0 && number <= 255),
     'a number is one of 0 to 255',
   )
-  const first = bigEndian(Uint8Array.from(numbers)) << FILLING_BITS
-  for (let filling = 0; filling < 1 << Number(FILLING_BITS); filling += TRIED_AT_ONCE) {
+
+  const first = bigEndian(Uint8Array.from(numbers)) << PADDING_BITS
+  for (let padding = 0; padding < 1 << Number(PADDING_BITS); padding += TRIED_AT_ONCE) {
     const tried = Array.from({ length: TRIED_AT_ONCE }, (_, i) =>
-      toBigEndian(first + BigInt(filling + i), POINT_BYTES),
+      toBigEndian(first + BigInt(padding + i), POINT_BYTES),
     )
-    const found = arithmetic().check(concatAll(tried)).indexOf(GOOD_POINT)
-    const point = found < 0 ? undefined : decodePoint(tried[found]!)
+    const index = arithmetic().check(concatAll(tried)).indexOf(GOOD_POINT)
+    const point = index < 0 ? undefined : decodePoint(tried[index]!)
     if (point?.ok) return point.value
   }
   assert(false, 'one of 16,384 numbers is a point of the subgroup')
@@ -74,9 +76,10 @@ const CHECKED_AT_ONCE = 32
  */
 export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
   const point = bigEndian(encoded)
-  const numbers = point >> FILLING_BITS
+  const numbers = point >> PADDING_BITS
   if (numbers >> BigInt(8 * count) !== 0n) return false
-  for (let from = numbers << FILLING_BITS; from < point; from += BigInt(CHECKED_AT_ONCE)) {
+
+  for (let from = numbers << PADDING_BITS; from < point; from += BigInt(CHECKED_AT_ONCE)) {
     const length = Math.min(CHECKED_AT_ONCE, Number(point - from))
     const earlier = Array.from({ length }, (_, i) => toBigEndian(from + BigInt(i), POINT_BYTES))
     if (arithmetic().check(concatAll(earlier)).includes(GOOD_POINT)) return false
@@ -85,7 +88,7 @@ export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
 }
 
 /** Reads the numbers that each voter gave from the decrypted points of a question. */
-export function numbersIn(
+export function decodeRowNumbers(
   { answers }: NumbersQuestion,
   points: readonly Point[],
 ): readonly (readonly number[])[] {

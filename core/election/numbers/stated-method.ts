@@ -56,7 +56,7 @@ const NAMES: Readonly<Record<CountingMethod, readonly [type: string, method: str
 const EARLIER_ROUNDS = 'EarlierRounds'
 
 /** Maximum points for an answer, because a ballot has one byte per answer. */
-const POINTS_MAX = 255
+const MAX_POINTS = 255
 
 /**
  * Reads a question's counting method; undefined if the method is missing or unknown, or has invalid settings.
@@ -64,21 +64,24 @@ const POINTS_MAX = 255
 export function statedMethod({ answers, extra }: NumbersQuestion): StatedMethod | undefined {
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
   if (typeof json !== 'object' || json === null) return undefined
+
   const stated = json as Readonly<Record<string, unknown>>
   const method = (Object.keys(NAMES) as CountingMethod[]).find(
-    (one) => NAMES[one][0] === stated.type && NAMES[one][1] === stated.method,
+    (name) => NAMES[name][0] === stated.type && NAMES[name][1] === stated.method,
   )
   if (method === undefined) return undefined
+
   const { seats = needsSeats(method) ? undefined : 1, points, ties, tieOrder, blank = true } = stated
   const grades = hasGrades(method) ? Object.values(stated).find(isTexts) : []
   const isKnown =
     isCount(seats, method === 'instant-runoff' ? 1 : Number.MAX_SAFE_INTEGER) &&
     grades !== undefined &&
-    (method === 'score' ? isCount(points, POINTS_MAX) : points === undefined) &&
+    (method === 'score' ? isCount(points, MAX_POINTS) : points === undefined) &&
     (ties === undefined || ties === EARLIER_ROUNDS) &&
     (tieOrder === undefined || isOrder(tieOrder, answers.length)) &&
     typeof blank === 'boolean'
   if (!isKnown) return undefined
+
   const settings = {
     answers: answers.length,
     ...((needsSeats(method) || seats > 1) && { seats: Math.min(seats, answers.length) }),
@@ -104,7 +107,7 @@ export function methodExtra({ method, settings, grades, isBlankAllowed, hasLot }
     ...((needsSeats(method) || seats > 1) && { seats }),
     method: name,
     ...(hasGrades(method) && { grades }),
-    ...(method === 'score' && { points: most ?? POINTS_MAX }),
+    ...(method === 'score' && { points: most ?? MAX_POINTS }),
     ...(looksBack && { ties: EARLIER_ROUNDS }),
     ...(tieOrder && { tieOrder }),
     ...(hasLot && { lot: true }),
@@ -124,7 +127,7 @@ function isCount(value: unknown, max: number): value is number {
 }
 
 function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
+  return Array.isArray(value) && value.length > 0 && value.every((element) => typeof element === 'string')
 }
 
 function isOrder(value: unknown, answers: number): value is readonly number[] {

@@ -16,7 +16,7 @@ import { compareCredentials } from '../voters/roll.ts'
  * Collects the ballots' ciphertexts into one sorted row for each question with rankings or grades. Other
  * questions get an empty row.
  */
-export function numbersRows(
+export function collectNumbersRows(
   questions: readonly AnyQuestion[],
   ballots: readonly AnyBallot[],
 ): readonly (readonly EncodedCiphertext[])[] {
@@ -42,7 +42,7 @@ export function sortedRow(row: readonly EncodedCiphertext[]): readonly EncodedCi
  * Replaces a tally's rows for the questions with rankings or grades; undefined if a new row has an invalid
  * point.
  */
-export function withNumbers(
+export function replaceNumbersRows(
   { ciphertexts }: EncryptedTally,
   questions: readonly AnyQuestion[],
   rows: readonly (readonly EncodedCiphertext[])[],

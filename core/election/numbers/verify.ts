@@ -1,5 +1,5 @@
 /**
- * Verifies answers with rankings or grades (specification 4.11.3). The proof shows that the voter knows the
+ * Verifies answers with rankings or grades (specification 4.11.2). The proof shows that the voter knows the
  * randomness r in alpha = g^r. This stops a voter from copying another voter's encrypted answer.
  *
  * The specification says that the proof hashes the text `S`, which includes the ciphertexts. The official
@@ -8,20 +8,20 @@
  */
 import { concatAll, memoize, toHex } from '../../base/index.ts'
 import { GOOD_POINT, type GroupArithmetic, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
-import { answerRejection, pointRejection } from '../ballots/rejection.ts'
+import { describeAnswerFault, describePointFault } from '../ballots/rejection.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'
 
 /** Encoding a point takes a field inversion, which would be a fifth of a ballot's verification. */
-const keyText = /* @__PURE__ */ memoize(pointToHex)
+const formatKey = /* @__PURE__ */ memoize(pointToHex)
 
-/** Returns the prefix of the text that the proof hashes. The commitment follows the prefix. */
-export function numbersText(key: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
-  return `raweg|${s0}|${keyText(key)},${toHex(alpha)},${toHex(beta)}|`
+/** Returns the prefix of the text of H_raweg. The commitment A = g^response alpha^challenge follows it. */
+export function buildNumbersPrefix(y: Point, s0: string, { alpha, beta }: EncodedCiphertext): string {
+  return `raweg|${s0}|${formatKey(y)},${toHex(alpha)},${toHex(beta)}|`
 }
 
 /**
- * An answer that passed the shape check. `at` is its question's index, and `s0` is the `ballotText` that its
+ * An answer that passed the shape check. `at` is its question's index, and `s0` is the text S0 that its
  * proofs hash.
  */
 interface StatedAnswer {
@@ -34,22 +34,24 @@ interface StatedAnswer {
  * Verifies several answers together, which is faster than verifying them one by one. Returns the faults of
  * each answer.
  */
-export function numbersRejections(
-  key: Point,
+export function verifyNumbers(
+  y: Point,
   answers: readonly StatedAnswer[],
   by: GroupArithmetic,
 ): readonly (readonly BallotRefusal[])[] {
   if (answers.length === 0) return []
+
   const betas = by.check(concatAll(answers.map(({ answer }) => answer.choices.beta)))
   const commitments = by.schnorrCommitments(
     answers.map(({ answer }) => ({ point: answer.choices.alpha, ...answer.proof })),
   )
+
   return answers.map(({ at, s0, answer }, i) => {
     const { verdict, commitment } = commitments[i]!
-    if (verdict !== GOOD_POINT || betas[i] !== GOOD_POINT) return [pointRejection(at)]
-    const challenge = hashToScalar(numbersText(key, s0, answer.choices) + toHex(commitment))
+    if (verdict !== GOOD_POINT || betas[i] !== GOOD_POINT) return [describePointFault(at)]
+    const challenge = hashToScalar(buildNumbersPrefix(y, s0, answer.choices) + toHex(commitment))
     return challenge === answer.proof.challenge
       ? []
-      : [answerRejection(at, 'numbers-proof', 'does not prove that the voter encrypted the numbers')]
+      : [describeAnswerFault(at, 'numbers-proof', 'does not prove that the voter encrypted the numbers')]
   })
 }

@@ -61,20 +61,24 @@ export function proveFactors(
 ): Uint8Array {
   assert(privateKey > 0n, 'a private key is not zero')
   assert(hasShapeOf(tally, factors), 'there is one factor for each ciphertext')
-  const statement = statementOf(election, tally, multiplySecret(GENERATOR, privateKey), factors)
+  const statement = buildStatement(election, tally, multiplySecret(GENERATOR, privateKey), factors)
   return proveStatement(statement, privateKey, random)
 }
 
 /** Like {@link proveFactors}, for a statement about flat lists. */
 export function proveStatement(statement: FactorStatement, privateKey: bigint, random: Random): Uint8Array {
-  const base = weightedSum(statement, statement.alphas)
+  const base = sumWithWeights(statement, statement.alphas)
+
   // The nonce also depends on the key and the statement, so that the private key stays secret even if the
   // random source repeats its output.
   const w = deriveScalar(
     concatAll([random(32), utf8(privateKey.toString(16))]),
     `factor-nonce|${statement.digest}`,
   )
-  const challenge = hashToScalar(challengeText(statement, multiplySecrets([[[GENERATOR, w]], [[base, w]]])))
+
+  const challenge = hashToScalar(
+    buildChallengeText(statement, multiplySecrets([[[GENERATOR, w]], [[base, w]]])),
+  )
   return encodeProof({ challenge, response: modOrder(w - privateKey * challenge) })
 }
 
@@ -107,17 +111,22 @@ export function verifyCheckedFactors(
   proof: Uint8Array,
 ): boolean {
   return (
-    hasShapeOf(tally, factors) && verifyStatement(statementOf(election, tally, publicKey, factors), proof)
+    hasShapeOf(tally, factors) && verifyStatement(buildStatement(election, tally, publicKey, factors), proof)
   )
 }
 
 /** Like {@link verifyCheckedFactors}, for a statement about flat lists. */
 export function verifyStatement(statement: FactorStatement, proof: Uint8Array): boolean {
   const { alphas, factors } = statement
-  return verifyFactorSums(statement, weightedSum(statement, alphas), weightedSum(statement, factors), proof)
+  return verifyFactorSums(
+    statement,
+    sumWithWeights(statement, alphas),
+    sumWithWeights(statement, factors),
+    proof,
+  )
 }
 
-/** Verifies the proof, given the sums of the alphas and of the checked factors with {@link factorWeights}. */
+/** Verifies the proof, given the sums of the alphas and of the checked factors with {@link deriveFactorWeights}. */
 export function verifyFactorSums(
   statement: FactorStatement,
   base: Point,
@@ -125,7 +134,7 @@ export function verifyFactorSums(
   proof: Uint8Array,
 ): boolean {
   const decoded = decodeProof(proof)
-  const text = (commitments: readonly Point[]): string => challengeText(statement, commitments)
+  const text = (commitments: readonly Point[]): string => buildChallengeText(statement, commitments)
   return decoded !== undefined && verifySamePower({ key: statement.key, base, power }, decoded, text)
 }
 
@@ -138,40 +147,45 @@ function hasShapeOf({ ciphertexts }: EncryptedTally, factors: Factors): boolean 
   )
 }
 
-function statementOf(election: Decrypted, tally: EncryptedTally, key: Point, rows: Factors): FactorStatement {
+function buildStatement(
+  election: Decrypted,
+  tally: EncryptedTally,
+  key: Point,
+  rows: Factors,
+): FactorStatement {
   const lengths = rows.map((row) => row.length)
-  return factorStatement(election, key, lengths, encodedAlphas(tally), concatAll(rows.flat()))
+  return hashFactorStatement(election, key, lengths, encodedAlphas(tally), concatAll(rows.flat()))
 }
 
 /** Hashes the statement about a tally whose rows have these lengths. */
-export function factorStatement(
+export function hashFactorStatement(
   { fingerprint }: Decrypted,
   key: Point,
   lengths: readonly number[],
   alphas: StoredBytes,
   factors: StoredBytes,
 ): FactorStatement {
-  function* hashed(): Generator<Uint8Array> {
+  function* listHashedParts(): Generator<Uint8Array> {
     yield utf8(`factors|${fingerprint}|${pointToHex(key)}|${lengths.join(',')}|`)
     yield* allChunksIn(alphas)
     yield* allChunksIn(factors)
   }
-  return { key, alphas, factors, digest: sha256HexOf(hashed()) }
+  return { key, alphas, factors, digest: sha256HexOf(listHashedParts()) }
 }
 
 /** Derives the 128-bit weights for a chunk of the factors. */
-export function factorWeights({ digest }: FactorStatement, [from, to]: RecordChunk): readonly bigint[] {
+export function deriveFactorWeights({ digest }: FactorStatement, [from, to]: RecordChunk): readonly bigint[] {
   return shortWeights(`factor-weights|${digest}`, from, to - from)
 }
 
-function weightedSum(statement: FactorStatement, points: StoredBytes): Point {
+function sumWithWeights(statement: FactorStatement, points: StoredBytes): Point {
   return chunksOf(points.length / POINT_BYTES).reduce((sum, chunk) => {
-    const part = sumOfPoints(chunkIn(points, chunk), factorWeights(statement, chunk), 'curve')
+    const part = sumOfPoints(chunkIn(points, chunk), deriveFactorWeights(statement, chunk), 'curve')
     assert(part !== undefined, 'alphas and checked factors are on the curve')
     return sum.add(part)
   }, IDENTITY)
 }
 
-function challengeText({ digest }: FactorStatement, commitments: readonly Point[]): string {
+function buildChallengeText({ digest }: FactorStatement, commitments: readonly Point[]): string {
   return `factor-proof|${digest}|${pointsToHex(commitments).join(',')}`
 }

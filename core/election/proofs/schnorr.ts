@@ -20,50 +20,53 @@ import {
 } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 
-/** Proves knowledge of x in X = g^x. `text` builds the hashed text from the text of A. */
-export function proveKnowledge(secret: bigint, text: (commitment: string) => string, random: Random): Proof {
+/** Proves knowledge of x in X = g^x. `buildText` builds the hashed text from the text of A. */
+export function proveKnowledge(x: bigint, buildText: (commitment: string) => string, random: Random): Proof {
   const w = randomScalar(random)
-  const challenge = hashToScalar(text(pointToHex(multiplySecret(GENERATOR, w))))
-  return { challenge, response: modOrder(w - secret * challenge) }
+  const challenge = hashToScalar(buildText(pointToHex(multiplySecret(GENERATOR, w))))
+  return { challenge, response: modOrder(w - x * challenge) }
 }
 
-/** Verifies that the author of the proof knew the exponent of `key`. */
-export function verifyKnowledge(key: Point, proof: Proof, text: (commitment: string) => string): boolean {
-  const { challenge, response } = proof
-  const commitment = linearCombination([
+/** Verifies that the author of the proof knew x in X = g^x. */
+export function verifyKnowledge(
+  X: Point,
+  { challenge, response }: Proof,
+  buildText: (commitment: string) => string,
+): boolean {
+  const A = linearCombination([
     [GENERATOR, response],
-    [key, challenge],
+    [X, challenge],
   ])
-  return hashToScalar(text(pointToHex(commitment))) === challenge
+  return hashToScalar(buildText(pointToHex(A))) === challenge
 }
 
 /**
- * Proves that g^x and `base`^x have the same exponent x = `secret` (Chaum, Pedersen 1992). `text` builds the
- * hashed text from the commitments.
+ * Proves that g^x and base^x have the same exponent x (Chaum, Pedersen 1992; specification 4.20). `buildText`
+ * builds the hashed text from the commitments A = g^w and B = base^w.
  */
 export function proveSamePower(
-  secret: bigint,
+  x: bigint,
   base: Point,
-  text: (commitments: readonly [Point, Point]) => string,
+  buildText: (commitments: readonly [Point, Point]) => string,
   random: Random,
 ): Proof {
-  return proveSamePowers(secret, [base], text, random)[0]!
+  return proveSamePowers(x, [base], buildText, random)[0]!
 }
 
 /** Like {@link proveSamePower}, but for many bases at once, which is faster than one call per base. */
 export function proveSamePowers(
-  secret: bigint,
+  x: bigint,
   bases: readonly Point[],
-  text: (commitments: readonly [Point, Point]) => string,
+  buildText: (commitments: readonly [Point, Point]) => string,
   random: Random,
 ): readonly Proof[] {
-  const exponents = bases.map(() => randomScalar(random))
+  const nonces = bases.map(() => randomScalar(random))
   const commitments = multiplySecrets(
-    exponents.flatMap((w, i): readonly SecretSum[] => [[[GENERATOR, w]], [[bases[i]!, w]]]),
+    nonces.flatMap((w, i): readonly SecretSum[] => [[[GENERATOR, w]], [[bases[i]!, w]]]),
   )
-  return exponents.map((w, i) => {
-    const challenge = hashToScalar(text([commitments[2 * i]!, commitments[2 * i + 1]!]))
-    return { challenge, response: modOrder(w - secret * challenge) }
+  return nonces.map((w, i) => {
+    const challenge = hashToScalar(buildText([commitments[2 * i]!, commitments[2 * i + 1]!]))
+    return { challenge, response: modOrder(w - x * challenge) }
   })
 }
 
@@ -71,31 +74,34 @@ export function proveSamePowers(
 export function verifySamePower(
   { key, base, power }: { readonly key: Point; readonly base: Point; readonly power: Point },
   { challenge, response }: Proof,
-  text: (commitments: readonly [Point, Point]) => string,
+  buildText: (commitments: readonly [Point, Point]) => string,
 ): boolean {
-  const commitment = (of: Point, result: Point): Point =>
-    linearCombination([
-      [of, response],
-      [result, challenge],
-    ])
-  return hashToScalar(text([commitment(GENERATOR, key), commitment(base, power)])) === challenge
+  const A = linearCombination([
+    [GENERATOR, response],
+    [key, challenge],
+  ])
+  const B = linearCombination([
+    [base, response],
+    [power, challenge],
+  ])
+  return hashToScalar(buildText([A, B])) === challenge
 }
 
 /** Builds the text of `Hpok` (4.5), for proofs of knowledge of a trustee's private key. */
-export function knowledgeText(key: Point): (commitment: string) => string {
+export function buildPokText(key: Point): (commitment: string) => string {
   const prefix = `pok|Ed25519|${pointToHex(key)}|`
   return (commitment) => prefix + commitment
 }
 
-function messageText(message: string): (commitment: string) => string {
+function buildMessageText(message: string): (commitment: string) => string {
   return (commitment) => `sigmsg|${message}|${commitment}`
 }
 
 /** Signs a message (4.6.1). */
 export function signMessage(signing: bigint, message: string, random: Random): Proof {
-  return proveKnowledge(signing, messageText(message), random)
+  return proveKnowledge(signing, buildMessageText(message), random)
 }
 
 export function verifyMessage(verification: Point, message: string, signature: Proof): boolean {
-  return verifyKnowledge(verification, signature, messageText(message))
+  return verifyKnowledge(verification, signature, buildMessageText(message))
 }

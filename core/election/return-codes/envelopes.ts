@@ -43,10 +43,10 @@ import {
   randomScalars,
   type SecretSum,
 } from '../../crypto/index.ts'
-import { choiceRandomness, type Opening } from '../ballots/opening.ts'
+import { extractChoiceRandomness, type Opening } from '../ballots/opening.ts'
 import { ballotId } from '../ballots/tracker.ts'
 import { MAX_RETURN_LINES } from '../limits.ts'
-import { lagrange } from '../tally/result.ts'
+import { computeLagrange } from '../tally/result.ts'
 import type { Ballot, Election } from '../types.ts'
 import { digitsIn, linePoints } from './digits.ts'
 import {
@@ -176,8 +176,8 @@ export function openEnvelopes(
   const indexes = verified.map(({ index }) => index)
   assert(new Set(indexes).size >= key.coefficients.length, 'the threshold of members has answered')
   assert(new Set(indexes).size === indexes.length, 'each member has answered once')
-  const weights = indexes.map((index) => lagrange(indexes, index).coefficient)
-  const randomness = choiceRandomness(questions, opening.randomness)
+  const weights = indexes.map((index) => computeLagrange(indexes, index).coefficient)
+  const randomness = extractChoiceRandomness(questions, opening.randomness)
   const all = linesOf(questions)
   // P^k is the product of (E / Z^r)^weight over the members.
   const sums = all.map(({ question, kind, value }, at): SecretSum => {

@@ -33,7 +33,7 @@ import {
   randomScalar,
   randomScalars,
 } from '../../crypto/index.ts'
-import { coefficientPoints, commitmentAt, polynomialAt } from '../dkg/coefficients.ts'
+import { coefficientPoints, evaluateCommitments, polynomialAt } from '../dkg/coefficients.ts'
 import type { CeremonyContext } from '../dkg/types.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 
@@ -126,7 +126,7 @@ export function openReturnShare(
 /** Computes X_i = g^F(i); undefined if no member has this index. */
 export function shareKey({ coefficients, shares }: ReturnKey, index: number): Point | undefined {
   if (index < 1 || index > shares.length) return undefined
-  return commitmentAt(
+  return evaluateCommitments(
     coefficients.map((encoded) => unwrap(decodePoint(encoded))),
     index,
   )

@@ -34,9 +34,9 @@ import type { Election, ElectionParameters } from '../types.ts'
 import { BASE58, randomBase58 } from '../voters/credentials.ts'
 import {
   checkQuestions,
+  findUnsupportedQuestion,
   questionsShape,
   readQuestions,
-  unsupportedQuestion,
   writtenQuestion,
 } from './questions.ts'
 
@@ -72,8 +72,9 @@ export function parseElection(
 ): Result<Election, CodedError<'election-malformed' | 'questions-invalid' | 'question-type-unsupported'>> {
   const election = parseElectionWith(questionsShape, readQuestions, json)
   if (election.ok || election.error.code !== 'election-malformed') return election
+
   const parsed = parseJson(json, MAX_ELECTION_JSON) as { readonly questions?: unknown } | null | undefined
-  const unsupported = unsupportedQuestion(parsed?.questions)
+  const unsupported = findUnsupportedQuestion(parsed?.questions)
   return unsupported === undefined ? election : refuse('question-type-unsupported', unsupported)
 }
 
@@ -98,10 +99,12 @@ export function parseElectionWith<W, Q>(
   const fields = objectShape({ ...ELECTION_FIELDS, questions: shape })
   const decoded = decodeJson(fields, json, MAX_ELECTION_JSON, 'election-malformed')
   if (!decoded.ok) return decoded
+
   const { version, group, language, questions: written, ...parameters } = decoded.value
   const questions = read(written)
   if (!questions.ok) return questions
   if (parameters.publicKey.is0()) return refuse('election-malformed', 'public_key is the neutral element')
+
   const hash = sha256(json)
   return ok({ ...parameters, questions: questions.value, json, hash, fingerprint: toBase64(hash) })
 }

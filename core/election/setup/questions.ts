@@ -7,7 +7,7 @@
  * max <= number of answers, so that voters can answer it. Like the official Belenios tool, this module does
  * not apply these two rules to archives from other servers.
  *
- * This module refuses the other two question types, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3).
+ * This module refuses the other two question types, `NonHomomorphic` and `Lists` (4.9.2, 4.9.3).
  * `core/election/formats/questions-json.ts` reads all types.
  */
 import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
@@ -55,14 +55,16 @@ export const questionsShape: Shape<readonly WrittenQuestion[]> = arrayShape(ques
  * `NonHomomorphic` questions, and names the type in the refusal.
  */
 export function parseQuestions(json: unknown): Result<readonly Question[], QuestionsRejection> {
-  const unsupported = unsupportedQuestion(json)
+  const unsupported = findUnsupportedQuestion(json)
   if (unsupported !== undefined) return refuse('question-type-unsupported', unsupported)
+
   let text: string
   try {
-    text = jsonString({ questions: Array.isArray(json) ? json.map(inOrder) : json })
+    text = jsonString({ questions: Array.isArray(json) ? json.map(orderFields) : json })
   } catch {
     return refuse('questions-invalid', 'the questions are nested too deeply')
   }
+
   const written = decodeJson(
     objectShape({ questions: questionsShape }),
     text,
@@ -73,7 +75,7 @@ export function parseQuestions(json: unknown): Result<readonly Question[], Quest
 }
 
 /** Puts a question's fields in the order of the specification, with unknown fields last. */
-function inOrder(question: unknown): unknown {
+function orderFields(question: unknown): unknown {
   if (typeof question !== 'object' || question === null || Array.isArray(question)) return question
   const fields = Object.entries(question)
   const known = Object.keys(QUESTION_FIELDS).flatMap((name) => fields.filter(([key]) => key === name))
@@ -140,7 +142,7 @@ export function checkQuestions(
 export function readQuestions(
   written: readonly WrittenQuestion[],
 ): Result<readonly Question[], CodedError<'questions-invalid'>> {
-  return withinLimits(written.map(questionOf), choiceCost)
+  return checkQuestionLimits(written.map(questionOf), choiceCost)
 }
 
 export function questionOf({ answers, blank = false, min, max, question }: WrittenQuestion): Question {
@@ -159,12 +161,13 @@ export function choiceCost(question: Question): number {
  * Checks that every question has at least one answer, and that all questions together stay within
  * MAX_CHOICES. `costOf` says how much a question counts towards that limit.
  */
-export function withinLimits<Q extends { readonly answers: readonly unknown[] }>(
+export function checkQuestionLimits<Q extends { readonly answers: readonly unknown[] }>(
   questions: readonly Q[],
   costOf: (question: Q) => number,
 ): Result<readonly Q[], CodedError<'questions-invalid'>> {
   const empty = questions.findIndex(({ answers }) => answers.length === 0)
   if (empty >= 0) return refuse('questions-invalid', `question ${empty + 1} has no answers`)
+
   const choices = questions.reduce((sum, question) => sum + costOf(question), 0)
   return choices > MAX_CHOICES
     ? refuse('questions-invalid', `${choices} choices over all questions, at most ${MAX_CHOICES}`)
@@ -172,7 +175,7 @@ export function withinLimits<Q extends { readonly answers: readonly unknown[] }>
 }
 
 /** Describes the first question of an unsupported type (4.9: `question_gen`); undefined if there is none. */
-export function unsupportedQuestion(questions: unknown): string | undefined {
+export function findUnsupportedQuestion(questions: unknown): string | undefined {
   if (!Array.isArray(questions)) return undefined
   for (const [index, question] of questions.entries()) {
     if (typeof question !== 'object' || question === null || !Object.hasOwn(question, 'type')) continue

@@ -63,15 +63,19 @@ export interface WeightedBallot {
  */
 export function addBallots(tally: EncryptedTally, ballots: readonly WeightedBallot[]): EncryptedTally {
   if (ballots.length === 0 || tally.ciphertexts.flat().length === 0) return tally
+
   const counts = tally.ciphertexts.map((sums) => sums.length)
-  const rows = ballots.map((ballot) => rowOf(ballot, counts))
+  const rows = ballots.map((ballot) => buildWeightedRow(ballot, counts))
   const sums = arithmetic().addWeighted(tallyPoints(tally), rows)
   assert(sums !== undefined, 'the points of a verified ballot are on the curve')
-  return tallyOf(tally, sums)
+  return assembleTally(tally, sums)
 }
 
-function rowOf({ ballot, weight, accelerator }: WeightedBallot, counts: readonly number[]): WeightedPoints {
-  if (!isEncoded(ballot)) return { points: choicePoints(ballot, counts), weight, eighths: undefined }
+function buildWeightedRow(
+  { ballot, weight, accelerator }: WeightedBallot,
+  counts: readonly number[],
+): WeightedPoints {
+  if (!isEncoded(ballot)) return { points: concatChoicePoints(ballot, counts), weight, eighths: undefined }
   return { points: ballot.choicePoints(), weight, eighths: accelerator && ballot.choiceEighths(accelerator) }
 }
 
@@ -79,7 +83,7 @@ export function tallyPoints({ ciphertexts }: EncryptedTally): readonly Point[] {
   return ciphertexts.flatMap((row) => row.flatMap(({ alpha, beta }) => [alpha, beta]))
 }
 
-export function tallyOf({ ciphertexts }: EncryptedTally, points: readonly Point[]): EncryptedTally {
+export function assembleTally({ ciphertexts }: EncryptedTally, points: readonly Point[]): EncryptedTally {
   let next = 0
   const take = (): Ciphertext => ({ alpha: points[next++]!, beta: points[next++]! })
   return { ciphertexts: ciphertexts.map((row) => row.map(take)) }
@@ -89,7 +93,7 @@ export function addToTally(tally: EncryptedTally, ballot: AnyBallot, weight: big
   return addBallots(tally, [{ ballot, weight }])
 }
 
-function choicePoints({ answers }: AnyBallot, counts: readonly number[]): Uint8Array {
+function concatChoicePoints({ answers }: AnyBallot, counts: readonly number[]): Uint8Array {
   const rows = answers.map((answer) => (isNumbersAnswer(answer) ? [] : ciphertextsOf(answer)))
   assert(
     rows.length === counts.length && rows.every(({ length }, i) => length === counts[i]),
@@ -124,13 +128,14 @@ export function decodeTally(
   const expected = 2 * POINT_BYTES * questions.reduce((sum, question) => sum + choiceCount(question), 0)
   if (bytes.length !== expected)
     return refuse('tally-malformed', `a tally of ${expected} bytes has ${bytes.length}`)
+
   const points: Point[] = []
   for (let at = 0; at < bytes.length; at += POINT_BYTES) {
     const point = decodePoint(bytes.subarray(at, at + POINT_BYTES))
     if (!point.ok) return refuse('tally-malformed', `byte ${at}: ${point.error.detail}`)
     points.push(point.value)
   }
-  return ok(tallyOf(emptyTally(questions), points))
+  return ok(assembleTally(emptyTally(questions), points))
 }
 
 /** Writes the payload of the EncryptedTally event. `tallyHash` is the SHA-256 of `tallyJson`. */

@@ -1,10 +1,15 @@
 /**
- * Creates and verifies partial decryptions (specification 4.20). A trustee with private key x publishes
- * alpha^x for every ciphertext of the tally. Each value comes with a proof that x matches the trustee's
- * public key. If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee
- * at fault (T19).
+ * Creates and verifies partial decryptions (specification 4.20). A trustee with the private key x and the public
+ * key X = g^x publishes the *factor* alpha^x for every ciphertext of the tally. Each factor comes with a proof,
+ * whose challenge is the hash of "decrypt|phi|X|A,B":
+ *
+ *     prover     A = g^w                       B = alpha^w
+ *     verifier   A = g^response X^challenge    B = alpha^response factor^challenge
+ *
+ * If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee at fault (T19).
+ * The hash does not cover the factor, so psephos also requires `../proofs/factor-proof.ts`.
  */
-import { assert, type CodedError, memoize, ok, type Result, toHex } from '../../base/index.ts'
+import { assert, type CodedError, memoize, ok, type Result } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -14,7 +19,6 @@ import {
   hashToScalar,
   multiplySecret,
   multiplySecrets,
-  POINT_BYTES,
   type Point,
   type PowerStatement,
   pointsToHex,
@@ -25,6 +29,7 @@ import { arrayShape, decodeJson, named, objectShape, type Shape } from '../forma
 import { encodedPointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from '../limits.ts'
 import { chunksOf, type RecordChunk, wordAt } from '../mixnet/record-list.ts'
+import { formatPoints } from '../proofs/disjunction.ts'
 import { proveSamePowers } from '../proofs/schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from '../types.ts'
 
@@ -35,12 +40,12 @@ export type DecryptionRejection = CodedError<
   'wrong-shape' | 'point-malformed' | 'point-outside-subgroup' | 'decryption-proof'
 > & { readonly place: Place }
 
-const table = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
+const tableShape = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
   arrayShape(arrayShape(element, MAX_CHOICES), MAX_QUESTIONS)
 const decryptionShape = (): Shape<PartialDecryption> =>
   objectShape({
-    factors: named('decryption_factors', table(encodedPointShape)),
-    proofs: named('decryption_proofs', table(proofShape)),
+    factors: named('decryption_factors', tableShape(encodedPointShape)),
+    proofs: named('decryption_proofs', tableShape(proofShape)),
   })
 
 /**
@@ -54,23 +59,24 @@ export function createPartialDecryption(
   random: Random,
 ): PartialDecryption {
   assert(privateKey > 0n, 'a private key is not zero')
-  const publicKey = multiplySecret(GENERATOR, privateKey)
-  const prefix = decryptionPrefix(election, publicKey)
-  const text = (commitments: readonly Point[]): string => prefix + pointsToHex(commitments).join(',')
+  const prefix = buildDecryptionPrefix(election, multiplySecret(GENERATOR, privateKey))
+  const buildText = (commitments: readonly Point[]): string => prefix + pointsToHex(commitments).join(',')
+
   const alphas = tally.ciphertexts.flatMap((row) => row.map(({ alpha }) => alpha))
   const factors = multiplySecrets(alphas.map((alpha) => [[alpha, privateKey]]))
-  const proofs = proveSamePowers(privateKey, alphas, text, random)
+  const proofs = proveSamePowers(privateKey, alphas, buildText, random)
+
   /** Splits a flat list into the rows of the tally. */
-  const inRows = <T>(list: readonly T[]): readonly (readonly T[])[] => {
+  const splitIntoRows = <T>(list: readonly T[]): readonly (readonly T[])[] => {
     let at = 0
     return tally.ciphertexts.map((row) => row.map(() => list[at++]!))
   }
-  return { factors: inRows(factors.map(encodePoint)), proofs: inRows(proofs) }
+  return { factors: splitIntoRows(factors.map(encodePoint)), proofs: splitIntoRows(proofs) }
 }
 
 /** Returns the prefix of the text that each proof hashes. The proof's commitments follow the prefix. */
-export function decryptionPrefix({ fingerprint }: Decrypted, key: Point): string {
-  return `decrypt|${fingerprint}|${pointToHex(key)}|`
+export function buildDecryptionPrefix({ fingerprint }: Decrypted, X: Point): string {
+  return `decrypt|${fingerprint}|${pointToHex(X)}|`
 }
 
 export function verifyPartialDecryption(
@@ -83,8 +89,10 @@ export function verifyPartialDecryption(
   const alphas = encodedAlphas(tally)
   const lengthsOf = (rows: readonly (readonly unknown[])[]): readonly number[] =>
     rows.map(({ length }) => length)
-  const [powers, allProofs] = [factors.flat(), proofs.flat()]
-  const [first] = decryptionRejections(election, publicKey, {
+  const powers = factors.flat()
+  const allProofs = proofs.flat()
+
+  const [first] = findDecryptionFaults(election, publicKey, {
     ciphertexts: lengthsOf(tally.ciphertexts),
     factors: lengthsOf(factors),
     proofs: lengthsOf(proofs),
@@ -115,7 +123,7 @@ export interface StatedDecryption
  * Yields every fault of a partial decryption, in order. Verification is lazy, so a caller that stops early
  * skips the remaining proofs.
  */
-export function* decryptionRejections(
+export function* findDecryptionFaults(
   election: Decrypted,
   publicKey: Point,
   { ciphertexts, factors, proofs, statements }: StatedDecryption,
@@ -125,23 +133,22 @@ export function* decryptionRejections(
     yield { code: 'wrong-shape', detail, place: {} }
     return
   }
-  const text = decryptionPrefix(election, publicKey)
+
+  const prefix = buildDecryptionPrefix(election, publicKey)
   const count = ciphertexts.reduce((sum, length) => sum + length, 0)
   for (const chunk of chunksOf(count, VERIFIED_AT_ONCE)) {
-    const some = statements(chunk)
-    const commitments = arithmetic().powerCommitments(publicKey, some)
-    for (const [i, { power, challenge }] of some.entries()) {
+    const chunkStatements = statements(chunk)
+    const commitments = arithmetic().powerCommitments(publicKey, chunkStatements)
+    for (const [i, { power, challenge }] of chunkStatements.entries()) {
       const place = { question: 0, choice: chunk[0] + i }
       while (place.choice >= ciphertexts[place.question]!) place.choice -= ciphertexts[place.question++]!
       const where = `question ${place.question + 1}, choice ${place.choice + 1}`
+
+      // The commitments are empty if the factor is no point of the subgroup.
       const factor = commitments[i]!.length === 0 ? decodePoint(power) : undefined
-      const [first, second] = [
-        commitments[i]!.subarray(0, POINT_BYTES),
-        commitments[i]!.subarray(POINT_BYTES),
-      ]
       if (factor?.ok === false)
         yield { code: factor.error.code, detail: `${where}: the factor is ${factor.error.detail}`, place }
-      else if (hashToScalar(`${text}${toHex(first)},${toHex(second)}`) !== challenge)
+      else if (hashToScalar(prefix + formatPoints(commitments[i]!)) !== challenge)
         yield {
           code: 'decryption-proof',
           detail: `${where}: the proof of the factor does not verify`,

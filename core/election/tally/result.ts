@@ -1,11 +1,12 @@
 /**
- * Computes the result of an election (specification 4.21). For each ciphertext, the partial decryptions
- * combine to the point [m]G, and the vote count m is that point's discrete logarithm. Rankings and grades are
- * read directly from the decrypted point instead.
+ * Computes the result of an election (specification 4.21). For each ciphertext, the trustees' factors combine to
+ * F, and beta / F = g^m. The vote count m is that point's discrete logarithm. Rankings and grades are read
+ * directly from the point beta / F instead.
  *
- * A `Single` trustee's decryption factor is used as it is. A threshold group's (`Pedersen`) factor is
- * interpolated from the factors of `threshold` members. This code picks the lowest-numbered members who have
- * decrypted, but any other choice would give the same factor.
+ * F is the product of a sub-factor for each item in the list of trustees. A `Single` trustee's factor is used as
+ * it is, like that of a group of one. For a threshold group (`Pedersen`), the sub-factor is the product of
+ * factor_delta^lambda_delta over `threshold` members delta. This code picks the lowest-numbered members who have
+ * decrypted, but any other choice would give the same product.
  */
 import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
@@ -13,7 +14,7 @@ import { arrayShape, decodeJson, objectShape, type Shape } from '../formats/json
 import { naturalShape } from '../formats/json-values.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from '../limits.ts'
-import { numbersIn } from '../numbers/points.ts'
+import { decodeRowNumbers } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from '../types.ts'
 
@@ -31,7 +32,7 @@ const resultShape = (): Shape<{ readonly result: Counts }> =>
   })
 
 export function canCombine(trustees: readonly TrusteeKind[], owners: ReadonlySet<number>): boolean {
-  return missingDecryptions(trustees, owners).length === 0
+  return listMissingDecryptions(trustees, owners).length === 0
 }
 
 /** Returns how many members of a threshold group must lack their keys so that the others cannot decrypt. */
@@ -44,14 +45,15 @@ export function fewestToBlock(members: number, threshold: number): number {
  * decryptions. `owners` holds the numbers of the trustees that have decrypted. Returns an empty list if the
  * tally can be decrypted.
  */
-export function missingDecryptions(
+export function listMissingDecryptions(
   trustees: readonly TrusteeKind[],
   owners: ReadonlySet<number>,
 ): readonly string[] {
-  return items(trustees).flatMap(({ members, threshold }, index) => {
-    const count = present(members, owners).length
-    const who = members.length === 1 ? `trustee ${members[0]}` : `trustees ${members[0]} to ${members.at(-1)}`
-    return count >= threshold ? [] : [`item ${index + 1} (${who}): ${count} of ${threshold} decryptions`]
+  return numberTrustees(trustees).flatMap(({ members, threshold }, index) => {
+    const count = filterPresent(members, owners).length
+    const subject =
+      members.length === 1 ? `trustee ${members[0]}` : `trustees ${members[0]} to ${members.at(-1)}`
+    return count >= threshold ? [] : [`item ${index + 1} (${subject}): ${count} of ${threshold} decryptions`]
   })
 }
 
@@ -65,9 +67,9 @@ export function computeResult(
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
 ): Result<Counts, CodedError<'not-enough-decryptions' | 'logarithm-not-found'>> {
-  const noCount = (question: number, choice: number): string =>
+  const describeNoCount = (question: number, choice: number): string =>
     `question ${question}, choice ${choice}: no count up to ${totalWeight}`
-  return decryptTally([], trustees, tally, decryptions, totalWeight, noCount) as Counted<Counts>
+  return decryptTally([], trustees, tally, decryptions, totalWeight, describeNoCount) as Counted<Counts>
 }
 
 /** Like {@link computeResult}, for questions of any type. Rankings and grades must have been shuffled. */
@@ -78,13 +80,13 @@ export function computeAnyResult(
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
 ): Counted<AnyResult> {
-  const noCount = (question: number): string => `question ${question}: no count up to ${totalWeight}`
-  return decryptTally(questions, trustees, tally, decryptions, totalWeight, noCount)
+  const describeNoCount = (question: number): string => `question ${question}: no count up to ${totalWeight}`
+  return decryptTally(questions, trustees, tally, decryptions, totalWeight, describeNoCount)
 }
 
 /**
  * Decrypts a tally. Each row becomes vote counts, unless its entry in `questions` has rankings or grades.
- * `noCount` words the refusal if a choice has no count. It gets numbers that begin at 1.
+ * `describeNoCount` words the refusal if a choice has no count. It gets numbers that begin at 1.
  */
 export function decryptTally(
   questions: readonly AnyQuestion[],
@@ -92,24 +94,27 @@ export function decryptTally(
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
   totalWeight: bigint,
-  noCount: (question: number, choice: number) => string,
+  describeNoCount: (question: number, choice: number) => string,
 ): Counted<AnyResult> {
   if (totalWeight > MAX_TOTAL_WEIGHT)
     return refuse('logarithm-not-found', `total weight ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
+
   const points = combineDecryptions(trustees, tally, decryptions)
   if (!points.ok) return points
+
   const logarithms = arithmetic().logarithms(totalWeight, Math.max(1, points.value.flat().length))
   const result: (readonly DecryptedValue[])[] = []
   for (const [at, row] of points.value.entries()) {
     const question = questions[at]
     if (question !== undefined && isNumbers(question)) {
-      result.push(numbersIn(question, row))
+      result.push(decodeRowNumbers(question, row))
       continue
     }
+
     const counts: bigint[] = []
     for (const [choice, point] of row.entries()) {
       const votes = logarithms.find(point)
-      if (votes === undefined) return refuse('logarithm-not-found', noCount(at + 1, choice + 1))
+      if (votes === undefined) return refuse('logarithm-not-found', describeNoCount(at + 1, choice + 1))
       counts.push(votes)
     }
     result.push(counts)
@@ -117,17 +122,15 @@ export function decryptTally(
   return ok(result)
 }
 
-/**
- * Computes [m]G for every ciphertext of the tally, where m is the plaintext. It subtracts the combined
- * decryption factors from each beta.
- */
+/** Computes beta / F for every ciphertext of the tally, by multiplying beta by each factor^(-lambda). */
 export function combineDecryptions(
   trustees: readonly TrusteeKind[],
   tally: EncryptedTally,
   decryptions: readonly OwnedDecryption[],
 ): Result<readonly (readonly Point[])[], CodedError<'not-enough-decryptions'>> {
-  const shares = sharesOf(trustees, decryptions)
+  const shares = selectDecryptions(trustees, decryptions)
   if (!shares.ok) return shares
+
   const betas = tally.ciphertexts.flatMap((row) => row.map(({ beta }) => beta))
   const rows = shares.value.map(({ decryption, coefficient }) => ({
     points: concatAll(decryption.factors.flat()),
@@ -135,6 +138,7 @@ export function combineDecryptions(
   }))
   const points = arithmetic().addWeighted(betas, rows)
   assert(points !== undefined, 'the factors of a verified decryption are points')
+
   let next = 0
   return ok(tally.ciphertexts.map((row) => row.map(() => points[next++]!)))
 }
@@ -145,36 +149,41 @@ interface Lagrange {
   readonly denominator: bigint
 }
 
-/** Picks the decryptions to combine, each with the coefficient of its factors. */
-export function sharesOf<T>(
+/** Picks the decryptions to combine, each with the Lagrange coefficient lambda of its factors. */
+export function selectDecryptions<T>(
   trustees: readonly TrusteeKind[],
   decryptions: readonly { readonly owner: number; readonly decryption: T }[],
 ): Result<readonly (Lagrange & { readonly decryption: T })[], CodedError<'not-enough-decryptions'>> {
   const byOwner = new Map<number, T>()
   for (const { owner, decryption } of decryptions) if (!byOwner.has(owner)) byOwner.set(owner, decryption)
+
   const available = new Set(byOwner.keys())
-  const missing = missingDecryptions(trustees, available)
+  const missing = listMissingDecryptions(trustees, available)
   if (missing.length > 0) return refuse('not-enough-decryptions', missing.join('; '))
+
   return ok(
-    items(trustees).flatMap(({ members, threshold }) => {
-      const chosen = present(members, available).slice(0, threshold)
+    numberTrustees(trustees).flatMap(({ members, threshold }) => {
+      const chosen = filterPresent(members, available).slice(0, threshold)
+      // A group numbers its members from 1, whatever their numbers among all trustees are.
       const numbers = chosen.map((owner) => owner - members[0]! + 1)
       return chosen.map((owner, at) => ({
         decryption: byOwner.get(owner)!,
-        ...lagrange(numbers, numbers[at]!),
+        ...computeLagrange(numbers, numbers[at]!),
       }))
     }),
   )
 }
 
-/** Computes the Lagrange coefficient at 0 for member `own` among the members `numbers` (4.21). */
-export function lagrange(numbers: readonly number[], own: number): Lagrange {
-  let [numerator, denominator] = [1n, 1n]
-  for (const other of numbers) {
-    if (other === own) continue
-    numerator *= BigInt(other)
-    denominator *= BigInt(other - own)
+/** Computes lambda_delta, the product of k / (k - delta) over all other members k in `numbers` (4.21). */
+export function computeLagrange(numbers: readonly number[], delta: number): Lagrange {
+  let numerator = 1n
+  let denominator = 1n
+  for (const k of numbers) {
+    if (k === delta) continue
+    numerator *= BigInt(k)
+    denominator *= BigInt(k - delta)
   }
+
   return {
     coefficient: modOrder(numerator * invert(denominator, ORDER)),
     denominator: numerator % denominator === 0n ? 1n : denominator,
@@ -195,12 +204,13 @@ export function invert(value: bigint, modulus: bigint): bigint {
   return ((v % modulus) + modulus) % modulus
 }
 
-interface Item {
+/** An item in the list of trustees, with the numbers of its members among all trustees. */
+interface TrusteeItem {
   readonly members: readonly number[]
   readonly threshold: number
 }
 
-function items(trustees: readonly TrusteeKind[]): readonly Item[] {
+function numberTrustees(trustees: readonly TrusteeKind[]): readonly TrusteeItem[] {
   let next = 1
   return trustees.map((item) => {
     const size = item.kind === 'single' ? 1 : item.parameters.verificationKeys.length
@@ -210,12 +220,12 @@ function items(trustees: readonly TrusteeKind[]): readonly Item[] {
   })
 }
 
-const present = (members: readonly number[], owners: ReadonlySet<number>): readonly number[] =>
+const filterPresent = (members: readonly number[], owners: ReadonlySet<number>): readonly number[] =>
   members.filter((member) => owners.has(member))
 
 /** Adds two results for the same questions, choice by choice. */
-export function addCounts(some: Counts, more: Counts): Counts {
-  return some.map((row, i) => row.map((count, k) => count + (more[i]?.[k] ?? 0n)))
+export function addCounts(counts: Counts, more: Counts): Counts {
+  return counts.map((row, i) => row.map((count, k) => count + (more[i]?.[k] ?? 0n)))
 }
 
 export function resultJson(counts: Counts): string {

@@ -14,12 +14,12 @@ import {
 import {
   encodeLongDecryption,
   encodeShuffle,
+  findQuestionShuffleError,
+  findShuffleError,
   flatTally,
   makeDecryption,
   makeShuffle,
   parseShuffle,
-  questionShuffleError,
-  shuffleError,
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'
@@ -108,7 +108,8 @@ function verifyAndCompactShuffle(
   rows: FlatRows,
   given: string | Uint8Array,
 ): Uint8Array | undefined {
-  if (typeof given !== 'string') return shuffleError(election, rows, given) === undefined ? given : undefined
+  if (typeof given !== 'string')
+    return findShuffleError(election, rows, given) === undefined ? given : undefined
 
   const shuffle = parseShuffle(given)
   if (!shuffle.ok) return undefined
@@ -118,7 +119,7 @@ function verifyAndCompactShuffle(
     ciphertexts.length === rows.length &&
     proofs.length === rows.length &&
     splitRowsIntoCiphertexts(rows).every(
-      (row, i) => questionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
+      (row, i) => findQuestionShuffleError(election, row, ciphertexts[i]!, proofs[i]!) === undefined,
     )
   return isValid ? encodeShuffle(shuffle.value) : undefined
 }

@@ -12,7 +12,13 @@ import {
   isNumbers,
   isNumbersAnswer,
 } from '../../election/index.ts'
-import { anyTallyJson, CIPHERTEXT_BYTES, flatRow, sortRow, withNumbers } from '../../election/internal.ts'
+import {
+  anyTallyJson,
+  CIPHERTEXT_BYTES,
+  flatRow,
+  replaceNumbersRows,
+  sortRow,
+} from '../../election/internal.ts'
 import { MAX_MIXED, MAX_REVIEWED, MAX_REVIEWED_BY_ALL } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { countMixnetQuestions } from '../record/preconditions.ts'
@@ -117,7 +123,7 @@ export function insertMixedRowsIntoTally(
 ): EncryptedTally {
   let next = 0
   const rowsByQuestion = questions.map((question) => (isNumbers(question) ? rows[next++]! : []))
-  const mixed = withNumbers(tally, questions, rowsByQuestion)
+  const mixed = replaceNumbersRows(tally, questions, rowsByQuestion)
   assert(mixed !== undefined, 'the ciphertexts of verified ballots and shuffles are valid')
   return mixed
 }

@@ -119,7 +119,7 @@ function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Rev
   if (!matchesAnnouncedHash(work, input)) return INVALID
 
   if (work.kind === 'shuffle') {
-    if (belenios.shuffleError(election, rows, input) !== undefined) return INVALID
+    if (belenios.findShuffleError(election, rows, input) !== undefined) return INVALID
     return {
       outcome: hashFileIntoWorkOutcome(belenios.shuffleText(input, rows.length)),
       output: belenios.shuffledRows(input, rows.length),
@@ -127,7 +127,7 @@ function verifyOrComputeTallyingWork(election: AnyElection, job: ReviewJob): Rev
   }
 
   const key = computeVerificationKey(record.draft, ceremony, work.owner)
-  if (belenios.decryptionError(election, tally, key, input) !== undefined) return INVALID
+  if (belenios.findDecryptionError(election, tally, key, input) !== undefined) return INVALID
   const compact = belenios.compactDecryption(election, key, input)
   return { outcome: hashFileIntoWorkOutcome(belenios.decryptionText(questions, tally, compact)), output: [] }
 }
@@ -140,7 +140,7 @@ function computeResult(
   const factors = belenios.equalParts(input, record.decryptions.length)
   const owned = record.decryptions.map(({ owner }, i) => ({ owner, decryption: factors[i]! }))
   const trustees = buildBeleniosTrustees(record.draft, ceremony)
-  const result = belenios.flatResult(questions, trustees, tally, owned, record.votedWeight)
+  const result = belenios.computeFlatResult(questions, trustees, tally, owned, record.votedWeight)
   if (!result.ok) return INVALID
 
   const { counts, votes } = result.value

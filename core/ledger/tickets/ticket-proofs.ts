@@ -39,7 +39,7 @@ import {
   encodeLongDecryption,
   encodeShuffle,
   exchangedCredentials,
-  questionShuffleError,
+  findQuestionShuffleError,
 } from '../../election/internal.ts'
 import { buildBeleniosTrustees } from '../record/trustees.ts'
 import type { Ceremony, ElectionRecord, TicketBatch } from '../types.ts'
@@ -87,7 +87,7 @@ export function verifyTicketShuffle(
   if (!decoded.ok) return refuse('shuffle-invalid', decoded.error.detail)
 
   const { ciphertexts: after, proofs } = decoded.value
-  const error = questionShuffleError(exchange, before, after[0]!, proofs[0]!)
+  const error = findQuestionShuffleError(exchange, before, after[0]!, proofs[0]!)
   return error === undefined ? ok(ticketBytes(after[0]!)) : refuse('shuffle-invalid', error)
 }
 

@@ -9,7 +9,7 @@ import { type GroupArithmetic, sha256 } from '../../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
 import {
   ballotPlan,
-  ballotValues,
+  concatBallotValues,
   isRecord,
   planBallots,
 } from '../../../core/election/batch-verification/batch-plan.ts'
@@ -113,7 +113,7 @@ function compareTexts(
   for (const text of others) assert.ok(!parseBallot(fromUtf8(text) ?? '').ok, 'a ballot has one text')
   const texts = [...all.map(({ ballot }) => utf8(ballotJson(ballot))), ...others]
   const expected = texts.map((_, index) => all[index]?.isValid ?? false)
-  const [plan, key] = [planBallots(election, ballotValues), election.publicKey]
+  const [plan, key] = [planBallots(election, concatBallotValues), election.publicKey]
   const weighted = texts.map((text) => ({ text, weight: 1n }))
   assert.deepEqual(by.proveTexts(plan, key, weighted).isProven, expected, `${name}, texts`)
   const hinted = by.readTexts(plan, texts).map((bytes, index) => {

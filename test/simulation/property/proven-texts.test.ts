@@ -14,7 +14,7 @@ import {
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import { accelerateBallot } from '../../../core/election/batch-verification/accelerator.ts'
 import { ballotPlan } from '../../../core/election/batch-verification/batch-plan.ts'
-import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
+import { buildProofPrefixes, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type Ballot,
   ballotJson,
@@ -180,7 +180,7 @@ function ballotWithComponent(election: Election, twisted: string): Ballot {
   const twist = (name: string, point: Uint8Array): Uint8Array =>
     name === twisted ? withTorsion(point, TORSION_POINTS[4]!) : point
   const credential = twist('credential', publicCredential)
-  const s0 = ballotText(election.fingerprint, toHex(credential))
+  const s0 = buildS0(election.fingerprint, toHex(credential))
   const isEven = ({ challenge }: Proof): boolean => challenge % 2n === 0n
   for (;;) {
     const randomness = randomScalar(random)
@@ -190,7 +190,7 @@ function ballotWithComponent(election: Election, twisted: string): Ballot {
     const choice = { alpha: twist('alpha', alpha), beta: twist('beta', beta) }
     const ciphertext = `${toHex(choice.alpha)},${toHex(choice.beta)}`
     const witnesses = [0, 1].map((value) => ({ randomness, plaintext: 0, value }))
-    const [individual, overall] = statementTexts(
+    const [individual, overall] = buildProofPrefixes(
       election.questions[0]!,
       s0,
       [ciphertext],

@@ -31,7 +31,7 @@ import {
 } from '../../../core/election/index.ts'
 import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
 import { shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
-import { encodeRow, numbersRows, withNumbers } from '../../../core/election/numbers/tally.ts'
+import { collectNumbersRows, encodeRow, replaceNumbersRows } from '../../../core/election/numbers/tally.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -96,7 +96,7 @@ export function aTalliedBoardOfAnyType(options: AnyElectionOptions): TalliedBoar
     emptyTally(questions),
     counted.map((ballot) => ({ ballot, weight: 1n })),
   )
-  const tally = withNumbers(sums, questions, numbersRows(questions, counted))!
+  const tally = replaceNumbersRows(sums, questions, collectNumbersRows(questions, counted))!
   const board = aBoard()
   const texts = [election.json, trusteesJson(trustees), publicCredentialsJson(roll, false)] as const
   const [ofElection, ofTrustees, ofRoll] = texts.map(payloadHash) as [Uint8Array, Uint8Array, Uint8Array]
@@ -122,7 +122,7 @@ export function anArchiveOfAnyType(options: AnyElectionOptions): Uint8Array {
     board.append('Shuffle', json, ownedDecryptionJson(owner, payloadHash(json)))
     let next = 0
     const shuffled = questions.map((question) => (isNumbers(question) ? shuffle.ciphertexts[next++]! : []))
-    tally = withNumbers(tally, questions, shuffled)!
+    tally = replaceNumbersRows(tally, questions, shuffled)!
   }
   if (isShuffled) board.append('EndShuffles')
   const decryptions = keys.map((key, i) => {

@@ -4,7 +4,7 @@
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { modOrder, type Random, randomScalar } from '../../../core/crypto/index.ts'
-import { certificatesText } from '../../../core/election/dkg/messages.ts'
+import { writeSeenCertificates } from '../../../core/election/dkg/messages.ts'
 import {
   type CeremonyContext,
   type CeremonyKeys,
@@ -131,7 +131,7 @@ function recertified(
     return { message: changed, signature: signMessage(keys[i]!.signing, changed, random) }
   })
   const signatures = keys.map(({ signing }, i) =>
-    signMessage(signing, certificatesText(certificates, polynomials[i]!.coefficients), random),
+    signMessage(signing, writeSeenCertificates(certificates, polynomials[i]!.coefficients), random),
   )
   return { ...parameters, certificates, signatures }
 }

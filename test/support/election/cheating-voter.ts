@@ -15,15 +15,12 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import {
-  answerText,
   BLANK_BRANCHES,
-  ballotText,
-  blankOverallText,
-  blankText,
+  buildIntervalPrefix,
+  buildS,
+  buildS0,
   firstCounted,
-  individualBranches,
-  intervalText,
-  overallBranches,
+  listOverallBranches,
   type ProofBranch,
 } from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
@@ -44,7 +41,7 @@ export function cheatingBallot(
   plaintexts: readonly (readonly number[])[],
   random: Random,
 ): Ballot {
-  const s0 = ballotText(election.fingerprint, toHex(voter.publicCredential))
+  const s0 = buildS0(election.fingerprint, toHex(voter.publicCredential))
   const answers = election.questions.map((question, index) =>
     cheatingAnswer(election.publicKey, question, s0, plaintexts[index]!, random),
   )
@@ -78,19 +75,24 @@ function cheatingAnswer(
     plaintext: a.plaintext + b.plaintext,
   }))
   const texts = choices.map(({ alpha, beta }) => pointsToHex([alpha, beta]).join(','))
-  const s = answerText(s0, texts)
+  const s = buildS(s0, texts)
   const prove = (text: string, branches: readonly ProofBranch[]): readonly Proof[] => {
     const witnesses = branches.map(({ of, value }) => ({ ...(of === 'sum' ? sum : choices[of]!), value }))
     const truth = witnesses.findIndex(({ plaintext, value }) => plaintext === value)
     return proveDisjunction(text, key, witnesses, truth, random).proofs
   }
   const overall = question.blank
-    ? blankOverallText(s)
-    : intervalText(s, pointsToHex([sum.alpha, sum.beta]).join(','))
+    ? `bproof1|${s}|`
+    : buildIntervalPrefix(s, pointsToHex([sum.alpha, sum.beta]).join(','))
   return {
     choices: choices.map(({ alpha, beta }) => ({ alpha: encodePoint(alpha), beta: encodePoint(beta) })),
-    individualProofs: texts.map((text, index) => prove(intervalText(s0, text), individualBranches(index))),
-    overallProof: prove(overall, overallBranches(question)),
-    ...(question.blank ? { blankProof: prove(blankText(s), BLANK_BRANCHES) } : {}),
+    individualProofs: texts.map((text, index) =>
+      prove(
+        buildIntervalPrefix(s0, text),
+        [0, 1].map((value) => ({ of: index, value })),
+      ),
+    ),
+    overallProof: prove(overall, listOverallBranches(question)),
+    ...(question.blank ? { blankProof: prove(`bproof0|${s}|`, BLANK_BRANCHES) } : {}),
   }
 }

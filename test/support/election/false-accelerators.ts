@@ -21,10 +21,10 @@ import {
 } from '../../../core/crypto/index.ts'
 import { signatureText } from '../../../core/election/formats/ballot-json.ts'
 import {
-  answerStatements,
-  ballotText,
+  buildProofPrefixes,
+  buildS0,
   firstCounted,
-  statementTexts,
+  listAnswerStatements,
 } from '../../../core/election/homomorphic/proofs.ts'
 import type {
   AcceleratedBallot,
@@ -47,7 +47,7 @@ export function fittedBallot(
   plaintexts: readonly (readonly number[])[],
   random: Random,
 ): AcceleratedBallot {
-  const s0 = ballotText(election.fingerprint, toHex(voter.publicCredential))
+  const s0 = buildS0(election.fingerprint, toHex(voter.publicCredential))
   const fitted = election.questions.map((question, index) =>
     fittedAnswer(election.publicKey, question, s0, plaintexts[index]!, random),
   )
@@ -113,14 +113,14 @@ function fittedAnswer(
   const sum = ciphertexts
     .slice(firstCounted(question))
     .reduce(([a, b], [alpha, beta]) => [a.add(alpha), b.add(beta)] as const)
-  const texts = statementTexts(
+  const texts = buildProofPrefixes(
     question,
     s0,
     ciphertexts.map((pair) => pointsToHex(pair).join(',')),
     () => pointsToHex(sum).join(','),
   )
   const commitments: Point[] = []
-  const proofs = answerStatements(question).map(({ branches }, index) => {
+  const proofs = listAnswerStatements(question).map(({ branches }, index) => {
     const eighths = branches.flatMap(() => [0, 1].map(() => multiply(GENERATOR, randomScalar(random))))
     commitments.push(...eighths)
     const hash = hashToScalar(texts[index]! + pointsToHex(eighths.map(octupled)).join(','))

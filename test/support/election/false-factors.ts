@@ -32,8 +32,8 @@ import {
   computeAnyResult,
   createShuffle,
   encodeRow,
+  replaceNumbersRows,
   shuffleJson,
-  withNumbers,
 } from '../../../core/election/internal.ts'
 import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from './any-election.ts'
@@ -97,7 +97,7 @@ export function aDecryptedRanking(cheat?: number): DecryptedRanking {
     const shuffle = createShuffle(election, tally.ciphertexts.map(encodeRow), random)
     const json = shuffleJson(shuffle)
     board.append('Shuffle', json, ownedDecryptionJson(owner, payloadHash(json)))
-    tally = withNumbers(tally, questions, shuffle.ciphertexts)!
+    tally = replaceNumbersRows(tally, questions, shuffle.ciphertexts)!
   }
   board.append('EndShuffles')
   const decryptions = keys.map((key, i) =>

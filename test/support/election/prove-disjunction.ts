@@ -9,7 +9,14 @@ import {
   type Random,
 } from '../../../core/crypto/index.ts'
 import type { Proof } from '../../../core/election/index.ts'
-import { type BranchWitness, draftDisjunction } from '../../../core/election/proofs/disjunction.ts'
+import { draftDisjunction } from '../../../core/election/proofs/disjunction.ts'
+
+/** A ciphertext's randomness and plaintext, and the value that one branch claims it encrypts. */
+interface BranchWitness {
+  readonly randomness: bigint
+  readonly plaintext: number
+  readonly value: number
+}
 
 export interface Disjunction {
   readonly proofs: readonly Proof[]
@@ -17,7 +24,7 @@ export interface Disjunction {
   readonly eighths: readonly Point[]
 }
 
-/** Proves that one of the witnesses' statements is true. `truth` is the index of a true one. */
+/** Proves that one of the witnesses' statements is true. `truth` is the first one that the voter treats as true. */
 export function proveDisjunction(
   text: string,
   key: Point,
@@ -25,7 +32,12 @@ export function proveDisjunction(
   truth: number,
   random: Random,
 ): Disjunction {
-  const draft = draftDisjunction(key, witnesses, truth, random)
+  const claims = witnesses.map(({ randomness: r, plaintext, value }, j) => ({
+    r,
+    m: j === truth ? value : plaintext,
+    value,
+  }))
+  const draft = draftDisjunction(key, claims, random)
   const eighths = multiplySecrets(draft.eighths)
   return { proofs: draft.complete(text + pointsToHex(eighths.map(octupled)).join(',')), eighths }
 }

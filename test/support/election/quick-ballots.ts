@@ -17,7 +17,11 @@ import {
   randomScalar,
 } from '../../../core/crypto/index.ts'
 import { signatureText } from '../../../core/election/formats/ballot-json.ts'
-import { answerStatements, ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
+import {
+  buildProofPrefixes,
+  buildS0,
+  listAnswerStatements,
+} from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, Proof } from '../../../core/election/index.ts'
 
 /** What all ballots with the same choice share in one proof. */
@@ -70,7 +74,7 @@ function sharedBallot(election: Election, first: number, random: Random): Shared
     alpha: all.alpha.add(one.alpha),
     beta: all.beta.add(one.beta),
   }))
-  const proofs = answerStatements(question).map(({ branches }): SharedProof => {
+  const proofs = listAnswerStatements(question).map(({ branches }): SharedProof => {
     const stated = branches.map(({ of, value }) => ({ ...(of === 'sum' ? sum : choices[of]!), value }))
     const truth = stated.findIndex(({ plaintext, value }) => plaintext === value)
     const drafts = stated.map(({ plaintext, value, randomness }, index) => {
@@ -97,7 +101,7 @@ function sharedBallot(election: Election, first: number, random: Random): Shared
   const nonce = randomScalar(random)
   const signed = pointToHex(multiplySecret(GENERATOR, nonce))
   return (secret, credential) => {
-    const hashed = statementTexts(question, ballotText(fingerprint, toHex(credential)), texts, () => sumText)
+    const hashed = buildProofPrefixes(question, buildS0(fingerprint, toHex(credential)), texts, () => sumText)
     const made = proofs.map((proof, index) => proved(proof, hashed[index]!))
     const answer = {
       choices: encoded,

@@ -4,7 +4,7 @@
  */
 import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { type Point, pointFromHex, pointToHex, type Random } from '../../../core/crypto/index.ts'
-import { certificateText, coefficientsText } from '../../../core/election/dkg/messages.ts'
+import { writeCertificate, writeCoefficients } from '../../../core/election/dkg/messages.ts'
 import { sendMessage } from '../../../core/election/dkg/share.ts'
 import {
   type CeremonyContext,
@@ -79,7 +79,7 @@ export function certificateJson(
   index: number,
   certificate: TrusteeCertificate,
 ): string {
-  const message = certificateText(context, index, certificate)
+  const message = writeCertificate(context, index, certificate)
   return JSON.stringify({ message, signature: fromProof(certificate.signature) })
 }
 
@@ -108,7 +108,7 @@ export function polynomialJson(
     polynomial,
     secrets: shares.map(encryptedJson),
     coefexps: {
-      message: coefficientsText(published.coefficients),
+      message: writeCoefficients(published.coefficients),
       signature: fromProof(published.signature),
     },
     signature: fromProof(published.certificatesSignature),

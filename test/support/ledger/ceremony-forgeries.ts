@@ -6,10 +6,10 @@ import { strict as assert } from 'node:assert'
 import { concat } from '../../../core/base/index.ts'
 import { GENERATOR, multiplySecret, type Point, pointToHex } from '../../../core/crypto/index.ts'
 import {
-  certificateMessages,
-  certificatesText,
-  certificateText,
-  coefficientsText,
+  writeCertificate,
+  writeCertificateMessages,
+  writeCoefficients,
+  writeSeenCertificates,
 } from '../../../core/election/dkg/messages.ts'
 import { encodeProof } from '../../../core/election/formats/compact.ts'
 import {
@@ -85,7 +85,7 @@ export function certificateOf(
   const keys = memberKeys(at, name)
   const verification = changes.verification ?? multiplySecret(GENERATOR, keys.signing)
   const encryption = changes.encryption ?? multiplySecret(GENERATOR, keys.decryption)
-  const text = certificateText(changes.context ?? contextOf(at), changes.index ?? indexOf(at, name), {
+  const text = writeCertificate(changes.context ?? contextOf(at), changes.index ?? indexOf(at, name), {
     verification,
     encryption,
   })
@@ -113,11 +113,11 @@ export function revealed(
 ): Uint8Array {
   const { signing } = memberKeys(at, name)
   const random = seededRandom(`${name} reveals`)
-  const messages = certificateMessages(contextOf(at), changes.certificates ?? memberCertificates(at))
+  const messages = writeCertificateMessages(contextOf(at), changes.certificates ?? memberCertificates(at))
   const signed = changes.signed ?? coefficients
   return concat(
-    encodeProof(signMessage(changes.signing ?? signing, coefficientsText(signed), random)),
-    encodeProof(signMessage(changes.overall ?? signing, certificatesText(messages, signed), random)),
+    encodeProof(signMessage(changes.signing ?? signing, writeCoefficients(signed), random)),
+    encodeProof(signMessage(changes.overall ?? signing, writeSeenCertificates(messages, signed), random)),
     coefficientBytes(coefficients),
   )
 }

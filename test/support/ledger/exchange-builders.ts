@@ -4,12 +4,12 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { decodePoint, multiplySecret, ORDER } from '../../../core/crypto/index.ts'
 import {
   type AnyBallot,
-  anyBallotRejections,
   type ExchangeTerms,
   exchangedCredentials,
   exchangeQuestion,
   exchangeUuid,
   isNumbersAnswer,
+  listBallotFaults,
 } from '../../../core/election/internal.ts'
 import { type ElectionDraft, electionCeremony, preparedElection } from '../../../core/ledger/index.ts'
 import { aCopy } from '../client/certified-peers.ts'
@@ -68,7 +68,7 @@ export function aChainWithExchanges(exchanges: readonly ElectionDraft[], withKey
 export function exchangedBy(chain: TestChain, ballot: AnyBallot): string {
   const { uuid } = ballot
   const exchange = preparedElection(recordOf(chain, uuid), electionCeremony(chain.state, uuid)!)!
-  assert.deepEqual(anyBallotRejections(exchange, [ballot]), [[]])
+  assert.deepEqual(listBallotFaults(exchange, [ballot]), [[]])
   const [answer] = ballot.answers
   assert.ok(answer !== undefined && isNumbersAnswer(answer))
   const { alpha, beta } = answer.choices

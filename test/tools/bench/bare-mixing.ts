@@ -5,16 +5,16 @@ import { GENERATOR, multiply, randomScalar } from '../../../core/crypto/index.ts
 import type { TrusteeKind } from '../../../core/election/index.ts'
 import {
   compactDecryption,
-  decryptionError,
   decryptionText,
+  decryptRows,
+  findDecryptionError,
+  findShuffleError,
   makeDecryption,
   makeShuffle,
-  plaintextsOf,
   shuffledRows,
-  shuffleError,
   shuffleText,
 } from '../../../core/election/internal.ts'
-import { generators } from '../../../core/election/mixnet/generators.ts'
+import { getGenerators } from '../../../core/election/mixnet/generators.ts'
 import { aFlatRow } from '../../support/election/flat-rows.ts'
 import { random } from './sample.ts'
 
@@ -43,20 +43,20 @@ export function measureBareSteps(ballots: number): BareSteps {
     const [result, seconds] = withSeconds(work)
     return [result, seconds / ballots]
   }
-  const [, derived] = each(() => generators(ballots))
+  const [, derived] = each(() => getGenerators(ballots))
   const [shuffled, shuffle] = each(() => makeShuffle(election, rows, random))
   const [, verifyShuffle] = each(() => {
-    assert.equal(shuffleError(election, rows, shuffled), undefined)
+    assert.equal(findShuffleError(election, rows, shuffled), undefined)
     sha256HexOf(shuffleText(shuffled, 1))
   })
   const tally = shuffledRows(shuffled, 1)
   const [decryption, decrypt] = each(() => makeDecryption(election, tally, secret, random))
   const [, verifyDecryption] = each(() => {
-    assert.equal(decryptionError(election, tally, key, decryption), undefined)
+    assert.equal(findDecryptionError(election, tally, key, decryption), undefined)
     sha256HexOf(decryptionText([RANKING], tally, compactDecryption(election, key, decryption)))
   })
   const [, combine] = each(() =>
-    plaintextsOf([{ kind: 'single' } as TrusteeKind], tally, [{ owner: 1, decryption }]),
+    decryptRows([{ kind: 'single' } as TrusteeKind], tally, [{ owner: 1, decryption }]),
   )
   return { generators: derived, shuffle, verifyShuffle, decrypt, verifyDecryption, combine }
 }

@@ -48,7 +48,7 @@ export const EXCEPTIONS: Readonly<Record<string, string>> = {
  * peer or open a file and hand the bytes to a decoder that is a target.
  */
 export const READERS: Readonly<Record<string, string>> = {
-  'core/election/dkg/share.ts openShare': 'shareWithin',
+  'core/election/dkg/share.ts openShare': 'decryptShare',
   'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
   'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
   'apps/office/reading/archives/companion.ts readCompanion': 'decodeCompanion',

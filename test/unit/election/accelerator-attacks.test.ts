@@ -23,7 +23,7 @@ import {
 } from '../../../core/crypto/index.ts'
 import { withPlainBatch } from '../../../core/crypto/plain-batch.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
-import { answerText, ballotText, intervalText } from '../../../core/election/homomorphic/proofs.ts'
+import { buildIntervalPrefix, buildS, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
 import {
   accelerateBallot,
   type Ballot,
@@ -123,16 +123,18 @@ describe('T06 accelerators with components of small order', () => {
   })
 
   it('do not help a ballot all of whose equations hold: with even challenges a component of order 2 vanishes from them', () => {
-    const s0 = ballotText(election.fingerprint, toHex(mallory.publicCredential))
+    const s0 = buildS0(election.fingerprint, toHex(mallory.publicCredential))
     for (;;) {
       const r = randomScalar(random)
       const eighths = [multiply(GENERATOR, eighthOf(r)), multiply(election.publicKey, eighthOf(r))] as const
       const halves = [octupled(eighths[0]).add(TORSION_POINTS[4]!), octupled(eighths[1])] as const
       const pair = pointsToHex(halves).join(',')
-      const proofs = [intervalText(s0, pair), intervalText(answerText(s0, [pair]), pair)].map((text) => {
-        const witnesses = [0, 1].map((value) => ({ randomness: r, plaintext: 0, value }))
-        return proveDisjunction(text, election.publicKey, witnesses, 0, random)
-      })
+      const proofs = [buildIntervalPrefix(s0, pair), buildIntervalPrefix(buildS(s0, [pair]), pair)].map(
+        (text) => {
+          const witnesses = [0, 1].map((value) => ({ randomness: r, plaintext: 0, value }))
+          return proveDisjunction(text, election.publicKey, witnesses, 0, random)
+        },
+      )
       const challenges = proofs.flatMap((made) => made.proofs.map(({ challenge }) => challenge))
       if (challenges.some((challenge) => challenge % 2n === 1n)) continue
       const answer = {

@@ -8,7 +8,7 @@ import {
   multiply,
 } from '../../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../../core/crypto/plain-arithmetic.ts'
-import { acceleratorLayout } from '../../../core/election/batch-verification/accelerator.ts'
+import { layOutAccelerator } from '../../../core/election/batch-verification/accelerator.ts'
 import {
   accelerateBallot,
   acceleratorBytes,
@@ -121,7 +121,7 @@ describe('an accelerator', () => {
     assert.equal(acceleratorBytes(questions), MAX_ACCELERATOR_BYTES)
     const one = aQuestion({ answers: Array<string>(MAX_CHOICES).fill('x'), min: 0, max: MAX_CHOICES })
     assert.ok(acceleratorBytes([one]) < MAX_ACCELERATOR_BYTES)
-    assert.ok(acceleratorLayout(questions).points + 2 * MAX_QUESTIONS + 2 <= MAX_BATCH_POINTS)
+    assert.ok(layOutAccelerator(questions).points + 2 * MAX_QUESTIONS + 2 <= MAX_BATCH_POINTS)
   })
 })
 

@@ -13,7 +13,7 @@ import {
   pointsToHex,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { ballotText, intervalText } from '../../../core/election/homomorphic/proofs.ts'
+import { buildIntervalPrefix, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type Ballot,
   ballotId,
@@ -63,7 +63,7 @@ describe('T01 weak Fiat-Shamir', () => {
   const weakText = (s0: string): string => `prove|${s0}|`
   const key = yesOrNo.publicKey
   const voter = aVoter(yesOrNo, 'mallory')
-  const s0 = ballotText(yesOrNo.fingerprint, toHex(voter.publicCredential))
+  const s0 = buildS0(yesOrNo.fingerprint, toHex(voter.publicCredential))
 
   /**
    * Commitments first: A_j = g^a_j, B_j = y^a_j g^b_j. Their hash h is then known before the plaintext m is
@@ -121,7 +121,7 @@ describe('T01 weak Fiat-Shamir', () => {
     assert.ok(plaintext > 1n)
     assert.equal(isDisjunction(weakText(s0), key, zeroOrOne(alpha, beta), proofs), true)
     const [alphaText, betaText] = pointsToHex([alpha, beta])
-    const text = intervalText(s0, `${alphaText},${betaText}`)
+    const text = buildIntervalPrefix(s0, `${alphaText},${betaText}`)
     assert.equal(isDisjunction(text, key, zeroOrOne(alpha, beta), proofs), false)
     const answer: EncryptedAnswer = {
       choices: [{ alpha: encodePoint(alpha), beta: encodePoint(beta) }],
@@ -137,7 +137,7 @@ describe('T01 weak Fiat-Shamir', () => {
     const alpha = multiply(GENERATOR, r)
     const beta = multiply(yesOrNo.publicKey, r)
     const witnesses = [0, 1].map((value) => ({ randomness: r, plaintext: 0, value }))
-    const text = intervalText(s0, pointsToHex([alpha, beta]).join(','))
+    const text = buildIntervalPrefix(s0, pointsToHex([alpha, beta]).join(','))
     const { proofs } = proveDisjunction(text, yesOrNo.publicKey, witnesses, 0, random)
     const statements = zeroOrOne(alpha, beta)
     assert.ok(isDisjunction(text, key, statements, proofs))
@@ -280,13 +280,13 @@ describe('T06 components of small order', () => {
 
   it('proofs alone do not find them: with even challenges a component of order 2 passes every equation', () => {
     const voter = aVoter(yesOrNo, 'mallory')
-    const s0 = ballotText(yesOrNo.fingerprint, toHex(voter.publicCredential))
+    const s0 = buildS0(yesOrNo.fingerprint, toHex(voter.publicCredential))
     const order2 = TORSION_POINTS[4]!
     for (;;) {
       const r = randomScalar(random)
       const alpha = multiply(GENERATOR, r).add(order2)
       const beta = multiply(yesOrNo.publicKey, r)
-      const text = intervalText(s0, pointsToHex([alpha, beta]).join(','))
+      const text = buildIntervalPrefix(s0, pointsToHex([alpha, beta]).join(','))
       const witnesses = [0, 1].map((value) => ({ randomness: r, plaintext: 0, value }))
       const { proofs } = proveDisjunction(text, yesOrNo.publicKey, witnesses, 0, random)
       if (proofs.some(({ challenge }) => challenge % 2n === 1n)) continue

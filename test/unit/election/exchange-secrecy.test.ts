@@ -12,11 +12,11 @@ import {
 } from '../../../core/crypto/index.ts'
 import { type EncodedCiphertext, isNumbersAnswer, publicCredential } from '../../../core/election/index.ts'
 import {
+  collectNumbersRows,
   createAnyElection,
   createExchangeBallot,
   createShuffle,
   exchangeQuestion,
-  numbersRows,
 } from '../../../core/election/internal.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
@@ -62,7 +62,7 @@ function anExchange(seed: string): Held {
   const ballots = credentials.map((credential) =>
     createExchangeBallot(election, randomScalar(random), credential, random),
   )
-  const stages: (readonly EncodedCiphertext[])[] = [...numbersRows([question], ballots)]
+  const stages: (readonly EncodedCiphertext[])[] = [...collectNumbersRows([question], ballots)]
   const shufflers = trustees.slice(0, THRESHOLD)
   for (const { replay } of shufflers)
     stages.push(...createShuffle(election, [stages.at(-1)!], replay()).ciphertexts)

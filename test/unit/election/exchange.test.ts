@@ -3,7 +3,6 @@ import { toHex, utf8 } from '../../../core/base/index.ts'
 import { decodePoint, GENERATOR, IDENTITY, multiplySecret, type Point } from '../../../core/crypto/index.ts'
 import { isUuid, logInNonce, parsePublicCredentials, publicCredential } from '../../../core/election/index.ts'
 import {
-  anyBallotRejections,
   createAnyElection,
   createExchangeBallot,
   type ExchangeTerms,
@@ -13,6 +12,7 @@ import {
   exchangeUuid,
   groupOf,
   isNumbersAnswer,
+  listBallotFaults,
 } from '../../../core/election/internal.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 
@@ -41,7 +41,7 @@ describe('an exchange', () => {
   it('takes a valid ballot that only its trustees can read, and returns the credential', () => {
     const credential = publicCredential(5n)
     const ballot = createExchangeBallot(exchange, 6n, credential, seeded('ballot'))
-    assert.deepEqual(anyBallotRejections(exchange, [ballot]), [[]])
+    assert.deepEqual(listBallotFaults(exchange, [ballot]), [[]])
     assert.deepEqual(ballot.credential, publicCredential(6n))
     const [answer] = ballot.answers
     assert(answer !== undefined && isNumbersAnswer(answer))

@@ -24,23 +24,23 @@ import {
   anyDecryptionJson,
   anyResultJson,
   anyTallyJson,
+  collectNumbersRows,
   compactDecryption,
   computeAnyResult,
+  computeFlatResult,
   decodeLongDecryption,
   decodeShuffle,
-  decryptionError,
   decryptionText,
-  flatResult,
+  decryptRows,
+  findDecryptionError,
+  findShuffleError,
   flatRow,
   flatTally,
   joined,
   makeDecryption,
   makeShuffle,
-  numbersRows,
-  plaintextsOf,
   resultText,
   type StoredBytes,
-  shuffleError,
   shuffleJson,
   shuffleText,
   sortedRow,
@@ -49,7 +49,7 @@ import {
   wholeOf,
 } from '../../../core/election/internal.ts'
 import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
-import { decryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
+import { buildDecryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
 import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -71,16 +71,16 @@ describe('a flat shuffle', () => {
   const rows = [aFlatRow(3)]
   const aShuffle = (of: readonly StoredBytes[] = rows): Uint8Array =>
     makeShuffle(election, of, seeded('flat'))
-  const faultOf = (shuffle: StoredBytes): string | undefined => shuffleError(election, rows, shuffle, 2)
+  const faultOf = (shuffle: StoredBytes): string | undefined => findShuffleError(election, rows, shuffle, 2)
   const WRONG = 'its proof does not verify'
 
   it('is verified in pieces of any length, from parts that are cut anywhere', () => {
     const two = [aFlatRow(5), sortRow(aFlatRow(5))]
     const shuffle = aShuffle(two)
     for (const atOnce of [1, 2, 5])
-      assert.equal(shuffleError(election, two, inParts(shuffle), atOnce), undefined)
-    assert.equal(shuffleError(election, [two[0]!, two[0]!], shuffle), WRONG)
-    assert.match(shuffleError(election, two, shuffle.subarray(1)) ?? '', /^2815 bytes/)
+      assert.equal(findShuffleError(election, two, inParts(shuffle), atOnce), undefined)
+    assert.equal(findShuffleError(election, [two[0]!, two[0]!], shuffle), WRONG)
+    assert.match(findShuffleError(election, two, shuffle.subarray(1)) ?? '', /^2815 bytes/)
     assert.equal(textOf(shuffleText(inParts(shuffle), 2)), shuffleJson(unwrap(decodeShuffle(shuffle, 2, 5))))
   })
 
@@ -132,16 +132,16 @@ describe('a flat shuffle', () => {
     const shuffle = aShuffle([same])
     const words = Array.from({ length: shuffle.length / 32 }, (_, i) => bigEndian(wordAt(shuffle, i)))
     assert.equal(new Set(words).size, words.length)
-    assert.equal(shuffleError(election, [same], shuffle), undefined)
+    assert.equal(findShuffleError(election, [same], shuffle), undefined)
   })
 
   it('has pinned bytes when it is long enough for the bulk operations', () => {
     const long = [aFlatRow(1025)]
     const shuffle = aShuffle(long)
     assert.equal(sha256Hex(shuffle), '9f2a2ce077ecf4d601d4c3e745291554661b432320cb21f2236f85fb7005525d')
-    assert.equal(shuffleError(election, long, shuffle), undefined)
+    assert.equal(findShuffleError(election, long, shuffle), undefined)
     assert.equal(
-      shuffleError(election, long, withAdded(shuffle, 9 + 7 * 1024 + 4, TORSION_POINTS[4]!)),
+      findShuffleError(election, long, withAdded(shuffle, 9 + 7 * 1024 + 4, TORSION_POINTS[4]!)),
       INVALID,
     )
     assert.equal(textOf(shuffleText(shuffle, 1)), shuffleJson(unwrap(decodeShuffle(shuffle, 1, 1025))))
@@ -164,7 +164,7 @@ describe('a flat decryption', () => {
     const records = tally.ciphertexts[0]!.map(({ alpha }, i) => {
       const { a = IDENTITY, b = IDENTITY, factor } = cheats[i] ?? {}
       const commitments = [timesG(9n).add(a), multiply(alpha, 9n).add(b)]
-      const c = hashToScalar(decryptionPrefix(election, KEY) + pointsToHex(commitments).join())
+      const c = hashToScalar(buildDecryptionPrefix(election, KEY) + pointsToHex(commitments).join())
       const points = [multiply(alpha, SECRET).add(factor?.(c) ?? IDENTITY), ...commitments]
       return concat(encodePoints(points), scalarWords([modOrder(9n - SECRET * c)]))
     })
@@ -179,7 +179,7 @@ describe('a flat decryption', () => {
       read.ok &&
       verifyPartialDecryption(election, tally, KEY, read.value).ok &&
       verifyFactors(election, tally, KEY, read.value.factors, decryption.subarray(-64))
-    const fault = decryptionError(election, flat, KEY, inParts(decryption), 2)
+    const fault = findDecryptionError(election, flat, KEY, inParts(decryption), 2)
     assert.equal(fault === undefined, isValid)
     return fault
   }
@@ -187,10 +187,10 @@ describe('a flat decryption', () => {
   it('is accepted only for its election, key and tally', () => {
     const made = makeDecryption(election, flat, SECRET, seeded('flat'))
     for (const right of [made, aDecryption()]) assert.equal(faultOf(right), undefined)
-    assert.equal(decryptionError({ fingerprint: 'psi' }, flat, KEY, made), WRONG)
-    assert.equal(decryptionError(election, flat, GENERATOR, made), WRONG)
-    assert.equal(decryptionError(election, [withAdded(flat[0]!, 4, GENERATOR)], KEY, made), WRONG)
-    assert.match(decryptionError(election, flat, KEY, made.subarray(1)) ?? '', /^447 bytes/)
+    assert.equal(findDecryptionError({ fingerprint: 'psi' }, flat, KEY, made), WRONG)
+    assert.equal(findDecryptionError(election, flat, GENERATOR, made), WRONG)
+    assert.equal(findDecryptionError(election, [withAdded(flat[0]!, 4, GENERATOR)], KEY, made), WRONG)
+    assert.match(findDecryptionError(election, flat, KEY, made.subarray(1)) ?? '', /^447 bytes/)
     assert.equal(faultOf(plus(made, 11, ORDER)), UNREDUCED)
     for (const word of [8, 9, 10])
       assert.equal(faultOf(withWord(made, word, MALFORMED_POINTS[word % 3]!)), INVALID)
@@ -230,7 +230,7 @@ describe('a flat decryption', () => {
         const share = SECRET + BigInt(5 * owner + 11 * owner ** 2)
         return { owner, decryption: makeDecryption(election, flat, share, seeded('member')) }
       })
-      assert.deepEqual(plaintextsOf([group], flat, decryptions), [expected])
+      assert.deepEqual(decryptRows([group], flat, decryptions), [expected])
     }
   })
 })
@@ -269,7 +269,7 @@ describe('a flat tally', () => {
         voters: 3,
         votes,
       })
-      const rows = numbersRows(questions, ballots)
+      const rows = collectNumbersRows(questions, ballots)
       const flat = flatTally(questions, tally, [flatRow(rows[0]!), flatRow(rows[3]!)])
       assert.equal(textOf(tallyText(questions, flat)), anyTallyJson(questions, tally))
       const made = keys.map((key, i) => ({
@@ -278,7 +278,7 @@ describe('a flat tally', () => {
       }))
       const objects = made.map(({ owner, decryption }) => {
         const key = timesG(keys[owner - 1]!)
-        assert.equal(decryptionError(election, flat, key, decryption), undefined)
+        assert.equal(findDecryptionError(election, flat, key, decryption), undefined)
         const compact = compactDecryption(election, key, decryption)
         const read = unwrap(
           decodeLongDecryption(
@@ -294,7 +294,7 @@ describe('a flat tally', () => {
         [0, 2n],
         [1, 3n],
       ] as const) {
-        const result = flatResult(questions, trustees, flat, made.slice(from), weight)
+        const result = computeFlatResult(questions, trustees, flat, made.slice(from), weight)
         const expected = computeAnyResult(questions, trustees, tally, objects.slice(from), weight)
         assert.deepEqual(
           result.ok ? textOf(resultText(questions, result.value)) : result,

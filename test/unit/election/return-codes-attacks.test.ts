@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { concat } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, hashToScalar, modOrder } from '../../../core/crypto/index.ts'
-import { choiceRandomness } from '../../../core/election/ballots/opening.ts'
+import { extractChoiceRandomness } from '../../../core/election/ballots/opening.ts'
 import * as product from '../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { anElection, aQuestion, seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -57,7 +57,10 @@ function opensFalseLine(code: Code): boolean {
   const trueLines = { '000': [3], '010': [1, 4], '001': [2, 4], '011': [1, 2, 5], '100': [0, 4] }
   return Object.entries(trueLines).some(([crosses, expected]) => {
     const { asked, opening } = anEnvelopeSubject(election, key, [[...crosses].map(Number)])
-    const [blank = 0n, red = 0n, blue = 0n] = choiceRandomness(election.questions, opening.randomness)[0]!
+    const [blank = 0n, red = 0n, blue = 0n] = extractChoiceRandomness(
+      election.questions,
+      opening.randomness,
+    )[0]!
     const answer = partsOf(code.sealEnvelopes(asked, 1, shares[0]!, seeded('answer')))
     const opened = [...answer.lines.entries()].filter(([at, { Z, E }]) => {
       const lacking = times(plainPoint(lineText(sheetOf(asked), `0|${lines[at]}`)), shares[0]!)

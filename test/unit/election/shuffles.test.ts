@@ -7,7 +7,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { decodePoint, encodePoints, GENERATOR, modOrder, multiply } from '../../../core/crypto/index.ts'
 import { createShuffle } from '../../../core/election/mixnet/create-shuffle.ts'
 import { parseShuffle, type ShuffleProof, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
-import { questionShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
+import { findQuestionShuffleError } from '../../../core/election/mixnet/verify-shuffle.ts'
 import { decodeNumbers, encodeNumbers } from '../../../core/election/numbers/points.ts'
 import type { EncodedCiphertext } from '../../../core/election/types.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -34,7 +34,7 @@ describe('a shuffle', () => {
     for (const count of [0, 1, 2, 7]) {
       const before = ciphertexts(count)
       const { after, proof } = shuffled(before, `${count}`)
-      assert.equal(questionShuffleError(election, before, after, proof), undefined, `${count}`)
+      assert.equal(findQuestionShuffleError(election, before, after, proof), undefined, `${count}`)
     }
   })
 
@@ -66,14 +66,18 @@ describe('a shuffle', () => {
     })
     assert.equal(changed.length, 14)
     for (const [name, wrong] of changed)
-      assert.equal(questionShuffleError(election, before, after, wrong), 'its proof does not verify', name)
+      assert.equal(
+        findQuestionShuffleError(election, before, after, wrong),
+        'its proof does not verify',
+        name,
+      )
   })
 
   it('is refused for another election, other ciphertexts or another number of them', () => {
     const before = ciphertexts(3)
     const { after, proof } = shuffled(before, 'other')
-    const refused = (...of: Parameters<typeof questionShuffleError>): void =>
-      assert.notEqual(questionShuffleError(...of), undefined)
+    const refused = (...of: Parameters<typeof findQuestionShuffleError>): void =>
+      assert.notEqual(findQuestionShuffleError(...of), undefined)
     refused({ ...election, fingerprint: 'psi' }, before, after, proof)
     refused({ ...election, publicKey: GENERATOR }, before, after, proof)
     refused(election, [...before].reverse(), after, proof)
@@ -93,7 +97,7 @@ describe('a shuffle', () => {
       [after, { ...proof, t1: torsion }],
       [after, { ...proof, cHats: [torsion, proof.cHats[1]!] }],
     ] as const)
-      assert.equal(questionShuffleError(election, before, changed, wrong), 'it has an invalid point')
+      assert.equal(findQuestionShuffleError(election, before, changed, wrong), 'it has an invalid point')
   })
 
   it('is written and read as the same JSON', () => {

@@ -4,7 +4,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, hashToScalar, multiply } from '../../../core/crypto/index.ts'
-import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
+import { buildProofPrefixes, buildS0 } from '../../../core/election/homomorphic/proofs.ts'
 import { type Ballot, type Proof, verifyBallots } from '../../../core/election/index.ts'
 import {
   aBallot,
@@ -38,9 +38,9 @@ function aForgedBallot(): Ballot {
   const alpha = encodePoint(GENERATOR)
   const beta = encodePoint(election.publicKey.add(multiply(GENERATOR, 1000n)))
   const ciphertext = `${toHex(alpha)},${toHex(beta)}`
-  const s0 = ballotText(election.fingerprint, toHex(mallory.publicCredential))
+  const s0 = buildS0(election.fingerprint, toHex(mallory.publicCredential))
   const zeros = `${'0'.repeat(64)},${'0'.repeat(64)}`
-  const [individual, overall] = statementTexts(question, s0, [ciphertext], () => zeros).map(
+  const [individual, overall] = buildProofPrefixes(question, s0, [ciphertext], () => zeros).map(
     (text): readonly Proof[] => [
       { challenge: hashToScalar(`${text}${zeros},${zeros}`), response: 1n },
       { challenge: 0n, response: 1n },

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
 import { parseOwned } from '../../../core/election/archive/events.ts'
-import { thresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
+import { listThresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
 import {
   createTrusteeKey,
   decodePartialDecryption,
@@ -94,7 +94,7 @@ describe('the limits of tallies', () => {
     const { parameters } = aCeremony(1, 1, seeded('limit'))
     const empty = { message: '{}', signature: proof }
     const many = (threshold: number): string =>
-      thresholdErrors({
+      listThresholdErrors({
         threshold,
         certificates: Array.from({ length: MAX_TRUSTEES }, () => empty),
         coefficients: Array.from({ length: MAX_TRUSTEES }, () => empty),

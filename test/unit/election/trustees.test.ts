@@ -10,7 +10,7 @@ import {
   ORDER,
   pointToHex,
 } from '../../../core/crypto/index.ts'
-import { trusteesErrors } from '../../../core/election/dkg/trustee-keys.ts'
+import { listTrusteeErrors } from '../../../core/election/dkg/trustee-keys.ts'
 import {
   createTrusteeKey,
   decodeTrusteeKey,
@@ -110,21 +110,24 @@ describe('trustees', () => {
   })
 
   it('are refused when none are there, with a false key, and with a key twice', () => {
-    assert.match(trusteesErrors([]).join(), /no trustee/)
+    assert.match(listTrusteeErrors([]).join(), /no trustee/)
     const { proof } = key
     assert.match(
-      trusteesErrors([
+      listTrusteeErrors([
         single(1n),
         { kind: 'single', key: { ...createTrusteeKey(2n, seeded('')), proof } },
       ]).join(),
       /item 2: the key's proof/,
     )
     assert.match(
-      trusteesErrors([single(1n), single(2n), single(1n)]).join(),
+      listTrusteeErrors([single(1n), single(2n), single(1n)]).join(),
       /trustee 3 has the key of trustee 1/,
     )
     const parameters = ceremony()
-    assert.match(trusteesErrors([pedersen(parameters), pedersen(parameters)]).join(), /trustee 4 has the key/)
+    assert.match(
+      listTrusteeErrors([pedersen(parameters), pedersen(parameters)]).join(),
+      /trustee 4 has the key/,
+    )
   })
 
   it('are refused as JSON that is not theirs', () => {
@@ -144,8 +147,8 @@ describe('trustees', () => {
 
 describe('threshold parameters', () => {
   it('verify, but not without the signatures over certificates, although they can be read', () => {
-    assert.deepEqual(trusteesErrors([pedersen(ceremony())]), [])
-    const problems = trusteesErrors([pedersen(ceremony({ withoutSignatures: true }))])
+    assert.deepEqual(listTrusteeErrors([pedersen(ceremony())]), [])
+    const problems = listTrusteeErrors([pedersen(ceremony({ withoutSignatures: true }))])
     assert.match(problems.join(), /^item 1, no signatures over the certificates/)
     const written = trusteesJson([pedersen(ceremony({ withoutSignatures: true }))])
     assert.equal(trusteesJson(unwrap(parseTrustees(written))), written)
@@ -159,12 +162,12 @@ describe('threshold parameters', () => {
       [4, 3],
       [4, 4],
     ] as const)
-      assert.deepEqual(trusteesErrors([pedersen(aCeremony(size, threshold, seeded('t')).parameters)]), [])
+      assert.deepEqual(listTrusteeErrors([pedersen(aCeremony(size, threshold, seeded('t')).parameters)]), [])
   })
 
   it("name the member whose certificate has another context, whoever's signature holds", () => {
     const problems = (context: Readonly<Record<string, unknown>>): string =>
-      trusteesErrors([pedersen(ceremony({ context }))]).join('\n')
+      listTrusteeErrors([pedersen(ceremony({ context }))]).join('\n')
     assert.match(problems({ group: 'BELENIOS-2048' }), /member 1: certificate: context.group/)
     assert.match(problems({ size: 4 }), /member 1: certificate for 4 members/)
     assert.match(problems({ threshold: 3 }), /member 2: certificate for threshold 3/)
@@ -175,19 +178,25 @@ describe('threshold parameters', () => {
   it('T21 name a threshold that is not the number of coefficients', () => {
     const parameters = ceremony()
     assert.match(
-      trusteesErrors([pedersen({ ...parameters, threshold: 1 })]).join('\n'),
+      listTrusteeErrors([pedersen({ ...parameters, threshold: 1 })]).join('\n'),
       /2 coefficients for threshold 1/,
     )
     assert.match(
-      trusteesErrors([pedersen({ ...parameters, threshold: 3 })]).join('\n'),
+      listTrusteeErrors([pedersen({ ...parameters, threshold: 3 })]).join('\n'),
       /2 coefficients for threshold 3/,
     )
-    assert.match(trusteesErrors([pedersen({ ...parameters, threshold: 4 })]).join('\n'), /threshold 4 of 3/)
-    assert.match(trusteesErrors([pedersen({ ...parameters, threshold: 0 })]).join('\n'), /threshold 0 of 3/)
+    assert.match(
+      listTrusteeErrors([pedersen({ ...parameters, threshold: 4 })]).join('\n'),
+      /threshold 4 of 3/,
+    )
+    assert.match(
+      listTrusteeErrors([pedersen({ ...parameters, threshold: 0 })]).join('\n'),
+      /threshold 0 of 3/,
+    )
   })
 
   it('name a member whose key does not follow from the coefficients', () => {
-    const problems = trusteesErrors([pedersen(ceremony({ wrongShare: 1n }))])
+    const problems = listTrusteeErrors([pedersen(ceremony({ wrongShare: 1n }))])
     assert.deepEqual(problems, [
       'item 1, member 1: the verification key does not follow from the coefficients',
     ])
@@ -198,7 +207,7 @@ describe('threshold parameters', () => {
     const false_ = { challenge: 1n, response: 2n }
     const { certificates, coefficients, signatures, verificationKeys: keys } = parameters
     const problems = (change: Partial<ThresholdParameters>): readonly string[] =>
-      trusteesErrors([pedersen({ ...parameters, ...change })])
+      listTrusteeErrors([pedersen({ ...parameters, ...change })])
     const changes: readonly (readonly [Partial<ThresholdParameters>, RegExp])[] = [
       [
         { certificates: replaced(certificates, 1, { ...certificates[1]!, signature: false_ }) },
@@ -232,7 +241,7 @@ describe('threshold parameters', () => {
     const parameters = ceremony()
     for (const list of ['certificates', 'coefficients', 'signatures', 'verificationKeys'] as const) {
       const shorter = { ...parameters, [list]: parameters[list]!.slice(1) }
-      assert.match(trusteesErrors([pedersen(shorter)]).join(), /certificates, .* verification keys/, list)
+      assert.match(listTrusteeErrors([pedersen(shorter)]).join(), /certificates, .* verification keys/, list)
     }
   })
 
@@ -241,7 +250,7 @@ describe('threshold parameters', () => {
     const swap = <T>([a, b, c]: readonly T[]): readonly T[] => [b!, a!, c!]
     for (const list of ['certificates', 'coefficients', 'signatures', 'verificationKeys'] as const)
       assert.notDeepEqual(
-        trusteesErrors([pedersen({ ...parameters, [list]: swap(parameters[list] as never[]) })]),
+        listTrusteeErrors([pedersen({ ...parameters, [list]: swap(parameters[list] as never[]) })]),
         [],
       )
   })

@@ -13,7 +13,7 @@ import {
 } from '../../../core/election/index.ts'
 import {
   anyBallotJson,
-  anyBallotRejections,
+  listBallotFaults,
   parseAnyBallot,
   parseAnyElection,
 } from '../../../core/election/internal.ts'
@@ -64,6 +64,6 @@ describe('the ballots of the archives that the official tool made', () => {
     assert.equal(ballots.length, 3)
     const parsed = ballots.map((json) => unwrap(parseAnyBallot(json)))
     assert.deepEqual(parsed.map(anyBallotJson), ballots)
-    assert.deepEqual(anyBallotRejections(election, parsed), [[], [], []])
+    assert.deepEqual(listBallotFaults(election, parsed), [[], [], []])
   })
 })

@@ -21,7 +21,7 @@ import {
   tracker,
   verifyBallot,
 } from '../../../../core/election/index.ts'
-import { anyBallotRejections, methodExtra } from '../../../../core/election/internal.ts'
+import { listBallotFaults, methodExtra } from '../../../../core/election/internal.ts'
 import { decodeTransaction, encodeTransaction, transactionId } from '../../../../core/ledger/index.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -147,7 +147,7 @@ describe('threads that make ballots', () => {
     for await (const [made] of makeBallots(recordOf(newest, id), [createCredential(seededRandom('a'))])) {
       const transaction = unwrap(decodeTransaction(made!.bytes))
       assert.ok(transaction.kind === 'ballot')
-      problems.push(...anyBallotRejections(typed, [transaction.ballot]))
+      problems.push(...listBallotFaults(typed, [transaction.ballot]))
     }
     assert.deepEqual(problems, [[]])
     const random = seededRandom('choices')

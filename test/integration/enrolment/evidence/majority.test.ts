@@ -20,7 +20,7 @@ import {
 } from '../../../../core/crypto/index.ts'
 import { groupOf, NEUTRAL } from '../../../../core/election/exchange/exchange.ts'
 import { signatureText } from '../../../../core/election/formats/ballot-json.ts'
-import { ballotText } from '../../../../core/election/homomorphic/proofs.ts'
+import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { encryptNumbers } from '../../../../core/election/numbers/encrypt.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
@@ -241,7 +241,7 @@ describe('the notes of a merge: the entries of the servers', () => {
 
   it('do not count with the neutral element as a ticket, which would spoil the whole roll', async () => {
     const { belenios } = exchangesOf(town.terms).get(town.uuids[groupOf(NEUTRAL, 2)]!)!
-    const text = ballotText(belenios.fingerprint, toHex(NEUTRAL))
+    const text = buildS0(belenios.fingerprint, toHex(NEUTRAL))
     const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
     const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }
     const challenge = hashToScalar(signatureText(unsigned) + pointToHex(linearCombination([[GENERATOR, 7n]])))

@@ -3,7 +3,7 @@
  * certificate is finalised, and gets its own copy into a block first.
  */
 import { assert, unwrap } from '../../../../core/base/index.ts'
-import { certificateText } from '../../../../core/election/dkg/messages.ts'
+import { writeCertificate } from '../../../../core/election/dkg/messages.ts'
 import {
   decodeTrusteeCertificate,
   encodeTrusteeCertificate,
@@ -63,7 +63,7 @@ async function copied(
   const number = memberNumber(ceremony, trusteePlace(record.draft, trustee) ?? -1)
   assert(number !== undefined, 'the copier is a member')
   const { verification } = unwrap(decodeTrusteeCertificate(transaction.certificate))
-  const text = certificateText(contextOf(record.draft, ceremony), number + 1, { verification, encryption })
+  const text = writeCertificate(contextOf(record.draft, ceremony), number + 1, { verification, encryption })
   const random = seededRandom(`copy by ${corrupted.name}`)
   const signature = signMessage(stolenKeys(corrupted, { record, ceremony }).signing, text, random)
   const certificate = encodeTrusteeCertificate({ verification, encryption, signature })

@@ -5,7 +5,7 @@
 import { utf8 } from '../../../../core/base/index.ts'
 import { CCM_NONCE_BYTES, encryptCcm, MAX_CCM_BYTES } from '../../../../core/crypto/ccm/index.ts'
 import { GENERATOR, multiplySecret, pointToHex, sha256 } from '../../../../core/crypto/index.ts'
-import { openMessage, shareWithin } from '../../../../core/election/dkg/share.ts'
+import { decryptShare, openMessage } from '../../../../core/election/dkg/share.ts'
 import { type EncryptedShare, polynomialAt } from '../../../../core/election/index.ts'
 import { seeded } from '../../../support/election/builders.ts'
 import { ceremonyMembers, shareContext } from '../../../support/election/ceremony.ts'
@@ -58,10 +58,10 @@ export function ceremonyMessages(): readonly FuzzTarget[] {
       ofText(
         {
           name: 'share under its signature',
-          covers: 'core/election/dkg/share.ts shareWithin',
+          covers: 'core/election/dkg/share.ts decryptShare',
           samples: [secret],
         },
-        (text) => shareWithin(place, sealed(signed(inChannel(text))), sharedSecret),
+        (text) => decryptShare(place, sealed(signed(inChannel(text))), sharedSecret),
       ),
     ),
   ]

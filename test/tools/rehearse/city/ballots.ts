@@ -16,10 +16,10 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { signatureText } from '../../../../core/election/formats/ballot-json.ts'
-import { ballotText } from '../../../../core/election/homomorphic/proofs.ts'
+import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import type { AnyElection, Proof } from '../../../../core/election/index.ts'
 import { encodeNumbers } from '../../../../core/election/numbers/points.ts'
-import { numbersText } from '../../../../core/election/numbers/verify.ts'
+import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
 import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../../network/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
@@ -70,7 +70,7 @@ export async function ballotsWithPoints(
     for (const i of batch.keys()) {
       const [credential, secret] = [credentials[ballots.length]!, BigInt(ballots.length + 1)]
       const choices = { alpha: pointAt(2 * i), beta: pointAt(2 * i + 1) }
-      const text = numbersText(publicKey, ballotText(fingerprint, toHex(credential)), choices)
+      const text = buildNumbersPrefix(publicKey, buildS0(fingerprint, toHex(credential)), choices)
       const answers = [{ choices, proof: prove(start + secret, text) }]
       const unsigned = { uuid, electionHash, credential, answers }
       const ballot = { ...unsigned, signature: prove(secret, signatureText(unsigned)) }

@@ -11,8 +11,8 @@ import {
   ORDER,
   type Point,
 } from '../../../../core/crypto/index.ts'
-import { commitmentAt } from '../../../../core/election/dkg/coefficients.ts'
-import { certificateText, coefficientsText } from '../../../../core/election/dkg/messages.ts'
+import { evaluateCommitments } from '../../../../core/election/dkg/coefficients.ts'
+import { writeCertificate, writeCoefficients } from '../../../../core/election/dkg/messages.ts'
 import {
   ceremonyKeys,
   coefficientBytes,
@@ -127,7 +127,7 @@ describe('a certificate', () => {
   })
 
   it('is signed in exactly the words of the specification', () => {
-    const text = certificateText(context, 2, certificate)
+    const text = writeCertificate(context, 2, certificate)
     const hex = (point: Point): string => Buffer.from(encodePoint(point)).toString('hex')
     assert.equal(
       text,
@@ -153,7 +153,7 @@ describe('a polynomial', () => {
     for (const index of [1, 2, 3, 100, MAX_TRUSTEES]) {
       const direct = coefficients.reduce((sum, a, k) => sum + a * BigInt(index) ** BigInt(k), 0n)
       assert.equal(polynomialAt(coefficients, index), modOrder(direct))
-      assert.ok(commitmentAt(points, index).equals(multiply(GENERATOR, modOrder(direct))))
+      assert.ok(evaluateCommitments(points, index).equals(multiply(GENERATOR, modOrder(direct))))
     }
     assert.deepEqual(coefficientBytes(points), concat(...points.map(encodePoint)))
   })
@@ -179,7 +179,7 @@ describe('a polynomial', () => {
 
   it('has no neutral coefficient, although whoever chose it can sign', () => {
     const coefficients = [polynomial.coefficients[0]!, IDENTITY]
-    const signature = signMessage(keys[1]!.signing, coefficientsText(coefficients), random)
+    const signature = signMessage(keys[1]!.signing, writeCoefficients(coefficients), random)
     assert.match(problem({ ...polynomial, coefficients, signature }), /neutral/)
   })
 
@@ -193,7 +193,7 @@ describe('a polynomial', () => {
       /the signature over certificates and coefficients/,
     )
     assert.match(problem({ ...polynomial, certificatesSignature: FALSE_PROOF }), /over certificates/)
-    const resigned = signMessage(keys[1]!.signing, coefficientsText(coefficients), random)
+    const resigned = signMessage(keys[1]!.signing, writeCoefficients(coefficients), random)
     assert.match(problem({ ...polynomial, coefficients, signature: resigned }), /over certificates/)
   })
 

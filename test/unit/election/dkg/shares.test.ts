@@ -15,8 +15,8 @@ import {
   randomScalar,
   sha256,
 } from '../../../../core/crypto/index.ts'
-import { coefficientsText } from '../../../../core/election/dkg/messages.ts'
-import { openMessage, sendMessage, shareWithin } from '../../../../core/election/dkg/share.ts'
+import { writeCoefficients } from '../../../../core/election/dkg/messages.ts'
+import { decryptShare, openMessage, sendMessage } from '../../../../core/election/dkg/share.ts'
 import {
   type Complaint,
   coefficientPoints,
@@ -107,7 +107,7 @@ describe('T18 a bad share is refused by its recipient, and every judge finds aga
     'signed by the recipient': sealed(signedText(recipient.signing, channel, random)),
     'dealt by another member': honestShare(members, 3, 2, random),
     'signed, but not as a message to anybody': signed(right),
-    'the signed coefficients': signed(coefficientsText(place.coefficients)),
+    'the signed coefficients': signed(writeCoefficients(place.coefficients)),
     unsigned: sealed(channel),
     'with a signature of something else': sealed(
       whole.replace(quoted, JSON.stringify(channelText(recipientKey, secretText(1n)))),
@@ -247,9 +247,9 @@ describe('a complaint', () => {
   })
 
   it('opens, for everybody, that one share', () => {
-    assert.equal(unwrap(shareWithin(place, good, complaint.sharedSecret)), secret)
+    assert.equal(unwrap(decryptShare(place, good, complaint.sharedSecret)), secret)
     const other = honestShare(members, 3, 2, random)
-    assert.equal(shareWithin(shareContext(members, 3, 2), other, complaint.sharedSecret).ok, false)
+    assert.equal(decryptShare(shareContext(members, 3, 2), other, complaint.sharedSecret).ok, false)
   })
 
   it('T18 provoked by a share made out of another one opens that one too, so an attempt ends with a complaint', () => {
@@ -264,7 +264,7 @@ describe('a complaint', () => {
     const at = shareContext(members, 3, 2)
     assert.equal(judgeComplaint(at, bait, provoked), 'dealer')
     const stolen: Point = provoked.sharedSecret.subtract(multiplySecret(recipientKey, shift))
-    assert.equal(unwrap(shareWithin(place, good, stolen)), secret)
+    assert.equal(unwrap(decryptShare(place, good, stolen)), secret)
   })
 })
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { shuffleError } from '../../../../core/election/internal.ts'
+import { findShuffleError } from '../../../../core/election/internal.ts'
 import { type FlatRows, reviewedBy, reviewInput, reviewJob } from '../../../../core/ledger/index.ts'
 import { createFileScratchSpace, withMemoryScratch } from '../../../../node/system/files/scratch.ts'
 import { runMixJobOnThread } from '../../../../node/trustee/mixer.ts'
@@ -40,7 +40,7 @@ describe('a thread that reviews a count', () => {
       const rows = [aFlatRow(count)]
       const job = { kind: 'shuffle', election: election.json, rows } as const
       const shuffle = await runMixJobOnThread(job, new AbortController().signal)
-      assert.equal(shuffleError(election, rows, shuffle), undefined)
+      assert.equal(findShuffleError(election, rows, shuffle), undefined)
     }
   })
 })

@@ -17,12 +17,12 @@ import { signAnyBallot } from '../../../../core/election/ballots/create-ballot.t
 import { createComplaint } from '../../../../core/election/dkg/complaint.ts'
 import { createMemberKey } from '../../../../core/election/dkg/member-key.ts'
 import {
-  certificatesText,
-  certificateText,
-  coefficientsText,
+  writeCertificate,
+  writeCoefficients,
+  writeSeenCertificates,
 } from '../../../../core/election/dkg/messages.ts'
 import { sendMessage } from '../../../../core/election/dkg/share.ts'
-import { ballotText, statementTexts } from '../../../../core/election/homomorphic/proofs.ts'
+import { buildProofPrefixes, buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import {
   type AnyElection,
   createPartialDecryption,
@@ -32,14 +32,18 @@ import {
   signReplacement,
 } from '../../../../core/election/index.ts'
 import { decodeLongDecryption, encodeLongDecryption, encodeRow } from '../../../../core/election/internal.ts'
-import { listsLayout, listsTexts, nonzeroText } from '../../../../core/election/lists/proofs.ts'
-import { challengeOf, challengesOf } from '../../../../core/election/mixnet/challenges.ts'
-import { generators } from '../../../../core/election/mixnet/generators.ts'
+import {
+  buildListsPrefixes,
+  buildNonzeroPrefix,
+  layOutLists,
+} from '../../../../core/election/lists/proofs.ts'
+import { deriveChallenge, deriveChallenges } from '../../../../core/election/mixnet/challenges.ts'
+import { getGenerators } from '../../../../core/election/mixnet/generators.ts'
 import { decryptionSeed } from '../../../../core/election/mixnet/proved-decryption.ts'
 import { scalarWords, wordAt } from '../../../../core/election/mixnet/record-list.ts'
 import { flatRow } from '../../../../core/election/mixnet/rows.ts'
 import { weightsSeed } from '../../../../core/election/mixnet/verify-shuffle.ts'
-import { numbersText } from '../../../../core/election/numbers/verify.ts'
+import { buildNumbersPrefix } from '../../../../core/election/numbers/verify.ts'
 import { signMessage } from '../../../../core/election/proofs/schnorr.ts'
 import { createEnrolment } from '../../../../core/election/voters/enrolment.ts'
 import { createPaperCode } from '../../../../core/election/voters/paper-code.ts'
@@ -55,7 +59,7 @@ import { type ChallengeInputs, type ChallengeRow, sameRandom } from './inputs.ts
 const ANY_POINT = encodePoint(GENERATOR)
 const ANY_PROOF = { challenge: 1n, response: 1n }
 
-const s0 = (the: ChallengeInputs): string => ballotText(the.text('fingerprint'), the.text('credential'))
+const s0 = (the: ChallengeInputs): string => buildS0(the.text('fingerprint'), the.text('credential'))
 const tallyOf = (alpha: Point, beta = GENERATOR): EncryptedTally => ({ ciphertexts: [[{ alpha, beta }]] })
 const challengeIn = (proof: Uint8Array): string => toHex(proof.subarray(0, 32))
 
@@ -64,7 +68,7 @@ const challengeIn = (proof: Uint8Array): string => toHex(proof.subarray(0, 32))
  */
 function answerText(the: ChallengeInputs, blank: boolean, index: number, sum = (): string => ''): string {
   const ciphertexts = [...(blank ? ['blank'] : []), the.text('ciphertexts')]
-  return statementTexts(aQuestion({ blank }), s0(the), ciphertexts, sum)[index]!
+  return buildProofPrefixes(aQuestion({ blank }), s0(the), ciphertexts, sum)[index]!
 }
 
 const before = (the: ChallengeInputs): Uint8Array => flatRow([the.ciphertext('before')])
@@ -117,12 +121,12 @@ export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
   'blank, or an allowed number': (the) => answerText(the, true, 2),
   'not blank, or nothing chosen': (the) => answerText(the, true, 3),
   'one list is chosen': (the) =>
-    listsTexts(listsLayout([1]), s0(the), [[the.text('ciphertexts')]], the.text('sum'))[1],
+    buildListsPrefixes(layOutLists([1]), s0(the), [[the.text('ciphertexts')]], the.text('sum'))[1],
   'no candidate of another list': (the) =>
-    listsTexts(listsLayout([1]), s0(the), [[the.text('ciphertexts')]], '')[2],
-  'a candidate is chosen': (the) => nonzeroText(s0(the), [[the.text('ciphertexts')]]),
+    buildListsPrefixes(layOutLists([1]), s0(the), [[the.text('ciphertexts')]], '')[2],
+  'a candidate is chosen': (the) => buildNonzeroPrefix(s0(the), [[the.text('ciphertexts')]]),
   'a ranking, grades or a ticket': (the) =>
-    numbersText(the.point('election key'), s0(the), the.ciphertext('ciphertext')),
+    buildNumbersPrefix(the.point('election key'), s0(the), the.ciphertext('ciphertext')),
   'the signature of a ballot': (the) => {
     const secret = the.scalar('credential')
     const unsigned = {
@@ -149,11 +153,11 @@ export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
   'a certificate': (the) => {
     const keys = { verification: the.point('verification key'), encryption: the.point('encryption key') }
     const context = { size: 3 + the.number('size'), threshold: the.number('threshold') }
-    return signMessage(1n, certificateText(context, the.number('index'), keys), sameRandom()).challenge
+    return signMessage(1n, writeCertificate(context, the.number('index'), keys), sameRandom()).challenge
   },
-  'the coefficients of a dealer': (the) => coefficientsText([the.point('coefficients')]),
+  'the coefficients of a dealer': (the) => writeCoefficients([the.point('coefficients')]),
   'the certificates that a dealer saw': (the) =>
-    certificatesText(
+    writeSeenCertificates(
       [{ message: the.text('certificates'), signature: ANY_PROOF }],
       [the.point('coefficients')],
     ),
@@ -163,16 +167,16 @@ export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
     const share = { alpha: the.point('alpha'), beta: the.point('beta'), data: the.bytes('data') }
     return createComplaint(the.scalar('key'), share, sameRandom()).proof.challenge
   },
-  'the generators of a shuffle': (the) => wordAt(generators(4).points, the.number('index')),
+  'the generators of a shuffle': (the) => wordAt(getGenerators(4).points, the.number('index')),
   'the first challenges of a shuffle': (the) => {
     const election = { fingerprint: the.text('fingerprint'), publicKey: GENERATOR }
     const row = { head: new Uint8Array(), records: shuffled(the) }
-    return challengesOf(election, before(the), row)([0, 4])[the.number('index')]
+    return deriveChallenges(election, before(the), row)([0, 4])[the.number('index')]
   },
   'the last challenge of a shuffle': (the) => {
     const election = { fingerprint: the.text('fingerprint'), publicKey: the.point('election key') }
     const head = concat(...['t1', 't2', 't3', 't41', 't42'].map((name) => the.encoded(name)))
-    return challengeOf(election, before(the), {
+    return deriveChallenge(election, before(the), {
       head,
       records: shuffled(the, the.encoded('c^'), the.encoded('t^')),
     })

@@ -1,5 +1,5 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
-import { type BrokenTie, type DecisiveTie, decisiveTie } from '../../core/election/counting/index.ts'
+import { type BrokenTie, type DecisiveTie, findDecisiveTie } from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
 import { type CountedNumbers, countNumbers } from '../counting/count-numbers.ts'
 import { withdrawnAnswers } from './rows.ts'
@@ -35,7 +35,7 @@ export function countVerdict(
 }
 
 function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonly number[]): CountedNumbers {
-  const tie = decisiveTie(first, ruled.ballots)
+  const tie = findDecisiveTie(first, ruled.ballots)
   if (tie === undefined) return { ...first, lot: [] }
   const lot = drawn.filter((answer) => tie.answers.includes(answer))
   if (lot.length < tie.answers.length) return untilTie(first, tie)

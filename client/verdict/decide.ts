@@ -17,7 +17,7 @@ import {
   decideMotion,
   electAnswers,
   fundProjects,
-  groupsByVotes,
+  groupByVotes,
   hurdlesOf,
   type MajorityHurdle,
   neededFor,
@@ -244,7 +244,7 @@ function verdictOn(
       return fundProjects({ ...rule, lot }, votes)
     case 'none':
     case 'ranked': {
-      const groups = groupsByVotes(votes, 1n).filter(({ length }) => length > 1)
+      const groups = groupByVotes(votes, 1n).filter(({ length }) => length > 1)
       return { ...NO_VERDICT, equal: groups.map((answers) => ({ answers, votes: votes[answers[0]!]! })) }
     }
   }

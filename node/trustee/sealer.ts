@@ -3,7 +3,7 @@ import type { Worker } from 'node:worker_threads'
 import { LruMap, unwrap } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { decodeBallot, type Election, parseElection } from '../../core/election/index.ts'
-import { sealEnvelopes } from '../../core/election/return-codes/index.ts'
+import { makeEnvelopes } from '../../core/election/return-codes/index.ts'
 import { startThread } from '../system/threads/start-thread.ts'
 import { MAX_SEALER_ELECTIONS } from './limits.ts'
 
@@ -30,7 +30,7 @@ export function createInlineEnvelopeSealer(random: Random): (job: SealJob) => Ui
   return ({ networkId, election: json, ballot, index, share }) => {
     const election = elections.get(json) ?? unwrap(parseElection(json))
     elections.set(json, election)
-    return sealEnvelopes({ networkId, election, ballot: unwrap(decodeBallot(ballot)) }, index, share, random)
+    return makeEnvelopes({ networkId, election, ballot: unwrap(decodeBallot(ballot)) }, index, share, random)
   }
 }
 

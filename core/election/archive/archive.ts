@@ -25,11 +25,11 @@ import {
   type DatedTarFile,
   encodeTar,
   encodeTarFile,
+  frameTarFile,
   sourceOf,
   TAR_BLOCK_BYTES,
   type TarFile,
   tarFiles,
-  tarFrame,
 } from './tar.ts'
 
 export interface ArchiveEntry {
@@ -64,9 +64,10 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
     const content = utf8(json)
     return { name: nameOf({ kind, hash: sha256Hex(content) }), content }
   })
+
   const events = files.map(({ name }) => name).filter((name) => name.endsWith('.event.json'))
   assert(new Set(events).size === events.length, 'an archive holds an event once')
-  return encodeTar([headerFile(timestamp), ...files], timestamp)
+  return encodeTar([createHeaderFile(timestamp), ...files], timestamp)
 }
 
 /**
@@ -78,37 +79,43 @@ export async function* archivePieces(
   entries: AsyncIterable<HashedEntry | LongEntry>,
   pieceBytes: number,
 ): AsyncGenerator<Uint8Array, void> {
-  let waiting = [...encodeTarFile(headerFile(timestamp), timestamp)]
+  let waiting = [...encodeTarFile(createHeaderFile(timestamp), timestamp)]
   let length = 0
   for await (const entry of entries) {
     const name = nameOf({ kind: entry.kind === 'long' ? 'data' : entry.kind, hash: toHex(entry.hash) })
     const parts =
       entry.kind === 'long'
-        ? longFile(name, entry, timestamp)
+        ? encodeLongFile(name, entry, timestamp)
         : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
     // Split large files into chunks. A shuffle of many ballots takes megabytes, which is too large for one
     // network message.
     for (const part of parts)
       for (let at = 0; at < part.length; at += pieceBytes) {
-        const cut = part.subarray(at, at + pieceBytes)
-        waiting.push(cut)
-        length += cut.length
+        const piece = part.subarray(at, at + pieceBytes)
+        waiting.push(piece)
+        length += piece.length
         if (length < pieceBytes) continue
         yield concatAll(waiting)
         waiting = []
         length = 0
       }
   }
+
   if (waiting.length > 0) yield concatAll(waiting)
 }
 
-function headerFile(timestamp: number): TarFile {
+function createHeaderFile(timestamp: number): TarFile {
   return { name: HEADER_NAME, content: utf8(archiveHeaderJson(timestamp)) }
 }
 
-function* longFile(name: string, { length, texts }: LongEntry, timestamp: number): Iterable<Uint8Array> {
-  const { header, end } = tarFrame(name, length, timestamp)
+function* encodeLongFile(
+  name: string,
+  { length, texts }: LongEntry,
+  timestamp: number,
+): Iterable<Uint8Array> {
+  const { header, end } = frameTarFile(name, length, timestamp)
   yield header
+
   let written = 0
   for (const text of texts) {
     const part = utf8(text)
@@ -129,7 +136,7 @@ export function* archiveParts(
   source: ByteSource,
 ): Generator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
   for (const file of tarFiles(source)) {
-    const part = file.ok ? archivePart(file.value) : file
+    const part = file.ok ? toArchivePart(file.value) : file
     yield part
     if (!part.ok) return
   }
@@ -139,13 +146,13 @@ export async function* arrivingParts(
   chunks: AsyncIterable<Uint8Array>,
 ): AsyncGenerator<Result<ArchivePart, CodedError<'archive-malformed'>>, void> {
   for await (const file of arrivingTarFiles(chunks)) {
-    const part = file.ok ? archivePart(file.value) : file
+    const part = file.ok ? toArchivePart(file.value) : file
     yield part
     if (!part.ok) return
   }
 }
 
-function archivePart({
+function toArchivePart({
   name,
   content,
   time,
@@ -157,6 +164,7 @@ function archivePart({
       ? refuse('archive-malformed', `${name}: not the name of a data or event file`)
       : ok({ kind: match[2] as ArchiveFile['kind'], hash: match[1]!, at, content })
   }
+
   if (name !== HEADER_NAME) return refuse('archive-malformed', `begins with ${name}, not ${HEADER_NAME}`)
   const header = parseArchiveHeader(fromUtf8(content) ?? '')
   if (!header.ok) return refuse('archive-malformed', `${HEADER_NAME}: ${header.error.detail}`)
@@ -191,6 +199,7 @@ export function archiveDirectory(
     if (kind === 'event') events.add(hash)
     files.push(part.value)
   }
+
   return ok({ timestamp, files })
 }
 
@@ -214,6 +223,7 @@ export function readArchive(
 > {
   const directory = archiveDirectory(bytes)
   if (!directory.ok) return directory
+
   const entries: ArchiveEntry[] = []
   for (const file of directory.value.files) {
     const name = nameOf(file)

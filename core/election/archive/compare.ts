@@ -21,20 +21,23 @@ export function compareArchives(
   later: Uint8Array | ByteSource,
 ): Result<readonly string[], Malformed> {
   const errors: Malformed[] = []
-  const before = partsOf(earlier, 'the earlier archive', errors)
-  const after = partsOf(later, 'the later archive', errors)
-  const next = (): [Part | undefined, Part | undefined] => [before.next().value, after.next().value]
-  const [from, to] = next().map((header) => header?.name ?? '')
+  const before = readParts(earlier, 'the earlier archive', errors)
+  const after = readParts(later, 'the later archive', errors)
+  const nextParts = (): [Part | undefined, Part | undefined] => [before.next().value, after.next().value]
+
+  const [from, to] = nextParts().map((header) => header?.name ?? '')
   const lines = from === to ? [] : [`the timestamp was ${from} and is ${to}`]
-  let [was, is] = next()
-  while (was !== undefined && was.name === is?.name) [was, is] = next()
+
+  let [was, is] = nextParts()
+  while (was !== undefined && was.name === is?.name) [was, is] = nextParts()
   const lost = was === undefined ? [] : [was, ...before]
   // Read the rest of the later archive even if the earlier archive has ended, because both archives must be
   // valid.
-  const found = is === undefined ? [] : [is, ...after]
+  const added = is === undefined ? [] : [is, ...after]
+
   const [error] = errors
   if (error !== undefined) return { ok: false, error }
-  return ok(lost.length === 0 ? lines : shortened([...lines, ...differences(lost, found)]))
+  return ok(lost.length === 0 ? lines : shortenList([...lines, ...listDifferences(lost, added)]))
 }
 
 interface Part {
@@ -53,13 +56,13 @@ interface Part {
  * Yields the parts of an archive, and checks that each file's name is the hash of its content. At the first
  * fault, adds the fault to `errors` and stops.
  */
-function* partsOf(
+function* readParts(
   archive: Uint8Array | ByteSource,
-  which: string,
+  subject: string,
   errors: Malformed[],
 ): Generator<Part, undefined> {
-  const fail = (what: string): void => {
-    errors.push(refuse('archive-malformed', `${which}: ${what}`).error)
+  const fail = (problem: string): void => {
+    errors.push(refuse('archive-malformed', `${subject}: ${problem}`).error)
   }
   /** The payloads of shuffle and decryption events that were read since the last event, by hash. */
   const payloads = new Map<string, OwnedPayload>()
@@ -69,12 +72,14 @@ function* partsOf(
       yield { kind: 'header', name: String(part.value.timestamp) }
       continue
     }
+
     const { kind, hash, content } = part.value
     const name = `${hash}.${kind}`
     // A long shuffle does not fit into a string, and only its hash is compared.
     const text = content.length > MAX_ARCHIVE_TEXT_BYTES ? '' : fromUtf8(content)
     const json = isNamedByItsHash(part.value) ? text : undefined
     if (json === undefined) return void fail(`${name}.json: not a text whose hash is its name`)
+
     const event = kind === 'event' ? parseEvent(json) : undefined
     const payload = kind === 'data' && json.startsWith('{"owner":') ? parseOwned(json) : undefined
     if (payload?.ok) payloads.set(hash, payload.value)
@@ -89,62 +94,71 @@ function* partsOf(
  * A part with a `key` that identifies it regardless of its position. `index` counts from the first part in
  * which the two archives differ.
  */
-interface Known {
+interface KeyedPart {
   readonly part: Part
   readonly key: string
   readonly index: number
 }
 
-function known(parts: readonly Part[]): readonly Known[] {
+function keyParts(parts: readonly Part[]): readonly KeyedPart[] {
   const times = new Map<string, number>()
   return parts.map((part, index) => {
     const { event } = part
-    const what = event === undefined ? part.name : `${event.type} ${event.payload && toHex(event.payload)}`
-    const time = (times.get(what) ?? 0) + 1
-    times.set(what, time)
-    return { part, key: `${what} ${time}`, index }
+    const identity =
+      event === undefined ? part.name : `${event.type} ${event.payload && toHex(event.payload)}`
+    const time = (times.get(identity) ?? 0) + 1
+    times.set(identity, time)
+    return { part, key: `${identity} ${time}`, index }
   })
 }
 
-function differences(earlier: readonly Part[], later: readonly Part[]): readonly string[] {
-  const [before, after] = [known(earlier), known(later)]
-  const now = new Map(after.map((one) => [one.key, one]))
+function listDifferences(earlier: readonly Part[], later: readonly Part[]): readonly string[] {
+  const before = keyParts(earlier)
+  const after = keyParts(later)
+  const now = new Map(after.map((entry) => [entry.key, entry]))
   const then = new Set(before.map(({ key }) => key))
   const missing = before.filter(({ key }) => !now.has(key))
   const fresh = after.filter(({ key }) => !then.has(key))
-  const kept = before.flatMap((was) => {
+  const common = before.flatMap((was) => {
     const is = now.get(was.key)
     return is === undefined ? [] : [{ was: was.part, is }]
   })
-  const end = kept.reduce((last, { is }) => Math.max(last, is.index), -1)
+
+  const end = common.reduce((last, { is }) => Math.max(last, is.index), -1)
   const freshAt = new Map(fresh.map(({ part }) => [part.event?.height, part]))
   const instead = new Set<Part>()
   const lost = withoutPayloads(missing).map(({ part }) => {
-    const other = part.event && freshAt.get(part.event.height)
-    if (other === undefined) return `${describe(part)} is missing`
-    instead.add(other)
-    return `${describe(part)} was replaced by ${describe(other)}`
+    const replacement = part.event && freshAt.get(part.event.height)
+    if (replacement === undefined) return `${describePart(part)} is missing`
+    instead.add(replacement)
+    return `${describePart(part)} was replaced by ${describePart(replacement)}`
   })
+
   // New parts are only allowed after all parts of the earlier archive.
   const between = fresh.filter(({ part, index }) => index < end && !instead.has(part))
-  const put = withoutPayloads(between, fresh).map(
-    ({ part }) => `${describe(part)} was inserted before older files`,
+  const inserted = withoutPayloads(between, fresh).map(
+    ({ part }) => `${describePart(part)} was inserted before older files`,
   )
-  const moved = outOfOrder(kept.map(({ is }) => is.index)).map((at) => {
-    const { was, is } = kept[at]!
+
+  const moved = findOutOfOrder(common.map(({ is }) => is.index)).map((at) => {
+    const { was, is } = common[at]!
     const where = is.part.event === undefined ? '' : `, but at height ${is.part.event.height}`
-    return `${describe(was)} is no longer in its place${where}`
+    return `${describePart(was)} is no longer in its place${where}`
   })
-  const lines = [...lost, ...put, ...moved]
+
+  const lines = [...lost, ...inserted, ...moved]
   // If no file is missing or moved, an event must have a wrong height or parent.
-  return lines.length > 0 ? lines : [`${describe(before[0]!.part)} has other content`]
+  return lines.length > 0 ? lines : [`${describePart(before[0]!.part)} has other content`]
 }
 
 /**
  * Removes from `parts` the data files that are payloads of `events`. The report already has a line for such
  * an event, so the payload needs no line of its own.
  */
-function withoutPayloads(parts: readonly Known[], events: readonly Known[] = parts): readonly Known[] {
+function withoutPayloads(
+  parts: readonly KeyedPart[],
+  events: readonly KeyedPart[] = parts,
+): readonly KeyedPart[] {
   const named = new Set(
     events.flatMap(({ part: { event, owned } }) =>
       [event?.payload, owned?.payload].flatMap((hash) => (hash === undefined ? [] : [toHex(hash)])),
@@ -155,20 +169,20 @@ function withoutPayloads(parts: readonly Known[], events: readonly Known[] = par
 
 const HASH_DIGITS = 64
 
-function describe({ kind, name, event, owned }: Part): string {
+function describePart({ kind, name, event, owned }: Part): string {
   if (event === undefined) return `the ${kind} file ${name.slice(0, HASH_DIGITS)}`
   const { height, type, payload } = event
-  const what =
+  const content =
     payload === undefined
       ? ''
       : type === 'Ballot'
         ? ` with tracker ${toBase64(payload)}`
         : ` of ${toHex(payload)}`
   const by = owned === undefined ? '' : ` by trustee ${owned.owner}`
-  return `the ${type} event at height ${height}${by}${what}`
+  return `the ${type} event at height ${height}${by}${content}`
 }
 
-function shortened(lines: readonly string[]): readonly string[] {
+function shortenList(lines: readonly string[]): readonly string[] {
   const more = lines.length - MAX_COMPARISON_LINES
   return more <= 0 ? lines : [...lines.slice(0, MAX_COMPARISON_LINES), `and ${more} more`]
 }
@@ -177,12 +191,13 @@ function shortened(lines: readonly string[]): readonly string[] {
  * Returns the indexes of the fewest numbers that must be removed to leave the rest in increasing order
  * (Schensted 1961). All numbers must be different.
  */
-function outOfOrder(numbers: readonly number[]): readonly number[] {
+function findOutOfOrder(numbers: readonly number[]): readonly number[] {
   /** For each length, the index of the smallest number that ends an increasing subsequence of that length. */
   const ends: number[] = []
   const before: (number | undefined)[] = []
   for (const [index, number] of numbers.entries()) {
-    let [low, high] = [0, ends.length]
+    let low = 0
+    let high = ends.length
     while (low < high) {
       const middle = (low + high) >> 1
       if (numbers[ends[middle]!]! < number) low = middle + 1
@@ -191,7 +206,8 @@ function outOfOrder(numbers: readonly number[]): readonly number[] {
     before.push(low === 0 ? undefined : ends[low - 1])
     ends[low] = index
   }
-  const kept = new Set<number>()
-  for (let at = ends.at(-1); at !== undefined; at = before[at]) kept.add(at)
-  return [...numbers.keys()].filter((index) => !kept.has(index))
+
+  const inOrder = new Set<number>()
+  for (let at = ends.at(-1); at !== undefined; at = before[at]) inOrder.add(at)
+  return [...numbers.keys()].filter((index) => !inOrder.has(index))
 }

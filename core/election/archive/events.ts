@@ -86,15 +86,15 @@ const headerShape: Shape<ArchiveHeader> = objectShape({
 })
 
 type Parse<T> = (json: string) => Result<T, CodedError<'json-malformed'>>
-const parserOf =
+const createParser =
   <T>(shape: Shape<T>): Parse<T> =>
   (json) =>
     decodeJson(shape, json, SMALL_JSON)
 
-export const parseEvent: Parse<BoardEvent> = parserOf(eventShape)
-export const parseSetup: Parse<SetupPayload> = parserOf(setupShape)
-export const parseOwned: Parse<OwnedPayload> = parserOf(ownedShape)
-export const parseArchiveHeader: Parse<ArchiveHeader> = parserOf(headerShape)
+export const parseEvent: Parse<BoardEvent> = createParser(eventShape)
+export const parseSetup: Parse<SetupPayload> = createParser(setupShape)
+export const parseOwned: Parse<OwnedPayload> = createParser(ownedShape)
+export const parseArchiveHeader: Parse<ArchiveHeader> = createParser(headerShape)
 
 export function hasPayload(type: EventType): boolean {
   return type !== 'EndBallots' && type !== 'EndShuffles'
@@ -129,8 +129,9 @@ export function nextEvent(
 ): { readonly json: string; readonly head: BoardHead } {
   assert((parent === undefined) === (type === 'Setup'), 'only the first event of a board is a Setup')
   assert((payload !== undefined) === hasPayload(type), 'an event has a payload when its type has one')
+
   const height = parent === undefined ? 0 : parent.height + 1
-  const json = eventText(parent && toHex(parent.hash), height, type, payload && toHex(payload))
+  const json = writeEvent(parent && toHex(parent.hash), height, type, payload && toHex(payload))
   return { json, head: { hash: sha256(json), height } }
 }
 
@@ -139,8 +140,9 @@ export function nextEvent(
  * are hexadecimal.
  */
 export function headAfterBallots(parent: BoardHead, ids: readonly string[]): BoardHead {
-  let [hash, height] = [toHex(parent.hash), parent.height]
-  for (const id of ids) hash = sha256Hex(eventText(hash, ++height, 'Ballot', id))
+  let hash = toHex(parent.hash)
+  let { height } = parent
+  for (const id of ids) hash = sha256Hex(writeEvent(hash, ++height, 'Ballot', id))
   return { hash: fromHex(hash)!, height }
 }
 
@@ -148,7 +150,7 @@ export function headAfterBallots(parent: BoardHead, ids: readonly string[]): Boa
  * Writes the same text as `eventShape.write`, but faster. Speed matters because a board has an event for each
  * ballot.
  */
-function eventText(parent: string | undefined, height: number, type: EventType, payload?: string): string {
+function writeEvent(parent: string | undefined, height: number, type: EventType, payload?: string): string {
   const before = parent === undefined ? '' : `"parent":"${parent}",`
   const after = payload === undefined ? '' : `,"payload":"${payload}"`
   return `{${before}"height":${height},"type":"${type}"${after}}`
@@ -170,6 +172,7 @@ export function followingEvent(
   const { type, payload } = event.value
   if ((parent === undefined) !== (type === 'Setup') || (payload !== undefined) !== hasPayload(type))
     return refuse('archive-malformed', `an event of type ${type} cannot stand at this place`)
+
   const next = nextEvent(parent, type, payload)
   return next.json === json
     ? ok({ type, payload, head: next.head })
@@ -177,7 +180,8 @@ export function followingEvent(
 }
 
 const BALLOT_PARTS = ['{"parent":"', '","height":', ',"type":"Ballot","payload":"', '"}'].map(utf8)
-const [ZERO, NINE] = [0x30, 0x39]
+const ZERO = 0x30
+const NINE = 0x39
 
 /**
  * Whether `json` is exactly the Ballot event with this parent, height (from 1) and payload. The hashes are
@@ -196,8 +200,9 @@ export function isBallotAfter(
     Uint8Array,
     Uint8Array,
   ]
+
   let at = 0
-  const goesOnWith = (part: Uint8Array): boolean => {
+  const continuesWith = (part: Uint8Array): boolean => {
     for (let i = 0; i < part.length; i++) if (json[at++] !== part[i]) return false
     return true
   }
@@ -206,14 +211,15 @@ export function isBallotAfter(
     while (json[at]! >= ZERO && json[at]! <= NINE) value = 10 * value + json[at++]! - ZERO
     return value === height
   }
+
   return (
-    goesOnWith(start) &&
-    goesOnWith(parent) &&
-    goesOnWith(beforeHeight) &&
+    continuesWith(start) &&
+    continuesWith(parent) &&
+    continuesWith(beforeHeight) &&
     hasHeight() &&
-    goesOnWith(beforePayload) &&
-    goesOnWith(payload) &&
-    goesOnWith(end) &&
+    continuesWith(beforePayload) &&
+    continuesWith(payload) &&
+    continuesWith(end) &&
     at === json.length
   )
 }

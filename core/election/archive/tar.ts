@@ -49,11 +49,11 @@ export function encodeTar(files: Iterable<TarFile>, time: number): Uint8Array {
 
 /** Writes one file of a tar: header, content, padding. A whole tar is just a concatenation of these parts. */
 export function encodeTarFile({ name, content }: TarFile, time: number): readonly Uint8Array[] {
-  const { header, end } = tarFrame(name, content.length, time)
+  const { header, end } = frameTarFile(name, content.length, time)
   return [header, content, end]
 }
 
-export function tarFrame(
+export function frameTarFile(
   name: string,
   length: number,
   time: number,
@@ -62,7 +62,7 @@ export function tarFrame(
   assert(length <= MAX_ARCHIVE_FILE_BYTES, 'a file of a tar is within its limit')
   return {
     header: writeHeader(new Uint8Array(BLOCK), name, length, time),
-    end: NOTHING.subarray(0, padding(length)),
+    end: NOTHING.subarray(0, countPadding(length)),
   }
 }
 
@@ -90,7 +90,7 @@ export function sourceOf(bytes: Uint8Array): ByteSource {
  * sequentially. The `read` callback must return exactly the requested bytes. The source never overwrites
  * bytes that it has returned, so callers may keep them.
  */
-export function readingAhead(
+export function createReadAhead(
   length: number,
   read: (at: number, length: number) => Uint8Array,
   aheadBytes: number,
@@ -125,10 +125,10 @@ export function* tarFiles(
   source: ByteSource,
   limits: TarLimits = ARCHIVE_LIMITS,
 ): Generator<Result<DatedTarFile, Refused>, void> {
-  const next = createReader(limits)
+  const readFile = createReader(limits)
   if (source.length === 0) yield EMPTY
   for (let at = 0; at < source.length; ) {
-    const file = next(source, at)
+    const file = readFile(source, at)
     yield file
     if (!file.ok) return
     at = endOf(file.value)
@@ -140,36 +140,42 @@ export async function* arrivingTarFiles(
   chunks: AsyncIterable<Uint8Array>,
   limits: TarLimits = ARCHIVE_LIMITS,
 ): AsyncGenerator<Result<DatedTarFile, Refused>, void> {
-  const next = createReader(limits)
+  const readFile = createReader(limits)
   let buffer = new Uint8Array()
   /**
    * `start` is the offset of the buffered bytes in the tar, and `length` is how many there are. `needed` is
    * how many bytes must be buffered before the next file can be read.
    */
-  let [start, length, needed] = [0, 0, BLOCK]
+  let start = 0
+  let length = 0
+  let needed = BLOCK
+
   for await (const chunk of chunks) {
     if (length + chunk.length > buffer.length) {
-      const larger = new Uint8Array(roomFor(needed, length + chunk.length) + 2 * chunk.length)
+      const larger = new Uint8Array(computeRoom(needed, length + chunk.length) + 2 * chunk.length)
       larger.set(buffer.subarray(0, length))
       buffer = larger
     }
     buffer.set(chunk, length)
     length += chunk.length
     if (length < needed) continue
+
     const bytes = buffer.subarray(0, length)
     let at = 0
     for (needed = neededBytes(bytes, limits); at + needed <= length; ) {
-      const file = next(sourceOf(bytes), at, start)
+      const file = readFile(sourceOf(bytes), at, start)
       yield file
       if (!file.ok) return
       at = endOf(file.value) - start
       needed = neededBytes(bytes.subarray(at), limits)
     }
+
     buffer = buffer.subarray(at)
     start += at
     length -= at
   }
-  if (length > 0) yield next(sourceOf(buffer.subarray(0, length)), 0, start)
+
+  if (length > 0) yield readFile(sourceOf(buffer.subarray(0, length)), 0, start)
   else if (start === 0) yield EMPTY
 }
 
@@ -177,8 +183,8 @@ export async function* arrivingTarFiles(
  * Returns the next size of a buffer that grows to `needed` bytes in steps of eight times. So a false header
  * reserves little memory, and the last step copies only an eighth of a long file.
  */
-function roomFor(needed: number, arrived: number): number {
-  return needed > 8 * arrived ? roomFor(Math.ceil(needed / 8), arrived) : needed
+function computeRoom(needed: number, arrived: number): number {
+  return needed > 8 * arrived ? computeRoom(Math.ceil(needed / 8), arrived) : needed
 }
 
 const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
@@ -189,11 +195,11 @@ const EMPTY: Result<never, Refused> = refuse('archive-malformed', 'empty')
  */
 function neededBytes(bytes: Uint8Array, limits: TarLimits): number {
   const size = (bytes.length < BLOCK ? undefined : readHeader(bytes.subarray(0, BLOCK)))?.size ?? 0
-  return size > limits.fileBytes ? BLOCK : BLOCK + size + padding(size)
+  return size > limits.fileBytes ? BLOCK : BLOCK + size + countPadding(size)
 }
 
 function endOf({ at, content }: DatedTarFile): number {
-  return at + content.length + padding(content.length)
+  return at + content.length + countPadding(content.length)
 }
 
 /**
@@ -204,23 +210,26 @@ function createReader(
   limits: TarLimits,
 ): (source: ByteSource, at: number, start?: number) => Result<DatedTarFile, Refused> {
   let count = 0
-  let first: number | undefined
+  let firstTime: number | undefined
   return (source, at, start = 0) => {
-    const malformed = (what: string): Result<never, Refused> =>
-      refuse('archive-malformed', `file ${count} at byte ${start + at}: ${what}`)
+    const malformed = (problem: string): Result<never, Refused> =>
+      refuse('archive-malformed', `file ${count} at byte ${start + at}: ${problem}`)
     if (count === limits.files) return refuse('archive-malformed', `more than ${count} files`)
+
     if (at + BLOCK > source.length) return malformed('cut off inside its header')
     const header = readHeader(source.read(at, BLOCK))
     if (header === undefined) return malformed('not a header of the plain form')
     const { name, size, time } = header
     if (size > limits.fileBytes) return malformed(`${size} bytes, at most ${limits.fileBytes}`)
-    const padded = size + padding(size)
+
+    const padded = size + countPadding(size)
     if (at + BLOCK + padded > source.length) return malformed('cut off inside its content')
     const body = source.read(at + BLOCK, padded)
     if (!equalBytes(body.subarray(size), NOTHING.subarray(0, padded - size)))
       return malformed('its padding is not empty')
-    first ??= time
-    if (time !== first) return malformed("another time than the first file's")
+
+    firstTime ??= time
+    if (time !== firstTime) return malformed("another time than the first file's")
     count += 1
     return ok({ name, content: body.subarray(0, size), time, at: start + at + BLOCK })
   }
@@ -230,13 +239,13 @@ function readHeader(
   block: Uint8Array,
 ): { readonly name: string; readonly size: number; readonly time: number } | undefined {
   const name = fromUtf8(block.subarray(0, Math.min(block.indexOf(0), NAME_BYTES)))
-  const size = octalAt(block, SIZE_AT)
-  const time = octalAt(block, TIME_AT)
+  const size = parseOctal(block, SIZE_AT)
+  const time = parseOctal(block, TIME_AT)
   if (name === undefined || !NAME.test(name) || size === undefined || time === undefined) return undefined
   return equalBytes(writeHeader(EXPECTED, name, size, time), block) ? { name, size, time } : undefined
 }
 
-function octalAt(block: Uint8Array, at: number): number | undefined {
+function parseOctal(block: Uint8Array, at: number): number | undefined {
   let value = 0
   for (let i = at; i < at + 11; i++) {
     const digit = block[i]! - 0x30
@@ -248,11 +257,11 @@ function octalAt(block: Uint8Array, at: number): number | undefined {
 
 /** A header without the fields that differ between files: name, size, time and checksum. */
 const BLANK: Uint8Array = new Uint8Array(BLOCK)
-put(BLANK, 100, '0000644\0')
-put(BLANK, 108, '0000000\0')
-put(BLANK, 116, '0000000\0')
-put(BLANK, CHECKSUM_AT, '        ')
-put(BLANK, TYPE_AT, '0')
+writeAscii(BLANK, 100, '0000644\0')
+writeAscii(BLANK, 108, '0000000\0')
+writeAscii(BLANK, 116, '0000000\0')
+writeAscii(BLANK, CHECKSUM_AT, '        ')
+writeAscii(BLANK, TYPE_AT, '0')
 const BLANK_SUM: number = BLANK.reduce((sum, byte) => sum + byte, 0)
 /** A reused buffer for the expected header. It saves an allocation for every file that is read. */
 const EXPECTED: Uint8Array = new Uint8Array(BLOCK)
@@ -260,13 +269,16 @@ const EXPECTED: Uint8Array = new Uint8Array(BLOCK)
 function writeHeader(block: Uint8Array, name: string, size: number, time: number): Uint8Array {
   block.set(BLANK)
   const sum =
-    BLANK_SUM + put(block, 0, name) + put(block, SIZE_AT, octal(size)) + put(block, TIME_AT, octal(time))
-  put(block, CHECKSUM_AT, `${sum.toString(8).padStart(6, '0')}\0 `)
+    BLANK_SUM +
+    writeAscii(block, 0, name) +
+    writeAscii(block, SIZE_AT, formatOctal(size)) +
+    writeAscii(block, TIME_AT, formatOctal(time))
+  writeAscii(block, CHECKSUM_AT, `${sum.toString(8).padStart(6, '0')}\0 `)
   return block
 }
 
 /** Writes ASCII text into a header, and returns the sum of the text's bytes for the checksum. */
-function put(block: Uint8Array, at: number, text: string): number {
+function writeAscii(block: Uint8Array, at: number, text: string): number {
   let sum = 0
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i)
@@ -276,11 +288,11 @@ function put(block: Uint8Array, at: number, text: string): number {
   return sum
 }
 
-function octal(value: number): string {
+function formatOctal(value: number): string {
   assert(Number.isInteger(value), 'a number in a tar header is an integer')
   assert(value >= 0, 'a number in a tar header is not negative')
   assert(value <= MAX_TAR_NUMBER, 'a number in a tar header has eleven octal digits')
   return value.toString(8).padStart(11, '0')
 }
 
-const padding = (size: number): number => (BLOCK - (size % BLOCK)) % BLOCK
+const countPadding = (size: number): number => (BLOCK - (size % BLOCK)) % BLOCK

@@ -24,18 +24,18 @@
  */
 
 import { type ByteSource, sourceOf } from '../archive/tar.ts'
-import { weightRejection } from '../voters/roll.ts'
+import { findWeightFault } from '../voters/roll.ts'
 import { type BallotAudit, openBallots } from './ballots.ts'
 import { type BoardEnd, openBoard } from './board.ts'
 import { type AuditChecklist, CHECK_IDS, createChecklist } from './checklist.ts'
 import { type AuditVerifier, createExaminer } from './examine.ts'
 import type { FileLocation } from './files.ts'
 import { auditOutcome } from './outcome.ts'
-import { outcomesOf } from './question-outcomes.ts'
+import { splitOutcomes } from './question-outcomes.ts'
 import type { AuditReport } from './report.ts'
 import { type BadCredential, findBadCredential, rollAt } from './roll.ts'
 import { auditSetup, failRoll } from './setup.ts'
-import { BALLOTS_AT_ONCE, type BallotWork, ballotCount, ballotWork } from './work.ts'
+import { BALLOTS_AT_ONCE, type BallotWork, ballotCount, createBallotWork } from './work.ts'
 
 export type AuditProgress = (ballotsVerified: number, ballots: number) => void
 
@@ -78,6 +78,7 @@ export function auditArchive(
   const audit = openAudit(archive)
   const examine = createExaminer(audit.work, verify)
   const ballots = ballotCount(audit.work)
+
   while (audit.done < ballots) {
     audit.take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
     onProgress?.(audit.done, ballots)
@@ -94,27 +95,31 @@ export function openAudit(
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   const board = openBoard(source, checklist)
   if (board === undefined) {
-    const work = ballotWork(source, undefined, 0, new Uint32Array(), false)
+    const work = createBallotWork(source, undefined, 0, new Uint32Array(), false)
     for (const id of CHECK_IDS) if (id !== 'A01') checklist.unchecked(id, 'the archive cannot be read')
-    const report = (): AuditReport => reportOf(checklist, {})
+    const report = (): AuditReport => buildReport(checklist, {})
     return { work, head: undefined, done: 0, roll: undefined, take: () => {}, judgeRoll: () => {}, report }
   }
+
   const setup = auditSetup(board, checklist)
   const ballots = openBallots(board, setup, checklist)
   onWork?.(ballots.work)
+
   const { roll } = setup
   const judgeRoll = (bad: BadCredential | undefined): void => {
-    const refused = bad?.refused ?? (roll && weightRejection(roll.totalWeight))
+    const refused = bad?.refused ?? (roll && findWeightFault(roll.totalWeight))
     if (refused === undefined || refused.ok) return
     failRoll(refused.error, checklist)
     ballots.dropRoll()
   }
   // Other threads can examine ballots while this thread checks the roll.
   if (roll !== undefined && !rollElsewhere) judgeRoll(findBadCredential(rollAt(source, roll.place)))
+
   // Check only the names of the files that come before the ballots. A ballot's file names are checked when
   // the ballot is examined.
   const { count, run } = board.files
   board.checkNames(0, run.from)
+
   return {
     work: ballots.work,
     head: board.head,
@@ -129,8 +134,9 @@ export function openAudit(
       const counted = ballots.counted()
       const { result, ...outcome } = auditOutcome(board, setup, counted, proofs, checklist)
       board.reportUnused()
+
       const { uuid: election = '', name = '', questions = [] } = setup.election ?? {}
-      return reportOf(checklist, {
+      return buildReport(checklist, {
         election,
         name,
         ballots: ballotCount(ballots.work),
@@ -144,15 +150,25 @@ export function openAudit(
             isWeighted: roll.weights !== undefined,
           },
         }),
-        ...outcomesOf(questions, result),
+        ...splitOutcomes(questions, result),
         ...outcome,
       })
     },
   }
 }
 
-function reportOf(checklist: AuditChecklist, found: Partial<AuditReport>): AuditReport {
+function buildReport(checklist: AuditChecklist, findings: Partial<AuditReport>): AuditReport {
   const checks = checklist.checks()
   const ok = checks.every((check) => check.ok)
-  return { ok, election: '', name: '', ballots: 0, counted: 0, questions: [], outcomes: [], ...found, checks }
+  return {
+    ok,
+    election: '',
+    name: '',
+    ballots: 0,
+    counted: 0,
+    questions: [],
+    outcomes: [],
+    ...findings,
+    checks,
+  }
 }

@@ -50,16 +50,19 @@ export function createRunFinder(source: ByteSource): RunFinder {
    * physical memory.
    */
   const headers = new Uint32Array(source.length / TAR_BLOCK_BYTES / MIN_BLOCKS)
-  let [files, count] = [0, 0]
+  let files = 0
+  let count = 0
   let from = 0
   /** The hash of the last event, as hexadecimal digits; undefined before the run begins and after it ends. */
   let parent: Uint8Array | undefined
   let waiting: PlainFile | undefined
+
   const begin = ({ digits, at, length }: PlainFile): void => {
     const event = parseEvent(fromUtf8(source.read(at, length)) ?? '')
     if (event.ok && event.value.type === 'Setup') parent = digits
     from = files
   }
+
   return {
     take: (file) => {
       files += 1
@@ -68,10 +71,12 @@ export function createRunFinder(source: ByteSource): RunFinder {
         if (isEvent && from === 0) begin(file)
         return false
       }
+
       if (!isEvent && waiting === undefined) {
         waiting = file
         return true
       }
+
       const json = isEvent && waiting && source.read(file.at, file.length)
       if (waiting && json && isBallotAfter(json, parent, count + 1, waiting.digits)) {
         headers[count++] = waiting.at / TAR_BLOCK_BYTES - 1

@@ -9,7 +9,7 @@
  */
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
 import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
-import { writtenCredential } from '../formats/ballot-json.ts'
+import { extractCredential } from '../formats/ballot-json.ts'
 import { CIPHERTEXT_BYTES } from '../mixnet/record-list.ts'
 import { type FlatTally, flatRow, flatTally, sortRow } from '../mixnet/rows.ts'
 import { type AnyBallot, type AnyElection, isNumbers, isNumbersAnswer } from '../question-types.ts'
@@ -17,12 +17,12 @@ import { addBallots, emptyTally } from '../tally/encrypted-tally.ts'
 import type { EncryptedTally } from '../types.ts'
 import { type AuditedBoard, MISNAMED } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
-import { addSums, ballotParser, type ExaminedBallots } from './examine.ts'
+import { addSums, type ExaminedBallots, selectBallotParser } from './examine.ts'
 import { createOwners } from './owners.ts'
 import { type ArchivedRoll, rollAt } from './roll.ts'
 import type { SetupParts } from './setup.ts'
 import { findVoters, NONE } from './voters.ts'
-import { type BallotWork, ballotBytes, ballotWeight, ballotWork } from './work.ts'
+import { type BallotWork, ballotWeight, createBallotWork, loadBallotJson } from './work.ts'
 
 /** The ballots that count: the last ballot of each credential, if it is valid. */
 export interface CountedBallots {
@@ -42,7 +42,7 @@ export interface BallotAudit {
   /** Number of consecutive ballots, starting with the first, whose results have been recorded. */
   readonly done: number
   /** Records the results for a range of ballots. Ranges may come in any order, but each ballot only once. */
-  take(seen: ExaminedBallots): void
+  take(examined: ExaminedBallots): void
   /** Continues the audit without the roll, because the roll is invalid. Call this only before `take`. */
   dropRoll(): void
   /** Adds up the ballots that count; undefined if the election or the roll is unknown. */
@@ -61,44 +61,48 @@ export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: A
     checklist.unchecked('A12', 'the roll cannot be used')
   }
   if (roll === undefined) dropRoll()
+
   const isWeighted = roll?.weights !== undefined
-  const work = ballotWork(archive, election, ballotCount, files.run.headers, isWeighted)
+  const work = createBallotWork(archive, election, ballotCount, files.run.headers, isWeighted)
   locateBallots(board, work, checklist)
   const voters = roll && findVoters(work, rollAt(archive, roll.place))
   if (roll !== undefined && voters !== undefined)
-    for (const [voter, index] of lastOf(roll, voters, () => true).entries())
+    for (const [voter, index] of findLastBallots(roll, voters, () => true).entries())
       if (index !== NONE) work.weights[index] = weightOf(roll, voter)
+
   const states = new Uint8Array(ballotCount)
   const early = new Map<number, ExaminedBallots>()
   let tally = emptyTally(election?.questions ?? [])
   let done = 0
-  const report = ({ from, to, faults, misnamed, sums }: ExaminedBallots): void => {
-    const placeOf = (index: number): string => board.eventOf(index).place
+
+  const recordResults = ({ from, to, faults, misnamed, sums }: ExaminedBallots): void => {
+    const describeEvent = (index: number): string => board.eventOf(index).place
     for (const name of misnamed) checklist.fail('A02', `${name}: ${MISNAMED}`)
     states.fill(election === undefined ? WRONG : GOOD, from, to)
     for (const { index, check, detail, isUnread } of faults) {
-      checklist.fail(check, `${placeOf(index)}: ${detail}`)
+      checklist.fail(check, `${describeEvent(index)}: ${detail}`)
       states[index] = isUnread ? UNREADABLE : WRONG
     }
     for (let index = from; index < to; index++)
       if (roll !== undefined && voters?.[index] === NONE && states[index] !== UNREADABLE) {
-        const written = writtenCredential(ballotBytes(work, index)!)
+        const written = extractCredential(loadBallotJson(work, index)!)
         const credential = (written && fromUtf8(written)) ?? ''
-        checklist.fail('A12', `${placeOf(index)}: credential ${credential} is not on the roll`)
+        checklist.fail('A12', `${describeEvent(index)}: credential ${credential} is not on the roll`)
       }
     tally = sums.reduce(addSums, tally)
   }
+
   return {
     work,
     dropRoll,
     get done() {
       return done
     },
-    take: (seen) => {
-      early.set(seen.from, seen)
+    take: (examined) => {
+      early.set(examined.from, examined)
       for (let next = early.get(done); next !== undefined; next = early.get(done)) {
         early.delete(done)
-        report(next)
+        recordResults(next)
         done = next.to
       }
     },
@@ -106,7 +110,7 @@ export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: A
       assert(done === ballotCount, 'every ballot has been examined')
       return election === undefined || roll === undefined || voters === undefined
         ? undefined
-        : count(work, election, roll, tally, voters, states)
+        : completeTally(work, election, roll, tally, voters, states)
     },
   }
 }
@@ -119,7 +123,11 @@ function weightOf({ weights }: ArchivedRoll, voter: number): number {
  * Returns, for each voter, the index of the voter's last ballot that `isWanted` accepts, or NONE if there is
  * no such ballot.
  */
-function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number) => boolean): Int32Array {
+function findLastBallots(
+  roll: ArchivedRoll,
+  voters: Int32Array,
+  isWanted: (index: number) => boolean,
+): Int32Array {
   const last = new Int32Array(roll.voters).fill(NONE)
   for (let index = 0; index < voters.length; index++)
     if (voters[index] !== NONE && isWanted(index)) last[voters[index]!] = index
@@ -130,7 +138,7 @@ function lastOf(roll: ArchivedRoll, voters: Int32Array, isWanted: (index: number
  * Completes the tally. For each voter, only the last readable ballot counts, and only if that ballot is
  * valid.
  */
-function count(
+function completeTally(
   work: BallotWork,
   { questions }: AnyElection,
   roll: ArchivedRoll,
@@ -138,20 +146,28 @@ function count(
   voters: Int32Array,
   states: Uint8Array,
 ): CountedBallots {
-  const parse = ballotParser(questions)
-  const read = (index: number): AnyBallot => {
-    const ballot = parse(fromUtf8(ballotBytes(work, index)!) ?? '')
+  const parse = selectBallotParser(questions)
+  const rereadBallot = (index: number): AnyBallot => {
+    const ballot = parse(fromUtf8(loadBallotJson(work, index)!) ?? '')
     assert(ballot.ok, 'a good ballot can be read again')
     return ballot.value
   }
+
   const late: { readonly ballot: AnyBallot; readonly weight: bigint }[] = []
   const room = Math.min(roll.voters, voters.length) * CIPHERTEXT_BYTES
   const rows = questions.filter(isNumbers).map(() => new Uint8Array(room))
-  let [counted, totalWeight, heavy] = [0, 0n, 0]
-  for (const [voter, index] of lastOf(roll, voters, (ballot) => states[ballot] !== UNREADABLE).entries()) {
+  let counted = 0
+  let totalWeight = 0n
+  let heavy = 0
+
+  for (const [voter, index] of findLastBallots(
+    roll,
+    voters,
+    (ballot) => states[ballot] !== UNREADABLE,
+  ).entries()) {
     if (index === NONE || states[index] !== GOOD) continue
     const weight = BigInt(weightOf(roll, voter))
-    const numbers = rows.length === 0 ? [] : read(index).answers.filter(isNumbersAnswer)
+    const numbers = rows.length === 0 ? [] : rereadBallot(index).answers.filter(isNumbersAnswer)
     for (const [i, { choices }] of numbers.entries())
       rows[i]!.set(flatRow([choices]), counted * CIPHERTEXT_BYTES)
     counted += 1
@@ -159,8 +175,9 @@ function count(
     if (weight !== 1n) heavy += 1
     // This ballot is not in the tally yet. A later ballot with the same credential was expected to replace
     // it, but turned out to be unreadable.
-    if (weight > 0n && ballotWeight(work, index) === 0n) late.push({ ballot: read(index), weight })
+    if (weight > 0n && ballotWeight(work, index) === 0n) late.push({ ballot: rereadBallot(index), weight })
   }
+
   const sorted = rows.map((row) => sortRow(row.subarray(0, counted * CIPHERTEXT_BYTES)))
   return { tally: flatTally(questions, addBallots(tally, late), sorted), count: counted, totalWeight, heavy }
 }
@@ -183,6 +200,7 @@ function locateBallots(
       firsts.ownBallots(ballot + 1)
       continue
     }
+
     const by = eventOf(ballot)
     const hash = by.event.payload
     if (hash === undefined) continue

@@ -49,24 +49,31 @@ export function createBatchVerifier(
   hints?: AuditHints,
 ): (from: number, texts: readonly Uint8Array[]) => ProvenBallots {
   const plan = planBallots(election, concatBallotValues)
-  const given = hints !== undefined && areHintsOf(hints.source, election) ? hints : undefined
+  const ownHints = hints !== undefined && areHintsOf(hints.source, election) ? hints : undefined
+
   return (from, texts) => {
     const to = from + texts.length
     const isProven = new Uint8Array(texts.length)
     const sums: Uint8Array[] = []
-    const note = (indexes: readonly number[], found: readonly boolean[], sum: Uint8Array): void => {
-      for (const [i, index] of indexes.entries()) if (found[i] === true) isProven[index - from] = 1
-      if (found.includes(true)) sums.push(sum)
+    const recordProven = (
+      indexes: readonly number[],
+      areProven: readonly boolean[],
+      sum: Uint8Array,
+    ): void => {
+      for (const [i, index] of indexes.entries()) if (areProven[i] === true) isProven[index - from] = 1
+      if (areProven.includes(true)) sums.push(sum)
     }
-    const textsOf = (indexes: readonly number[]): readonly Uint8Array[] =>
+    const selectTexts = (indexes: readonly number[]): readonly Uint8Array[] =>
       indexes.map((index) => texts[index - from]!)
-    if (given !== undefined)
-      for (const some of groupsOf(plan, from, to, texts.length, isProven))
-        proveByHints(work, election, plan, given, some, textsOf(some), note)
-    for (const some of groupsOf(plan, from, to, BALLOTS_AT_ONCE, isProven)) {
-      const weighted = textsOf(some).map((text, i) => ({ text, weight: ballotWeight(work, some[i]!) }))
+
+    if (ownHints !== undefined)
+      for (const group of groupUnproven(plan, from, to, texts.length, isProven))
+        proveByHints(work, election, plan, ownHints, group, selectTexts(group), recordProven)
+
+    for (const group of groupUnproven(plan, from, to, BALLOTS_AT_ONCE, isProven)) {
+      const weighted = selectTexts(group).map((text, i) => ({ text, weight: ballotWeight(work, group[i]!) }))
       const proven = arithmetic().proveTexts(plan, election.publicKey, weighted)
-      note(some, proven.isProven, proven.sums)
+      recordProven(group, proven.isProven, proven.sums)
     }
     return { isProven, sums }
   }
@@ -76,7 +83,7 @@ export function createBatchVerifier(
  * Divides the unproven ballots into groups of at most `max` ballots. Groups are smaller if that many ballots
  * would exceed MAX_BATCH_POINTS.
  */
-function groupsOf(
+function groupUnproven(
   plan: BallotPlan,
   from: number,
   to: number,
@@ -85,11 +92,12 @@ function groupsOf(
 ): readonly (readonly number[])[] {
   let size = max
   while (size > 0 && batchPoints(plan, size) > MAX_BATCH_POINTS) size--
-  const left = Array.from({ length: to - from }, (_, i) => from + i).filter(
+
+  const unproven = Array.from({ length: to - from }, (_, i) => from + i).filter(
     (index) => isProven[index - from] === 0,
   )
   const groups: (readonly number[])[] = []
-  for (let at = 0; size > 0 && at < left.length; at += size) groups.push(left.slice(at, at + size))
+  for (let at = 0; size > 0 && at < unproven.length; at += size) groups.push(unproven.slice(at, at + size))
   return groups
 }
 
@@ -100,25 +108,26 @@ function proveByHints(
   { source, random }: AuditHints,
   indexes: readonly number[],
   texts: readonly Uint8Array[],
-  note: (indexes: readonly number[], found: readonly boolean[], sum: Uint8Array) => void,
+  recordProven: (indexes: readonly number[], areProven: readonly boolean[], sum: Uint8Array) => void,
 ): void {
   const by = arithmetic()
   const bytes = plan.points * COORDINATES_BYTES
-  const some: number[] = []
+  const hinted: number[] = []
   const records: BatchRecord[] = []
   for (const [i, record] of by.readTexts(plan, texts).entries()) {
     const at = HINTS_HEAD_BYTES + indexes[i]! * bytes
     if (record === undefined || at + bytes > source.length) continue
-    some.push(indexes[i]!)
+    hinted.push(indexes[i]!)
     records.push({ bytes: record, eighths: source.read(at, bytes) })
   }
+
   by.withBatch([{ plan, key: publicKey, records }], random, (batch) => {
     const faithful = [...records.keys()].filter((number) => batch.isFaithful[number] === true)
     // The random weights are drawn here, after all contents of the batch are fixed.
-    const found = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
+    const results = findInvalid(faithful, (part) => batch.vanishes(part), MAX_SEARCH_PASSES)
     const isRight = records.map(() => false)
-    for (const [i, number] of faithful.entries()) isRight[number] = found[i] === 'right'
-    const weights = some.map((index, number) => (isRight[number] === true ? ballotWeight(work, index) : 0n))
-    note(some, isRight, batch.sums(weights))
+    for (const [i, number] of faithful.entries()) isRight[number] = results[i] === 'right'
+    const weights = hinted.map((index, number) => (isRight[number] === true ? ballotWeight(work, index) : 0n))
+    recordProven(hinted, isRight, batch.sums(weights))
   })
 }

@@ -17,7 +17,7 @@ import type { ByteSource } from '../archive/tar.ts'
 import { MAX_ARCHIVE_TEXT_BYTES } from '../limits.ts'
 import type { EventType } from '../types.ts'
 import type { AuditCheckId, AuditChecklist } from './checklist.ts'
-import { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
+import { type FileLocation, type FileTable, loadFile, readFiles } from './files.ts'
 import { createOwners } from './owners.ts'
 import { NOT_YET } from './report.ts'
 
@@ -74,23 +74,25 @@ export function openBoard(archive: ByteSource, checklist: AuditChecklist): Audit
     checklist.fail('A01', read.error.detail)
     return undefined
   }
+
   const files = read.value
   const inRun = files.run.headers.length
   const runEnd = files.run.from + 2 * inRun
   const events: LocatedEvent[] = []
   /** The file indexes of the Ballot events outside the run (`ballot-run.ts`). Valid archives have none. */
-  const others: number[] = []
-  const chain = checkChain(checklist)
-  const order = checkOrder(checklist)
+  const strayBallots: number[] = []
+  const chain = createChainCheck(checklist)
+  const order = createOrderCheck(checklist)
   let head: BoardEnd | undefined
-  const goOnTo = (hash: string, more: number): void => {
+  const advanceHead = (hash: string, more: number): void => {
     head = { height: (head?.height ?? -1) + more, hash }
   }
   const eventAt = (index: number): LocatedEvent => {
-    const event = parseEvent(fromUtf8(fileAt(archive, files, index).content) ?? '')
+    const event = parseEvent(fromUtf8(loadFile(archive, files, index).content) ?? '')
     assert(event.ok, 'an event that was read can be read again')
     return locatedEvent(event.value, index)
   }
+
   for (let index = 0; index < files.count; index++) {
     if (inRun > 0 && index === files.run.from) {
       // `readFiles` has already checked the chain of events within the run.
@@ -98,45 +100,49 @@ export function openBoard(archive: ByteSource, checklist: AuditChecklist): Audit
       index = runEnd - 1
       const last = toHex(files.hash(index))
       chain.follow(last, inRun)
-      goOnTo(last, inRun)
+      advanceHead(last, inRun)
       continue
     }
+
     if (files.isData(index)) continue
-    const file = fileAt(archive, files, index)
-    goOnTo(file.hash, 1)
-    const event = parseEvent(textOf(file, checklist) ?? '')
+    const file = loadFile(archive, files, index)
+    advanceHead(file.hash, 1)
+    const event = parseEvent(takeFileText(file, checklist) ?? '')
     if (!event.ok) {
       checklist.fail('A03', `${nameOf(file)}: ${event.error.detail}`)
       continue
     }
-    const placed = locatedEvent(event.value, index)
-    if (event.value.type === 'Ballot') others.push(index)
-    else events.push(placed)
-    chain.next(placed, file.hash)
-    order.next(placed)
+
+    const located = locatedEvent(event.value, index)
+    if (event.value.type === 'Ballot') strayBallots.push(index)
+    else events.push(located)
+    chain.next(located, file.hash)
+    order.next(located)
   }
   order.end()
-  const data = dataFiles(archive, files, eventAt, checklist)
+
+  const data = trackDataFiles(archive, files, eventAt, checklist)
   return {
     archive,
     files,
     events,
-    ballotCount: inRun + others.length,
+    ballotCount: inRun + strayBallots.length,
     head,
     eventAt,
-    eventOf: (ballot) => eventAt(ballot < inRun ? files.run.from + 2 * ballot + 1 : others[ballot - inRun]!),
+    eventOf: (ballot) =>
+      eventAt(ballot < inRun ? files.run.from + 2 * ballot + 1 : strayBallots[ballot - inRun]!),
     ...data,
     takeLongText: (hash, by, what) => {
       const index = data.takeFile(hash, by, what)
       if (index === undefined) return []
       const place = files.place(index)
       return place.length > CHUNK_BYTES
-        ? textsAt(archive, place)
-        : [textOf(fileAt(archive, files, index), checklist) ?? '']
+        ? readTextChunks(archive, place)
+        : [takeFileText(loadFile(archive, files, index), checklist) ?? '']
     },
     takeText: (hash, by, what) => {
       const index = data.takeFile(hash, by, what)
-      return index === undefined ? undefined : textOf(fileAt(archive, files, index), checklist)
+      return index === undefined ? undefined : takeFileText(loadFile(archive, files, index), checklist)
     },
   }
 }
@@ -145,12 +151,12 @@ function locatedEvent(event: BoardEvent, index: number): LocatedEvent {
   return { event, place: `event ${event.height} (${event.type})`, index }
 }
 
-export function payloadOf(board: AuditedBoard, by: LocatedEvent): string | undefined {
+export function takePayload(board: AuditedBoard, by: LocatedEvent): string | undefined {
   return by.event.payload === undefined ? undefined : board.takeText(by.event.payload, by, 'payload')
 }
 
 /** Decodes a file as text. Reports a failure of check A02 if the file is too long or not UTF-8. */
-export function textOf(file: ArchiveFile, checklist: AuditChecklist): string | undefined {
+export function takeFileText(file: ArchiveFile, checklist: AuditChecklist): string | undefined {
   if (file.content.length > MAX_ARCHIVE_TEXT_BYTES)
     return void checklist.fail('A02', `${nameOf(file)}: more than ${MAX_ARCHIVE_TEXT_BYTES} bytes`)
   const text = fromUtf8(file.content)
@@ -160,14 +166,14 @@ export function textOf(file: ArchiveFile, checklist: AuditChecklist): string | u
 
 /** Checks the heights and parents of events. `hash` is an event's own hash, in hexadecimal. */
 interface Chain {
-  next(placed: LocatedEvent, hash: string): void
+  next(located: LocatedEvent, hash: string): void
   /**
    * Skips the given number of events, which have already been checked. `hash` is the hash of the last one.
    */
   follow(hash: string, events: number): void
 }
 
-function checkChain(checklist: AuditChecklist): Chain {
+function createChainCheck(checklist: AuditChecklist): Chain {
   let parent = ''
   let height = 0
   const follow = (hash: string, events: number): void => {
@@ -209,17 +215,18 @@ const PREREQUISITES: Readonly<Partial<Record<EventType, EventType>>> = {
 const STAGES: readonly EventType[] = ['EndBallots', 'EncryptedTally', 'Result']
 
 interface Order {
-  next(placed: LocatedEvent): void
+  next(located: LocatedEvent): void
   end(): void
 }
 
-function checkOrder(checklist: AuditChecklist): Order {
+function createOrderCheck(checklist: AuditChecklist): Order {
   const seen = new Set<EventType>()
   let last: EventType | undefined
+
   return {
     next: ({ event, place }) => {
       const { type, payload } = event
-      const fail = (what: string): void => checklist.fail('A05', `${place}: ${what}`)
+      const fail = (problem: string): void => checklist.fail('A05', `${place}: ${problem}`)
       if (last === undefined && type !== 'Setup') checklist.fail('A05', NOT_SETUP)
       last ??= 'Setup'
       if (RANKS[type] < RANKS[last]) fail(`comes after ${last}`)
@@ -241,7 +248,7 @@ function checkOrder(checklist: AuditChecklist): Order {
 
 const NOT_SETUP = 'the first event is not Setup'
 
-function dataFiles(
+function trackDataFiles(
   archive: ByteSource,
   files: FileTable,
   eventAt: (index: number) => LocatedEvent,
@@ -255,6 +262,7 @@ function dataFiles(
    */
   const owners = createOwners(files)
   const more = new Map(files.more)
+
   return {
     takeBallot: (ballot) => {
       const file = from + 2 * ballot
@@ -264,11 +272,13 @@ function dataFiles(
     },
     takeFile: (hash, by, what) => {
       const index = files.dataOf(hash)
-      const fail = (how: string): void => checklist.fail(id, `${by.place}: ${what} ${toHex(hash)} ${how}`)
+      const fail = (problem: string): void =>
+        checklist.fail(id, `${by.place}: ${what} ${toHex(hash)} ${problem}`)
       if (index === undefined) {
         fail('is missing')
         return undefined
       }
+
       const before = owners.get(index)
       const [next, ...rest] = before === undefined ? [index] : (more.get(toHex(hash)) ?? [])
       if (before !== undefined && next !== undefined) more.set(toHex(hash), rest)
@@ -280,7 +290,7 @@ function dataFiles(
     checkNames: (start, end) => {
       for (let index = start; index < end; index++) {
         const hash = toHex(files.hash(index))
-        if (contentHash(archive, files.place(index)) === hash) continue
+        if (hashContent(archive, files.place(index)) === hash) continue
         const kind = files.isData(index) ? 'data' : 'event'
         checklist.fail('A02', `${nameOf({ hash, kind })}: ${MISNAMED}`)
       }
@@ -308,17 +318,17 @@ export const MISNAMED = 'its content has another hash'
 /** Maximum number of bytes hashed or parsed at once. A roll or a shuffle can have a hundred megabytes. */
 const CHUNK_BYTES: number = 1024 * 1024
 
-function* chunksAt(archive: ByteSource, { at, length }: FileLocation): Generator<Uint8Array, void> {
+function* readChunks(archive: ByteSource, { at, length }: FileLocation): Generator<Uint8Array, void> {
   for (let done = 0; done < length; done += CHUNK_BYTES)
     yield archive.read(at + done, Math.min(CHUNK_BYTES, length - done))
 }
 
 /** Decodes a file chunk by chunk. A chunk that is not UTF-8 becomes a character that the parsers refuse. */
-function* textsAt(archive: ByteSource, place: FileLocation): Generator<string, void> {
-  for (const chunk of chunksAt(archive, place)) yield fromUtf8(chunk) ?? '\ufffd'
+function* readTextChunks(archive: ByteSource, place: FileLocation): Generator<string, void> {
+  for (const chunk of readChunks(archive, place)) yield fromUtf8(chunk) ?? '\ufffd'
 }
 
-function contentHash(archive: ByteSource, place: FileLocation): string {
+function hashContent(archive: ByteSource, place: FileLocation): string {
   const { at, length } = place
-  return length > CHUNK_BYTES ? sha256HexOf(chunksAt(archive, place)) : sha256Hex(archive.read(at, length))
+  return length > CHUNK_BYTES ? sha256HexOf(readChunks(archive, place)) : sha256Hex(archive.read(at, length))
 }

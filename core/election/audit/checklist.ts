@@ -31,11 +31,11 @@ export const AUDIT_CHECKS = {
 export type AuditCheckId = keyof typeof AUDIT_CHECKS
 
 /** The checks that apply only to elections whose ballots are shuffled. */
-const OF_SHUFFLES: readonly AuditCheckId[] = ['A19', 'A20']
+const SHUFFLE_CHECKS: readonly AuditCheckId[] = ['A19', 'A20']
 
 /** The checks that apply to every archive. */
 export const CHECK_IDS: readonly AuditCheckId[] = (Object.keys(AUDIT_CHECKS) as AuditCheckId[]).filter(
-  (id) => !OF_SHUFFLES.includes(id),
+  (id) => !SHUFFLE_CHECKS.includes(id),
 )
 
 export interface AuditChecklist {
@@ -56,13 +56,15 @@ export function createChecklist(): AuditChecklist {
   const failures = new Map<AuditCheckId, { readonly details: string[]; count: number }>()
   const notes = new Map<AuditCheckId, readonly string[]>()
   let ids = CHECK_IDS
+
   const fail = (id: AuditCheckId, detail: string): void => {
-    const known = failures.get(id) ?? { details: [], count: 0 }
-    failures.set(id, known)
-    known.count += 1
-    if (known.details.length < MAX_AUDIT_FAILURES) known.details.push(detail)
+    const failed = failures.get(id) ?? { details: [], count: 0 }
+    failures.set(id, failed)
+    failed.count += 1
+    if (failed.details.length < MAX_AUDIT_FAILURES) failed.details.push(detail)
   }
-  const checksOf = (id: AuditCheckId): readonly AuditCheck[] => {
+
+  const listChecks = (id: AuditCheckId): readonly AuditCheck[] => {
     const name = AUDIT_CHECKS[id]
     const failed = failures.get(id)
     const note = notes.get(id)?.join('; ')
@@ -71,13 +73,14 @@ export function createChecklist(): AuditChecklist {
     const details = more === 0 ? failed.details : [...failed.details, `and ${more} more`]
     return details.map((detail) => ({ id, name, ok: false, detail }))
   }
+
   return {
     fail,
     unchecked: (id, why) => fail(id, `not checked: ${why}`),
     note: (id, detail) => notes.set(id, [...(notes.get(id) ?? []), detail]),
     withShuffles: () => {
-      ids = [...CHECK_IDS, ...OF_SHUFFLES]
+      ids = [...CHECK_IDS, ...SHUFFLE_CHECKS]
     },
-    checks: () => ids.flatMap(checksOf),
+    checks: () => ids.flatMap(listChecks),
   }
 }

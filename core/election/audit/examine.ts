@@ -47,7 +47,8 @@ export function createExaminer(
   const election = parsed?.ok === true ? parsed.value : undefined
   const isPlain = election !== undefined && isHomomorphic(election)
   const prove = isPlain && verify === undefined ? createBatchVerifier(work, election, hints) : undefined
-  const parse = ballotParser(election?.questions)
+  const parse = selectBallotParser(election?.questions)
+
   return (from, to) => {
     const ballots = Array.from({ length: to - from }, (_, i) => readBallot(work, from + i))
     const misnamed = ballots.flatMap((ballot) => ballot.misnamed)
@@ -55,29 +56,31 @@ export function createExaminer(
       from,
       ballots.map(({ json }) => json ?? NO_BYTES),
     )
+
     const faults: FailedBallotCheck[] = []
-    const read: { readonly ballot: AnyBallot; readonly index: number }[] = []
+    const parsedBallots: { readonly ballot: AnyBallot; readonly index: number }[] = []
     for (let index = from; index < to; index++) {
       if (proven?.isProven[index - from] === 1) continue
       const { json } = ballots[index - from]!
       const ballot = json && parse(fromUtf8(json) ?? '')
-      if (ballot?.ok === true) read.push({ ballot: ballot.value, index })
+      if (ballot?.ok === true) parsedBallots.push({ ballot: ballot.value, index })
       else {
         const detail = ballot === undefined ? 'the ballot is missing' : ballot.error.detail
         faults.push({ index, check: 'A11', detail, isUnread: true })
       }
     }
     if (election === undefined) return { from, to, faults, misnamed, sums: [] }
-    const found = failuresOf(election, read, verify ?? verifyBallots)
-    const counting = read.flatMap(({ ballot, index }, i) => {
+
+    const proofFaults = findBallotFaults(election, parsedBallots, verify ?? verifyBallots)
+    const counting = parsedBallots.flatMap(({ ballot, index }, i) => {
       const weight = ballotWeight(work, index)
-      return found[i]!.length === 0 && weight > 0n ? [{ ballot, weight }] : []
+      return proofFaults[i]!.length === 0 && weight > 0n ? [{ ballot, weight }] : []
     })
-    const sums = [...(proven?.sums ?? []), ...(counting.length > 0 ? [sumOf(election, counting)] : [])]
+    const sums = [...(proven?.sums ?? []), ...(counting.length > 0 ? [sumBallots(election, counting)] : [])]
     return {
       from,
       to,
-      faults: [...faults, ...found.flat()].sort((a, b) => a.index - b.index),
+      faults: [...faults, ...proofFaults.flat()].sort((a, b) => a.index - b.index),
       misnamed,
       sums: sums.filter(({ length }) => length > 0),
     }
@@ -90,31 +93,31 @@ const NO_BYTES = new Uint8Array()
  * Returns the parser for ballots with answers to these questions. If the questions are unknown, the parser
  * accepts answers of any type.
  */
-export function ballotParser(
+export function selectBallotParser(
   questions: readonly AnyQuestion[] | undefined,
 ): (json: string) => Result<AnyBallot, { readonly code: string; readonly detail: string }> {
   return questions?.every((question) => !('type' in question)) === true ? parseBallot : parseAnyBallot
 }
 
 /** Verifies parsed ballots, and returns each ballot's faults. */
-function failuresOf(
+function findBallotFaults(
   election: AnyElection,
-  read: readonly { readonly ballot: AnyBallot; readonly index: number }[],
+  parsedBallots: readonly { readonly ballot: AnyBallot; readonly index: number }[],
   verify: AuditVerifier,
 ): readonly (readonly FailedBallotCheck[])[] {
-  const ballots = read.map(({ ballot }) => ballot)
+  const ballots = parsedBallots.map(({ ballot }) => ballot)
   const problems = isHomomorphic(election)
-    ? ballots.map((ballot) => homomorphicFailures(election, ballot as Ballot, verify))
+    ? ballots.map((ballot) => findHomomorphicFaults(election, ballot as Ballot, verify))
     : listBallotFaults(election, ballots)
-  return problems.map((some, i) =>
-    some.map(({ code, detail }): FailedBallotCheck => {
+  return problems.map((rejections, i) =>
+    rejections.map(({ code, detail }): FailedBallotCheck => {
       const check = code === 'wrong-election' || code === 'wrong-shape' ? 'A11' : 'A14'
-      return { index: read[i]!.index, check, detail: `${code}: ${detail}`, isUnread: false }
+      return { index: parsedBallots[i]!.index, check, detail: `${code}: ${detail}`, isUnread: false }
     }),
   )
 }
 
-function homomorphicFailures(
+function findHomomorphicFaults(
   election: Election,
   ballot: Ballot,
   verify: AuditVerifier,
@@ -129,7 +132,7 @@ function homomorphicFailures(
  * Adds up ballots. Returns the sums as affine coordinates, because coordinates can be decoded without a
  * square root.
  */
-function sumOf(
+function sumBallots(
   { questions }: AnyElection,
   counting: readonly { readonly ballot: AnyBallot; readonly weight: bigint }[],
 ): Uint8Array {

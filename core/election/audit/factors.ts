@@ -39,12 +39,15 @@ export function auditFactors(
   checklist: AuditChecklist,
 ): Pick<AuditReport, 'unproven' | 'irregular'> {
   if (election === undefined || trustees === undefined) return {}
-  const read = file === undefined ? ok([]) : proofsFor(election, file)
-  if (!read.ok) checklist.fail('A16', read.error.detail)
-  const proofs = new Map(read.ok ? read.value.map(({ owner, proof }) => [owner, proof]) : [])
+
+  const decoded = file === undefined ? ok([]) : readProofs(election, file)
+  if (!decoded.ok) checklist.fail('A16', decoded.error.detail)
+  const proofs = new Map(decoded.ok ? decoded.value.map(({ owner, proof }) => [owner, proof]) : [])
   if (tally === undefined) return {}
+
   const keys = verificationKeys(trustees)
-  const [lengths, alphas] = [tally.map(countOf), columnOf(joined(tally), ALPHA)]
+  const lengths = tally.map(countOf)
+  const alphas = columnOf(joined(tally), ALPHA)
   const unproven: number[] = []
   for (const { owner, decryption } of decryptions) {
     const proof = proofs.get(owner)
@@ -59,6 +62,7 @@ export function auditFactors(
       )
     proofs.delete(owner)
   }
+
   // A proof without a matching decryption is a fault only if the archive has a result. Without a result, the
   // file of proofs may simply be newer than the archive.
   for (const owner of points === undefined ? [] : proofs.keys())
@@ -66,54 +70,57 @@ export function auditFactors(
       'A16',
       `the file of proofs names trustee ${owner}, but the result has no decryption of this trustee`,
     )
+
   if (unproven.length === 0) return {}
   unproven.sort((a, b) => a - b)
-  checklist.note('A16', unprovenText(election.questions, unproven, file !== undefined))
+  checklist.note('A16', describeUnproven(election.questions, unproven, file !== undefined))
+
   const isRanked = exchangeIn(election.questions) === undefined && election.questions.some(isNumbers)
   if (!isRanked || points === undefined) return { unproven }
   const irregular = countIrregular(election.questions, points)
-  checklist.note('A16', irregularText(irregular))
+  checklist.note('A16', describeIrregular(irregular))
   return { unproven, irregular }
 }
 
-function proofsFor(
+function readProofs(
   election: AnyElection,
   file: Uint8Array,
 ): Result<readonly OwnedFactorProof[], { readonly code: string; readonly detail: string }> {
-  const read = decodeProofsFile(file)
-  if (!read.ok) return read
-  const { uuid, electionHash, proofs } = read.value
+  const decoded = decodeProofsFile(file)
+  if (!decoded.ok) return decoded
+
+  const { uuid, electionHash, proofs } = decoded.value
   if (uuid === election.uuid && equalBytes(electionHash, election.hash)) return ok(proofs)
-  const other = uuid === election.uuid ? 'another election with the same identifier' : `election ${uuid}`
+  const owner = uuid === election.uuid ? 'another election with the same identifier' : `election ${uuid}`
   return refuse(
     'proofs-foreign',
-    `the file of proofs belongs to ${other}; use the one that came with this archive`,
+    `the file of proofs belongs to ${owner}; use the one that came with this archive`,
   )
 }
 
-function unprovenText(
+function describeUnproven(
   questions: readonly AnyQuestion[],
   owners: readonly number[],
   hasFile: boolean,
 ): string {
-  const who = `${owners.length === 1 ? 'trustee' : 'trustees'} ${listText(owners.map(String))}`
+  const subject = `${owners.length === 1 ? 'trustee' : 'trustees'} ${listText(owners.map(String))}`
   const missing = hasFile
     ? 'the file of proofs has none for them'
     : 'no file of proofs (.proofs) came with it'
-  return `the archive alone does not prove that ${who} decrypted correctly, and ${missing}; ${riskText(questions)}`
+  return `the archive alone does not prove that ${subject} decrypted correctly, and ${missing}; ${describeRisk(questions)}`
 }
 
-function riskText(questions: readonly AnyQuestion[]): string {
+function describeRisk(questions: readonly AnyQuestion[]): string {
   if (exchangeIn(questions) !== undefined) return 'one trustee could have made credentials unusable'
   if (questions.some(isNumbers)) return 'one trustee could have changed rankings or grades'
   return 'a sum of votes that one trustee alone had changed would still fail A18'
 }
 
-function irregularText(count: number): string {
-  const found = `decrypted rankings or grades that no honest device would have written: ${count}`
+function describeIrregular(count: number): string {
+  const finding = `decrypted rankings or grades that no honest device would have written: ${count}`
   return count === 0
-    ? found
-    : `${found} (each comes from a false decryption or from a voter's altered device)`
+    ? finding
+    : `${finding} (each comes from a false decryption or from a voter's altered device)`
 }
 
 function countIrregular(questions: readonly AnyQuestion[], points: readonly Uint8Array[]): number {

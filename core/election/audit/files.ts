@@ -8,7 +8,7 @@ import { type ArchiveFile, archiveParts, nameOf } from '../archive/archive.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type BallotRun, createRunFinder } from './ballot-run.ts'
-import { fileWithHeader, hashOf, type PlainFile, readPlainFiles } from './plain-files.ts'
+import { hashOf, loadFileHeader, type PlainFile, readPlainFiles } from './plain-files.ts'
 
 export interface FileTable {
   readonly count: number
@@ -45,6 +45,7 @@ const NO_RUN: BallotRun = { from: 0, headers: new Uint32Array() }
 export function readFiles(source: ByteSource): Result<FileTable, CodedError<'archive-malformed'>> {
   const files = readWithRun(source) ?? readPlain(source)
   if (files !== undefined) return ok(files)
+
   // The fast readers gave up. Fall back to the slow reader, which can read every well-formed archive and says
   // what is wrong with a malformed one.
   const slow = createTable()
@@ -60,7 +61,7 @@ export function readFiles(source: ByteSource): Result<FileTable, CodedError<'arc
   return ok(slow.files)
 }
 
-export function fileAt(source: ByteSource, files: FileTable, index: number): ArchiveFile {
+export function loadFile(source: ByteSource, files: FileTable, index: number): ArchiveFile {
   const { at, length } = files.place(index)
   return {
     kind: files.isData(index) ? 'data' : 'event',
@@ -88,33 +89,36 @@ function readWithRun(source: ByteSource): FileTable | undefined {
    */
   const names = new Float64Array(Math.min(source.length / TAR_BLOCK_BYTES, MAX_ARCHIVE_FILES))
   let count = 0
+
   const keep = (file: PlainFile | undefined): boolean => file === undefined || others.add(file) === 'new'
   const isPlain = readPlainFiles(source, (file) => {
-    names[count++] = startOf(file.hash)
+    names[count++] = first53Bits(file.hash)
     return finder.take(file) || (keep(finder.left()) && keep(file))
   })
   const run = finder.found()
   if (!isPlain || !keep(finder.left()) || run.headers.length === 0) return undefined
+
   const sorted = names.subarray(0, count).sort()
   for (let i = 1; i < count; i++) if (sorted[i] === sorted[i - 1]) return undefined
-  return withRun(source, others.files, run)
+  return combineWithRun(source, others.files, run)
 }
 
 /** Combines a run of ballots and the other files into one table. */
-function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTable {
+function combineWithRun(source: ByteSource, others: FileTable, run: BallotRun): FileTable {
   const { from, headers } = run
   const files = 2 * headers.length
   const isInRun = (index: number): boolean => index >= from && index < from + files
   const otherOf = (index: number): number => (index < from ? index : index - files)
-  const inRun = (index: number): ReturnType<typeof fileWithHeader> => {
-    const data = fileWithHeader(source, headers[(index - from) >> 1]! * TAR_BLOCK_BYTES)
-    return (index - from) % 2 === 0 ? data : fileWithHeader(source, data.end)
+  const inRun = (index: number): ReturnType<typeof loadFileHeader> => {
+    const data = loadFileHeader(source, headers[(index - from) >> 1]! * TAR_BLOCK_BYTES)
+    return (index - from) % 2 === 0 ? data : loadFileHeader(source, data.end)
   }
+
   /**
    * A table of all files. It is built only if a hash must be looked up among the ballots, which never happens
    * for a valid archive.
    */
-  let all: FileTable | undefined
+  let fullTable: FileTable | undefined
   return {
     count: others.count + files,
     run,
@@ -123,10 +127,10 @@ function withRun(source: ByteSource, others: FileTable, run: BallotRun): FileTab
     hash: (index) => (isInRun(index) ? hashOf(inRun(index).digits) : others.hash(otherOf(index))),
     place: (index) => (isInRun(index) ? inRun(index) : others.place(otherOf(index))),
     dataOf: (hash) => {
-      const other = others.dataOf(hash)
-      if (other !== undefined) return other < from ? other : other + files
-      all ??= readPlain(source)
-      return all?.dataOf(hash)
+      const otherIndex = others.dataOf(hash)
+      if (otherIndex !== undefined) return otherIndex < from ? otherIndex : otherIndex + files
+      fullTable ??= readPlain(source)
+      return fullTable?.dataOf(hash)
     },
   }
 }
@@ -157,9 +161,10 @@ function createTable(): GrowingTable {
   let slots = new Uint32Array(2 * FIRST_FILES)
   const more = new Map<string, readonly number[]>()
   const hash = (index: number): Uint8Array => hashes.subarray(HASH_BYTES * index, HASH_BYTES * (index + 1))
+
   /** Finds the slot of a file, or a free slot for it; undefined if the search takes too long. */
-  const slotOf = (name: Uint8Array, kind: number): number | undefined => {
-    const begin = beginOf(name)
+  const findSlot = (name: Uint8Array, kind: number): number | undefined => {
+    const begin = first32Bits(name)
     for (let step = 0; step < MAX_STEPS; step++) {
       const slot = (begin + step) % slots.length
       const index = slots[slot]! - 1
@@ -167,27 +172,30 @@ function createTable(): GrowingTable {
     }
     return undefined
   }
+
   const grow = (): boolean => {
-    hashes = longer(hashes, new Uint8Array(2 * hashes.length))
-    blocks = longer(blocks, new Uint32Array(2 * blocks.length))
-    lengths = longer(lengths, new Uint32Array(2 * lengths.length))
-    kinds = longer(kinds, new Uint8Array(2 * kinds.length))
+    hashes = copyInto(hashes, new Uint8Array(2 * hashes.length))
+    blocks = copyInto(blocks, new Uint32Array(2 * blocks.length))
+    lengths = copyInto(lengths, new Uint32Array(2 * lengths.length))
+    kinds = copyInto(kinds, new Uint8Array(2 * kinds.length))
     slots = new Uint32Array(2 * slots.length)
     for (let index = 0; index < count; index++) {
-      const slot = slotOf(hash(index), kinds[index]!)
+      const slot = findSlot(hash(index), kinds[index]!)
       if (slot === undefined) return false
       // If several files have the same name, the slot keeps the first file.
       if (slots[slot] === 0) slots[slot] = index + 1
     }
     return true
   }
+
   const add: GrowingTable['add'] = ({ hash: name, kind, at, length }) => {
     const number = kind === 'event' ? EVENT : DATA
     const isRoomy = count < kinds.length || grow()
-    const twin = isRoomy ? slotOf(name, EVENT) : undefined
-    const slot = isRoomy ? slotOf(name, number) : undefined
+    const twin = isRoomy ? findSlot(name, EVENT) : undefined
+    const slot = isRoomy ? findSlot(name, number) : undefined
     if (slot === undefined || twin === undefined) return 'crowded'
     if (slots[twin] !== 0) return 'twice'
+
     hashes.set(name, HASH_BYTES * count)
     blocks[count] = at / TAR_BLOCK_BYTES
     lengths[count] = length
@@ -200,6 +208,7 @@ function createTable(): GrowingTable {
     }
     return 'new'
   }
+
   const files: FileTable = {
     get count() {
       return count
@@ -210,7 +219,7 @@ function createTable(): GrowingTable {
     hash,
     place: (index) => ({ at: blocks[index]! * TAR_BLOCK_BYTES, length: lengths[index]! }),
     dataOf: (name) => {
-      const slot = slotOf(name, DATA)
+      const slot = findSlot(name, DATA)
       return slot === undefined || slots[slot] === 0 ? undefined : slots[slot]! - 1
     },
   }
@@ -221,18 +230,19 @@ function createTable(): GrowingTable {
  * Returns the first four bytes of a hash as a number, which selects the first slot to probe in the hash
  * table.
  */
-function beginOf(hash: Uint8Array): number {
+function first32Bits(hash: Uint8Array): number {
   return ((hash[0]! << 24) | (hash[1]! << 16) | (hash[2]! << 8) | hash[3]!) >>> 0
 }
 
 /** Returns the first 53 bits of a hash, the most that a JavaScript number holds exactly. */
-function startOf(hash: Uint8Array): number {
-  return beginOf(hash) * 2 ** 21 + ((hash[4]! << 13) | (hash[5]! << 5) | (hash[6]! >> 3))
+function first53Bits(hash: Uint8Array): number {
+  return first32Bits(hash) * 2 ** 21 + ((hash[4]! << 13) | (hash[5]! << 5) | (hash[6]! >> 3))
 }
 
-const [DATA, EVENT] = [0, 1]
+const DATA = 0
+const EVENT = 1
 
-function longer<T extends Uint8Array | Uint32Array>(from: T, to: T): T {
+function copyInto<T extends Uint8Array | Uint32Array>(from: T, to: T): T {
   to.set(from)
   return to
 }

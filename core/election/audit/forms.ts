@@ -47,7 +47,7 @@ const HOMOMORPHIC: TallyForms = {
  * Returns the parsers for an election. If the election is unknown, returns the parsers for homomorphic
  * questions.
  */
-export function formsOf(election: AnyElection | undefined): TallyForms {
+export function selectParsers(election: AnyElection | undefined): TallyForms {
   if (election === undefined || isHomomorphic(election)) return HOMOMORPHIC
   const { questions } = election
   return {

@@ -14,12 +14,12 @@ import { parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyElection, isHomomorphic } from '../question-types.ts'
 import type { Election } from '../types.ts'
-import { type BallotWork, ballotBytes } from './work.ts'
+import { type BallotWork, loadBallotJson } from './work.ts'
 
 const FORMAT: Uint8Array = utf8('psephos hints 1\n')
 export const HINTS_HEAD_BYTES = 48
 
-export function hintsHead({ hash }: AnyElection): Uint8Array {
+function hintsHead({ hash }: AnyElection): Uint8Array {
   return concat(FORMAT, hash)
 }
 
@@ -44,23 +44,24 @@ export function createHintMaker(work: BallotWork): HintMaker | undefined {
   const parsed = parseAnyElection(work.election ?? '')
   const election = parsed.ok ? parsed.value : undefined
   if (election === undefined || !isHomomorphic(election)) return undefined
+
   const bytes = acceleratorBytes(election.questions)
   return {
     head: hintsHead(election),
     make: (from, to) => {
-      const all = new Uint8Array((to - from) * bytes)
+      const accelerators = new Uint8Array((to - from) * bytes)
       for (let index = from; index < to; index++)
-        all.set(acceleratorOf(work, election, index), (index - from) * bytes)
-      return all
+        accelerators.set(computeAccelerator(work, election, index), (index - from) * bytes)
+      return accelerators
     },
   }
 }
 
 const NONE = new Uint8Array()
 
-function acceleratorOf(work: BallotWork, election: Election, index: number): Uint8Array {
-  const json = ballotBytes(work, index)
+function computeAccelerator(work: BallotWork, election: Election, index: number): Uint8Array {
+  const json = loadBallotJson(work, index)
   const ballot = json && parseBallot(fromUtf8(json) ?? '')
-  const made = ballot?.ok === true ? accelerateBallot(election, ballot.value) : undefined
-  return made?.ok === true ? made.value : NONE
+  const accelerator = ballot?.ok === true ? accelerateBallot(election, ballot.value) : undefined
+  return accelerator?.ok === true ? accelerator.value : NONE
 }

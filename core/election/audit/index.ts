@@ -3,14 +3,14 @@
  * needs to load just one small file.
  */
 
-export { type ByteSource, readingAhead } from '../archive/tar.ts'
+export { type ByteSource, createReadAhead } from '../archive/tar.ts'
 export { isLists } from '../question-types.ts'
 export { choiceNames } from '../setup/questions.ts'
 export { addCounts } from '../tally/result.ts'
 export { type AuditProgress, auditArchive, type OpenAudit, openAudit } from './audit.ts'
 export type { AuditHints } from './batch-verify.ts'
 export { createExaminer, type ExaminedBallots } from './examine.ts'
-export { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
+export { type FileLocation, type FileTable, loadFile, readFiles } from './files.ts'
 export { createHintMaker, type HintMaker } from './hints.ts'
 export { MAX_PROOFS_FILE_BYTES } from './proofs-file.ts'
 export { type AuditCheck, type AuditReport, isNotYet, isPending, type QuestionOutcome } from './report.ts'

@@ -40,10 +40,10 @@ import {
 import { canCombine, listMissingDecryptions } from '../tally/result.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
-import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, takePayload } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { auditFactors } from './factors.ts'
-import { formsOf } from './forms.ts'
+import { selectParsers } from './forms.ts'
 import { type AuditReport, NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 import { auditShuffles } from './shuffles.ts'
@@ -66,29 +66,33 @@ export function auditOutcome(
   proofs: Uint8Array | undefined,
   checklist: AuditChecklist,
 ): AuditedOutcome {
-  const all = (type: EventType): readonly LocatedEvent[] =>
+  const eventsOf = (type: EventType): readonly LocatedEvent[] =>
     board.events.filter(({ event }) => event.type === type)
-  const tallies = all('EncryptedTally')
+
+  const tallies = eventsOf('EncryptedTally')
   if (tallies.length === 0) checklist.note('A15', NOT_YET)
-  const counting = tallies.map((event) => auditTally(board, event, setup, counted, checklist))[0]
-  const tally = auditShuffles(board, setup, counting, checklist)
-  const results = all('Result')
+  const unshuffled = tallies.map((event) => auditTally(board, event, setup, counted, checklist))[0]
+  const tally = auditShuffles(board, setup, unshuffled, checklist)
+
+  const results = eventsOf('Result')
   const isDecrypted = results.length > 0
   const { trustees } = setup
   const decryptions = auditDecryptions(
     board,
-    all('PartialDecryption'),
+    eventsOf('PartialDecryption'),
     { ...setup, isDecrypted },
     tally,
     checklist,
   )
   const owners = new Set(decryptions.map(({ owner }) => owner))
+
   if (trustees === undefined && isDecrypted) checklist.unchecked('A17', 'the trustees cannot be used')
   else if (trustees === undefined) checklist.note('A17', NOT_YET)
   else
     for (const missing of listMissingDecryptions(trustees, owners))
       if (isDecrypted) checklist.fail('A17', missing)
       else checklist.note('A17', `${NOT_YET}: ${missing}`)
+
   if (!isDecrypted) checklist.note('A18', NOT_YET)
   const canDecrypt = isDecrypted && trustees !== undefined && canCombine(trustees, owners)
   const points = canDecrypt ? tally && decryptRows(trustees, tally, decryptions) : undefined
@@ -103,24 +107,26 @@ function auditTally(
   counted: CountedBallots | undefined,
   checklist: AuditChecklist,
 ): FlatTally | undefined {
-  const fail = (what: string): void => checklist.fail('A15', `${by.place}: ${what}`)
-  const sized = parseSizedTally(payloadOf(board, by) ?? '')
+  const fail = (problem: string): void => checklist.fail('A15', `${by.place}: ${problem}`)
+  const sized = parseSizedTally(takePayload(board, by) ?? '')
   if (!sized.ok) {
     fail(sized.error.detail)
     return undefined
   }
+
   const { num_tallied: numTallied, total_weight: totalWeight, encrypted_tally: hash } = sized.value
-  const parsed = formsOf(election).tally(board.takeLongText(hash, by, 'the tally'))
+  const parsed = selectParsers(election).tally(board.takeLongText(hash, by, 'the tally'))
   const tally = parsed.ok ? parsed.value : undefined
   if (!parsed.ok) fail(parsed.error.detail)
   if (counted === undefined) {
     checklist.unchecked('A15', 'the ballots cannot be counted')
     return tally
   }
+
   if (numTallied !== counted.count) fail(`num_tallied is ${numTallied}, ${counted.count} ballots count`)
   if (totalWeight !== counted.totalWeight)
     fail(`total_weight is ${totalWeight}, the ballots weigh ${counted.totalWeight}`)
-  for (const { question, choice } of tally === undefined ? [] : differingCiphertexts(tally, counted.tally)) {
+  for (const { question, choice } of tally === undefined ? [] : compareTallies(tally, counted.tally)) {
     const asked = election?.questions[question]
     if (asked !== undefined && isNumbers(asked))
       fail(
@@ -128,21 +134,23 @@ function auditTally(
       )
     else fail(`question ${question + 1}, choice ${choice + 1}: not the sum of the ballots`)
   }
+
   if (counted.heavy > 0 && election?.questions.some(isNumbers) === true)
     fail(`numbers of voters with a weight other than 1 cannot be tallied; ballots: ${counted.heavy}`)
   return tally
 }
 
 /** Yields the locations at which two tallies differ, or at which only one of them has a ciphertext. */
-function* differingCiphertexts(
+function* compareTallies(
   a: FlatTally,
   b: FlatTally,
 ): Generator<{ readonly question: number; readonly choice: number }> {
   for (let question = 0; question < Math.max(a.length, b.length); question++) {
-    const rowOf = (tally: FlatTally): Uint8Array => wholeOf(tally[question] ?? new Uint8Array())
-    const [one, other] = [rowOf(a), rowOf(b)]
-    for (let choice = 0; choice < Math.max(countOf(one), countOf(other)); choice++)
-      if (!equalBytes(chunkIn(one, [choice, choice + 1], 2), chunkIn(other, [choice, choice + 1], 2)))
+    const readRow = (tally: FlatTally): Uint8Array => wholeOf(tally[question] ?? new Uint8Array())
+    const rowA = readRow(a)
+    const rowB = readRow(b)
+    for (let choice = 0; choice < Math.max(countOf(rowA), countOf(rowB)); choice++)
+      if (!equalBytes(chunkIn(rowA, [choice, choice + 1], 2), chunkIn(rowB, [choice, choice + 1], 2)))
         yield { question, choice }
   }
 }
@@ -150,13 +158,14 @@ function* differingCiphertexts(
 const lengthsOf = (rows: readonly StoredBytes[], words: number): readonly number[] =>
   rows.map(({ length }) => length / (words * WORD_BYTES))
 
-function stated(tally: FlatTally, { factors, proofs }: ListedDecryption): StatedDecryption {
+function stateDecryption(tally: FlatTally, { factors, proofs }: ListedDecryption): StatedDecryption {
   return {
     ciphertexts: lengthsOf(tally, 2),
     factors: lengthsOf(factors, 1),
     proofs: lengthsOf(proofs, 2),
     statements: (chunk) => {
-      const [ciphertexts, powers] = [chunkIn(joined(tally), chunk, 2), chunkIn(joined(factors), chunk)]
+      const ciphertexts = chunkIn(joined(tally), chunk, 2)
+      const powers = chunkIn(joined(factors), chunk)
       const scalars = scalarsIn(chunkIn(joined(proofs), chunk, 2))
       return Array.from({ length: countOf(ciphertexts) }, (_, i) => ({
         base: wordAt(ciphertexts, 2 * i),
@@ -179,29 +188,34 @@ function auditDecryptions(
   const wrong: WrongDecryption[] = []
   const firsts = new Map<number, string>()
   const keys = trustees === undefined ? undefined : verificationKeys(trustees)
+
   for (const by of events) {
-    const fail = (what: string): void => checklist.fail('A16', `${by.place}: ${what}`)
-    const owned = parseOwned(payloadOf(board, by) ?? '')
+    const fail = (problem: string): void => checklist.fail('A16', `${by.place}: ${problem}`)
+    const owned = parseOwned(takePayload(board, by) ?? '')
     if (!owned.ok) {
       fail(owned.error.detail)
       continue
     }
+
     const { owner, payload: hash } = owned.value
-    const decryption = formsOf(election).decryption(board.takeLongText(hash, by, 'the decryption'))
+    const decryption = selectParsers(election).decryption(board.takeLongText(hash, by, 'the decryption'))
     if (!decryption.ok) fail(decryption.error.detail)
+
     const first = firsts.get(owner)
     if (first !== undefined) fail(`trustee ${owner} decrypted in ${first} already`)
     firsts.set(owner, first ?? by.place)
     const key = keys?.[owner - 1]
     if (keys !== undefined && key === undefined) fail(`there is no trustee ${owner}`)
+
     if (election === undefined || keys === undefined || tally === undefined)
       checklist.unchecked('A16', `${by.place}: the election, the trustees or the tally cannot be used`)
     else if (decryption.ok && key !== undefined) {
-      const problems = [...findDecryptionFaults(election, key, stated(tally, decryption.value))]
+      const problems = [...findDecryptionFaults(election, key, stateDecryption(tally, decryption.value))]
       if (problems.length > 0) wrong.push({ owner, place: by.place, problems })
       else if (first === undefined) good.push({ owner, decryption: joined(decryption.value.factors) })
     }
   }
+
   if (trustees !== undefined) reportWrong(trustees, good, wrong, isDecrypted, checklist)
   return good
 }
@@ -224,9 +238,10 @@ function reportWrong(
 ): void {
   // Until there is a result, assume that every trustee will send a correct decryption, unless it has already
   // sent a wrong one.
-  const all = verificationKeys(trustees).map((_, index) => index + 1)
-  const others = all.filter((owner) => wrong.every((one) => one.owner !== owner))
+  const owners = verificationKeys(trustees).map((_, index) => index + 1)
+  const others = owners.filter((owner) => wrong.every((decryption) => decryption.owner !== owner))
   const isEnough = canCombine(trustees, new Set(isDecrypted ? good.map(({ owner }) => owner) : others))
+
   for (const { owner, place, problems } of wrong)
     if (isEnough && problems.every(({ code }) => code !== 'wrong-shape'))
       checklist.note(
@@ -243,24 +258,28 @@ function auditResult(
   points: readonly Uint8Array[] | undefined,
   checklist: AuditChecklist,
 ): AuditedOutcome {
-  const fail = (what: string): void => checklist.fail('A18', `${by.place}: ${what}`)
-  const result = formsOf(election).result(payloadOf(board, by) ?? '')
+  const fail = (problem: string): void => checklist.fail('A18', `${by.place}: ${problem}`)
+  const result = selectParsers(election).result(takePayload(board, by) ?? '')
   if (!result.ok) {
     fail(result.error.detail)
     return {}
   }
+
   const counts = result.value
   if (points === undefined) {
     checklist.unchecked('A18', 'the trustees, the tally or enough good decryptions are missing')
     return { result: counts }
   }
-  const [found, expected] = [counts.map(({ length }) => length).join(), lengthsOf(points, 1).join()]
-  if (found !== expected) fail(`${found} counts for ${expected} choices`)
+
+  const actual = counts.map(({ length }) => length).join()
+  const expected = lengthsOf(points, 1).join()
+  if (actual !== expected) fail(`${actual} counts for ${expected} choices`)
   for (const [question, row] of points.entries())
-    for (const choice of wrongLocations(counts[question] ?? [], row))
+    for (const choice of findWrongCounts(counts[question] ?? [], row))
       fail(
         `question ${question + 1}, choice ${choice + 1}: ${counts[question]![choice]} is not what was decrypted`,
       )
+
   const isExchange = exchangeIn(election?.questions ?? []) !== undefined
   return { result: counts, ...(isExchange && { credentials: credentialsAmong(concatAll(points)) }) }
 }
@@ -269,7 +288,7 @@ function auditResult(
  * Finds the indexes at which a row of the claimed result differs from the decrypted points. Ignores indexes
  * that are missing from the row.
  */
-function wrongLocations(row: readonly DecryptedValue[], points: Uint8Array): readonly number[] {
+function findWrongCounts(row: readonly DecryptedValue[], points: Uint8Array): readonly number[] {
   return row.slice(0, points.length / WORD_BYTES).flatMap((claimed, place) => {
     const point = wordAt(points, place)
     // The parser has checked that a ranking has one number for each answer.

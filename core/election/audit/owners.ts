@@ -25,18 +25,20 @@ export function createOwners({
    */
   const others = new Uint32Array(count - inRun)
   /** Data files in the run that were assigned to an event by `set`. Only damaged archives have such files. */
-  const strange = new Map<number, number>()
+  const reassigned = new Map<number, number>()
   let owned = 0
+
   const isInRun = (file: number): boolean => file >= from && file < from + inRun
   const otherOf = (file: number): number => (file < from ? file : file - inRun)
+
   return {
     get: (file) => {
-      if (isInRun(file)) return strange.get(file) ?? (file < from + 2 * owned ? file + 1 : undefined)
+      if (isInRun(file)) return reassigned.get(file) ?? (file < from + 2 * owned ? file + 1 : undefined)
       const event = others[otherOf(file)]! - 1
       return event < 0 ? undefined : event
     },
     set: (file, event) => {
-      if (isInRun(file)) strange.set(file, event)
+      if (isInRun(file)) reassigned.set(file, event)
       else others[otherOf(file)] = event + 1
     },
     ownBallots: (ballots) => {

@@ -6,7 +6,7 @@
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive/archive.ts'
 import { archiveHeaderJson } from '../archive/events.ts'
-import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../archive/tar.ts'
+import { type ByteSource, frameTarFile, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 
 /**
@@ -45,17 +45,19 @@ export interface PlainFile {
 export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => boolean): boolean {
   const first = archiveParts(source).next().value
   if (first?.ok !== true || first.value.kind !== 'header') return false
+
   const { timestamp } = first.value
   const readers = KINDS.map((kind) => createHeaderReader(kind, timestamp))
   const hash = new Uint8Array(HASH_END / 2)
-  let at = TAR_BLOCK_BYTES + padded(archiveHeaderJson(timestamp).length)
+  let at = TAR_BLOCK_BYTES + padToBlocks(archiveHeaderJson(timestamp).length)
+
   for (let count = 1; at < source.length; count++) {
     if (count === MAX_ARCHIVE_FILES || at + TAR_BLOCK_BYTES > source.length) return false
     const header = source.read(at, TAR_BLOCK_BYTES)
     const kind = header[KIND_AT] === KINDS[0].charCodeAt(0) ? 0 : 1
     const length = readers[kind]!(header, hash)
     const content = at + TAR_BLOCK_BYTES
-    at = content + padded(length)
+    at = content + padToBlocks(length)
     if (length < 0 || length > MAX_ARCHIVE_FILE_BYTES || at > source.length) return false
     const rest = at - content - length
     if (!equalBytes(source.read(content + length, rest), NO_BYTES.subarray(0, rest))) return false
@@ -69,14 +71,14 @@ export function readPlainFiles(source: ByteSource, take: (file: PlainFile) => bo
  * Reads the tar header at this offset without validating it, so `readPlainFiles` must already have accepted
  * the archive. In the result, `end` is the offset of the next header.
  */
-export function fileWithHeader(
+export function loadFileHeader(
   source: ByteSource,
   header: number,
 ): Pick<PlainFile, 'digits' | 'at' | 'length'> & { readonly end: number } {
   const block = source.read(header, TAR_BLOCK_BYTES)
-  const length = octalAt(block, SIZE_AT, SIZE_END)
+  const length = parseOctal(block, SIZE_AT, SIZE_END)
   const at = header + TAR_BLOCK_BYTES
-  return { digits: block.subarray(0, HASH_END), at, length, end: at + padded(length) }
+  return { digits: block.subarray(0, HASH_END), at, length, end: at + padToBlocks(length) }
 }
 
 /** Decodes a hash from its hexadecimal digits. */
@@ -84,7 +86,7 @@ export function hashOf(digits: Uint8Array): Uint8Array {
   return fromHex(fromUtf8(digits) ?? '') ?? new Uint8Array()
 }
 
-const padded = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
+const padToBlocks = (size: number): number => Math.ceil(size / TAR_BLOCK_BYTES) * TAR_BLOCK_BYTES
 
 /**
  * Returns a function that reads a file's tar header. That function decodes the hash from the file's name and
@@ -94,13 +96,14 @@ function createHeaderReader(
   kind: (typeof KINDS)[number],
   time: number,
 ): (block: Uint8Array, hash: Uint8Array) => number {
-  const { header } = tarFrame(nameOf({ hash: '0'.repeat(HASH_END), kind }), 0, time)
-  const leastSum = octalAt(header, SUM_AT, SUM_END)
+  const { header } = frameTarFile(nameOf({ hash: '0'.repeat(HASH_END), kind }), 0, time)
+  const leastSum = parseOctal(header, SUM_AT, SUM_END)
   // `header` takes over the fields that vary, so that one comparison checks all other bytes.
   return (block, hash) => {
     const sum = readName(block, hash)
-    const size = octalAt(block, SIZE_AT, SIZE_END)
+    const size = parseOctal(block, SIZE_AT, SIZE_END)
     if (sum < 0 || size < 0) return -1
+
     let sizeSum = 0
     for (let i = SIZE_AT; i < SIZE_END; i++) {
       header[i] = block[i]!
@@ -108,7 +111,9 @@ function createHeaderReader(
     }
     for (let i = SUM_AT; i < SUM_END; i++) header[i] = block[i]!
     header.set(block.subarray(0, HASH_END))
-    const isPlain = octalAt(block, SUM_AT, SUM_END) === leastSum + sum + sizeSum && equalBytes(block, header)
+
+    const isPlain =
+      parseOctal(block, SUM_AT, SUM_END) === leastSum + sum + sizeSum && equalBytes(block, header)
     return isPlain ? size : -1
   }
 }
@@ -132,7 +137,7 @@ function readName(block: Uint8Array, hash: Uint8Array): number {
 }
 
 /** Parses octal digits; returns -1 if a byte is not an octal digit. */
-function octalAt(block: Uint8Array, from: number, to: number): number {
+function parseOctal(block: Uint8Array, from: number, to: number): number {
   let value = 0
   for (let i = from; i < to; i++) {
     const digit = block[i]! - ZERO

@@ -68,7 +68,7 @@ export function proofsJson({ uuid, electionHash, proofs }: FactorProofs): Proofs
     election: uuid,
     electionHash: toHex(electionHash),
     proofs: sorted.map(({ owner, proof }) => ({ owner, proof: toHex(proof) })),
-    checksum: checksumOf({ uuid, electionHash, proofs: sorted }),
+    checksum: computeChecksum({ uuid, electionHash, proofs: sorted }),
   }
 }
 
@@ -82,28 +82,31 @@ export function encodeProofsFile(proofs: FactorProofs): Uint8Array {
  * `detail` is a complete sentence.
  */
 export function decodeProofsFile(bytes: Uint8Array): Result<FactorProofs, CodedError<'proofs-malformed'>> {
-  const error = (what: string): Result<never, CodedError<'proofs-malformed'>> =>
-    refuse('proofs-malformed', `the file of proofs ${what}`)
+  const refuseFile = (problem: string): Result<never, CodedError<'proofs-malformed'>> =>
+    refuse('proofs-malformed', `the file of proofs ${problem}`)
+
   const json = fieldsOf(bytes.length > MAX_PROOFS_FILE_BYTES ? undefined : fromJson(bytes))
   if (json.format !== FORMAT)
-    return error('is damaged, or is another kind of file; export the election again')
-  if (json.version !== VERSION) return error(`is not of version ${VERSION}; use a newer release of psephos`)
+    return refuseFile('is damaged, or is another kind of file; export the election again')
+  if (json.version !== VERSION)
+    return refuseFile(`is not of version ${VERSION}; use a newer release of psephos`)
+
   const { election: uuid, checksum } = json
-  const electionHash = bytesOf(json.electionHash, HASH_BYTES)
-  const proofs = proofsIn(json.proofs)
+  const electionHash = parseHex(json.electionHash, HASH_BYTES)
+  const proofs = parseProofList(json.proofs)
   if (typeof uuid === 'string' && isUuid(uuid) && electionHash !== undefined && proofs !== undefined) {
-    const read = { uuid, electionHash, proofs }
-    if (checksum === checksumOf(read)) return ok(read)
+    const content = { uuid, electionHash, proofs }
+    if (checksum === computeChecksum(content)) return ok(content)
   }
-  return error('is damaged; export the election again')
+  return refuseFile('is damaged; export the election again')
 }
 
 /** Parses the list of proofs. The trustees' numbers must be in ascending order. */
-function proofsIn(list: unknown): readonly OwnedFactorProof[] | undefined {
+function parseProofList(list: unknown): readonly OwnedFactorProof[] | undefined {
   if (!Array.isArray(list)) return undefined
   const proofs: OwnedFactorProof[] = []
   for (const { owner, proof: text } of list.map(fieldsOf)) {
-    const proof = bytesOf(text, FACTOR_PROOF_BYTES)
+    const proof = parseHex(text, FACTOR_PROOF_BYTES)
     if (proof === undefined || typeof owner !== 'number' || !Number.isInteger(owner)) return undefined
     if (owner <= (proofs.at(-1)?.owner ?? 0) || owner > MAX_TRUSTEES) return undefined
     proofs.push({ owner, proof })
@@ -111,7 +114,7 @@ function proofsIn(list: unknown): readonly OwnedFactorProof[] | undefined {
   return proofs
 }
 
-function checksumOf({ uuid, electionHash, proofs }: FactorProofs): string {
+function computeChecksum({ uuid, electionHash, proofs }: FactorProofs): string {
   const owned = proofs.map(({ owner, proof }) => `${owner}:${toHex(proof)}`)
   return sha256Hex([FORMAT, VERSION, uuid, toHex(electionHash), owned.join(',')].join('|'))
 }
@@ -120,6 +123,6 @@ function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {}
 }
 
-function bytesOf(text: unknown, length: number): Uint8Array | undefined {
+function parseHex(text: unknown, length: number): Uint8Array | undefined {
   return typeof text === 'string' ? fromHex(text, length) : undefined
 }

@@ -8,11 +8,11 @@ import type { AuditReport, QuestionOutcome } from './report.ts'
  * Splits a result into one outcome per question, in the form that fits the question's type. If the result has
  * no row for a question, that question gets an empty list of votes.
  */
-export function outcomesOf(
+export function splitOutcomes(
   questions: readonly AnyQuestion[],
   result: AnyResult | undefined,
 ): Pick<AuditReport, 'outcomes' | 'questions' | 'result'> {
-  const outcomes = questions.map((question, i) => outcomeOf(question, result && (result[i] ?? [])))
+  const outcomes = questions.map((question, i) => buildOutcome(question, result && (result[i] ?? [])))
   const homomorphic = outcomes.flatMap((outcome) => (outcome.type === 'Homomorphic' ? [outcome] : []))
   return {
     outcomes,
@@ -21,7 +21,7 @@ export function outcomesOf(
   }
 }
 
-function outcomeOf(question: AnyQuestion, row: readonly DecryptedValue[] | undefined): QuestionOutcome {
+function buildOutcome(question: AnyQuestion, row: readonly DecryptedValue[] | undefined): QuestionOutcome {
   const counts = row?.filter((value) => typeof value === 'bigint')
   if (isNumbers(question)) {
     const votes = row?.filter((value) => typeof value !== 'bigint')

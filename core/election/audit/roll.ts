@@ -6,7 +6,7 @@ import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { parseEvent, parseSetup } from '../archive/events.ts'
 import type { ByteSource } from '../archive/tar.ts'
-import { credentialsRejection } from '../voters/roll.ts'
+import { findCredentialFault } from '../voters/roll.ts'
 import { type RollRejection, streamRoll } from '../voters/roll-stream.ts'
 import type { FileLocation } from './files.ts'
 import { readPlainFiles } from './plain-files.ts'
@@ -21,7 +21,8 @@ export interface ArchivedRoll {
 
 /** Reads a roll without checking its credentials: {@link findBadCredential} does that. */
 export function readRoll(archive: ByteSource, place: FileLocation): Result<ArchivedRoll, RollRejection> {
-  let [voters, totalWeight] = [0, 0n]
+  let voters = 0
+  let totalWeight = 0n
   let weights: Float64Array | undefined
   for (const chunk of streamRoll(rollAt(archive, place), 0)) {
     if (!chunk.ok) return chunk
@@ -55,12 +56,13 @@ export interface BadCredential {
  * the caller picks the result with the lowest `piece`.
  */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {
-  let [number, line] = [0, 0]
+  let number = 0
+  let line = 0
   let last: Uint8Array | undefined
   for (const chunk of streamRoll(roll, 0)) {
     if (!chunk.ok) return undefined
     const { credentials, voters } = chunk.value
-    const refused = number % of === share ? credentialsRejection(credentials, line, last) : undefined
+    const refused = number % of === share ? findCredentialFault(credentials, line, last) : undefined
     if (refused !== undefined) return { piece: number, refused }
     number += 1
     line += voters
@@ -81,13 +83,14 @@ const FIRST_FILES = 5
  */
 export function findRoll(archive: ByteSource): FileLocation | undefined {
   const places = new Map<string, FileLocation>()
-  const textOf = (place: FileLocation | undefined): string =>
+  const readText = (place: FileLocation | undefined): string =>
     (place && fromUtf8(archive.read(place.at, place.length))) ?? ''
+
   let roll: FileLocation | undefined
   readPlainFiles(archive, ({ kind, hash, at, length }) => {
     if (kind === 'data') return places.set(toHex(hash), { at, length }).size <= FIRST_FILES
-    const event = parseEvent(textOf({ at, length }))
-    const setup = parseSetup(textOf(event.ok ? places.get(toHex(event.value.payload ?? NONE)) : undefined))
+    const event = parseEvent(readText({ at, length }))
+    const setup = parseSetup(readText(event.ok ? places.get(toHex(event.value.payload ?? NONE)) : undefined))
     if (setup.ok) roll = places.get(toHex(setup.value.credentials))
     return false
   })

@@ -9,9 +9,9 @@ import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
 import type { TrusteeKind } from '../types.ts'
 import type { RollRejection } from '../voters/roll-stream.ts'
-import { type AuditedBoard, type LocatedEvent, textOf } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, takeFileText } from './board.ts'
 import type { AuditCheckId, AuditChecklist } from './checklist.ts'
-import { fileAt } from './files.ts'
+import { loadFile } from './files.ts'
 import { type ArchivedRoll, readRoll } from './roll.ts'
 
 export interface SetupParts {
@@ -22,38 +22,45 @@ export interface SetupParts {
 }
 
 export function auditSetup(board: AuditedBoard, checklist: AuditChecklist): SetupParts {
-  const placed = board.events.find(({ event }) => event.type === 'Setup')
+  const setupEvent = board.events.find(({ event }) => event.type === 'Setup')
   const json =
-    placed?.event.payload === undefined ? undefined : board.takeText(placed.event.payload, placed, 'payload')
+    setupEvent?.event.payload === undefined
+      ? undefined
+      : board.takeText(setupEvent.event.payload, setupEvent, 'payload')
   const setup = parseSetup(json ?? '')
-  if (placed === undefined || !setup.ok) {
+  if (setupEvent === undefined || !setup.ok) {
     checklist.fail('A07', `the setup: ${setup.ok || json === undefined ? 'missing' : setup.error.detail}`)
     for (const id of ['A08', 'A09', 'A10'] as const) checklist.unchecked(id, 'no setup')
     return { election: undefined, roll: undefined, trustees: undefined }
   }
+
   const failMissing = (what: string, id: AuditCheckId): void =>
-    checklist.fail(id, `${placed.place}: ${what} is missing`)
-  const file = (hash: Uint8Array, what: string, id: AuditCheckId): string | undefined => {
-    const text = board.takeText(hash, placed, what)
+    checklist.fail(id, `${setupEvent.place}: ${what} is missing`)
+  const takeSetupFile = (hash: Uint8Array, what: string, id: AuditCheckId): string | undefined => {
+    const text = board.takeText(hash, setupEvent, what)
     if (text === undefined) failMissing(what, id)
     return text
   }
-  const election = readElection(file(setup.value.election, 'the election', 'A07'), checklist)
-  const roll = auditRoll(board, setup.value.credentials, placed, checklist)
+
+  const election = readElection(takeSetupFile(setup.value.election, 'the election', 'A07'), checklist)
+  const roll = auditRoll(board, setup.value.credentials, setupEvent, checklist)
   if (roll === undefined) failMissing('the roll', 'A08')
-  const trustees = readTrustees(file(setup.value.trustees, 'the trustees', 'A09'), checklist)
+  const trustees = readTrustees(takeSetupFile(setup.value.trustees, 'the trustees', 'A09'), checklist)
+
   const { credentials_certificate: certificate } = setup.value
   // Verifying this certificate requires the secret seed of Belenios' credential server, which an auditor does
   // not have. The official Belenios tool does not read the certificate either.
-  if (certificate !== undefined && file(certificate, "the roll's certificate", 'A08') !== undefined)
+  if (certificate !== undefined && takeSetupFile(certificate, "the roll's certificate", 'A08') !== undefined)
     checklist.note(
       'A08',
       "the credential server's certificate is there, but only the credential authority can check it",
     )
+
   if (trustees === undefined || election === undefined)
     checklist.unchecked('A10', 'the trustees or the election cannot be used')
   else if (!electionKey(trustees).equals(election.publicKey))
     checklist.fail('A10', "the election's public_key is another one")
+
   return {
     election,
     roll: roll?.ok === true ? roll.value : undefined,
@@ -79,7 +86,8 @@ function auditRoll(
   const index = board.takeFile(hash, by, 'the roll')
   if (index === undefined) return undefined
   const roll = readRoll(board.archive, board.files.place(index))
-  if (!roll.ok && textOf(fileAt(board.archive, board.files, index), checklist) === undefined) return undefined
+  if (!roll.ok && takeFileText(loadFile(board.archive, board.files, index), checklist) === undefined)
+    return undefined
   if (!roll.ok) failRoll(roll.error, checklist)
   return roll
 }
@@ -98,6 +106,7 @@ function readTrustees(
     checklist.fail('A09', `the trustees: ${trustees.error.detail}`)
     return undefined
   }
+
   const problems = listTrusteeErrors(trustees.value)
   for (const error of problems) checklist.fail('A09', error)
   return problems.length === 0 ? trustees.value : undefined

@@ -22,7 +22,7 @@ import { findShuffleError } from '../mixnet/verify-shuffle.ts'
 import { type AnyElection, isNumbers } from '../question-types.ts'
 import { listMissingDecryptions } from '../tally/result.ts'
 import type { TrusteeKind } from '../types.ts'
-import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
+import { type AuditedBoard, type LocatedEvent, takePayload } from './board.ts'
 import type { AuditChecklist } from './checklist.ts'
 import { NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
@@ -49,6 +49,7 @@ export function auditShuffles(
       checklist.fail('A05', `${place}: no question of this election is shuffled`)
     return tally
   }
+
   checklist.withShuffles()
   const shuffles = events.filter(({ event }) => event.type === 'Shuffle')
   const isOver = shuffles.length < events.length
@@ -59,27 +60,29 @@ export function auditShuffles(
     if (early !== undefined) checklist.fail('A05', `${early.place}: comes before EndShuffles`)
     checklist.note('A19', NOT_YET)
   }
+
   const owners = new Map<number, string>()
   let rows: Rows | undefined = tally?.filter((_, i) => isNumbers(election.questions[i]!))
   let isVerified = true
   for (const by of shuffles) {
     const shuffle = readShuffle(board, by, trustees, owners, checklist)
     if (rows === undefined) checklist.unchecked('A19', `${by.place}: what it shuffles cannot be used`)
-    const faults = rows && shuffle && failuresOf(election, rows, shuffle)
+    const faults = rows && shuffle && findShuffleFaults(election, rows, shuffle)
     for (const fault of faults ?? []) checklist.fail('A19', `${by.place}: ${fault}`)
     isVerified = faults?.length === 0
     rows = shuffle?.ciphertexts
   }
+
   checkShufflers(trustees, new Set(owners.keys()), isOver, checklist)
-  const mixed = tally && rows && withRows(election, tally, rows)
+  const mixed = tally && rows && replaceRows(election, tally, rows)
   return isVerified || mixed?.every(hasValidPoints) ? mixed : undefined
 }
 
 /** Puts shuffled rows into the tally; undefined if a row is missing. */
-function withRows({ questions }: AnyElection, tally: FlatTally, rows: Rows): FlatTally | undefined {
+function replaceRows({ questions }: AnyElection, tally: FlatTally, rows: Rows): FlatTally | undefined {
   let next = 0
-  const all = questions.map((question, i) => (isNumbers(question) ? rows[next++] : tally[i]))
-  return all.every((row) => row !== undefined) ? all : undefined
+  const merged = questions.map((question, i) => (isNumbers(question) ? rows[next++] : tally[i]))
+  return merged.every((row) => row !== undefined) ? merged : undefined
 }
 
 function readShuffle(
@@ -89,24 +92,26 @@ function readShuffle(
   owners: Map<number, string>,
   checklist: AuditChecklist,
 ): ListedShuffle | undefined {
-  const fail = (what: string): void => checklist.fail('A19', `${by.place}: ${what}`)
-  const owned = parseOwned(payloadOf(board, by) ?? '')
+  const fail = (problem: string): void => checklist.fail('A19', `${by.place}: ${problem}`)
+  const owned = parseOwned(takePayload(board, by) ?? '')
   if (!owned.ok) {
     fail(owned.error.detail)
     return undefined
   }
+
   const { owner, payload } = owned.value
   const first = owners.get(owner)
   if (first !== undefined) fail(`trustee ${owner} shuffled in ${first} already`)
   else owners.set(owner, by.place)
   if (trustees !== undefined && verificationKeys(trustees)[owner - 1] === undefined)
     fail(`there is no trustee ${owner}`)
+
   const shuffle = parseLongShuffle(board.takeLongText(payload, by, 'the shuffle'))
   if (!shuffle.ok) fail(shuffle.error.detail)
   return shuffle.ok ? shuffle.value : undefined
 }
 
-function failuresOf(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
+function findShuffleFaults(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
   const rows = compactRows(shuffle, before)
   if (!rows.ok) return [rows.error.detail]
   return rows.value.flatMap((row, i) => {
@@ -125,11 +130,11 @@ function checkShufflers(
   else if (owners.size === 0) checklist.fail('A20', 'nobody shuffled the ballots')
   else if (trustees === undefined) checklist.unchecked('A20', 'the trustees cannot be used')
   else if (listMissingDecryptions(trustees, owners).length > 0) {
-    const some = [...owners].sort((a, b) => a - b).map(String)
-    const who = some.length === 1 ? `trustee ${some[0]}` : `trustees ${listText(some)}`
+    const numbers = [...owners].sort((a, b) => a - b).map(String)
+    const subject = numbers.length === 1 ? `trustee ${numbers[0]}` : `trustees ${listText(numbers)}`
     checklist.note(
       'A20',
-      `only ${who} shuffled, and could find out who voted what; to decrypt, more trustees are needed`,
+      `only ${subject} shuffled, and could find out who voted what; to decrypt, more trustees are needed`,
     )
   }
 }

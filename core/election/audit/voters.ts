@@ -6,10 +6,10 @@
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import type { ByteSource } from '../archive/tar.ts'
-import { writtenCredential } from '../formats/ballot-json.ts'
+import { extractCredential } from '../formats/ballot-json.ts'
 import { compareCredentials } from '../voters/roll.ts'
 import { readHex, streamRoll } from '../voters/roll-stream.ts'
-import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
+import { type BallotWork, ballotCount, loadBallotJson } from './work.ts'
 
 /**
  * Stands for no voter (the ballot's credential is not on the roll), or for no ballot (the voter cast none).
@@ -32,15 +32,17 @@ export function findVoters(work: BallotWork, roll: ByteSource, atOnce: number = 
   const room = Math.min(count, atOnce)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const keys = new Float64Array(room)
+
   for (let from = 0; from < count; from += atOnce) {
     let read = 0
     for (let i = 0; i < Math.min(room, count - from); i++) {
-      const json = ballotBytes(work, from + i)
-      const digits = json && writtenCredential(json)
+      const json = loadBallotJson(work, from + i)
+      const digits = json && extractCredential(json)
       if (digits && readHex(digits, 0, credentials, i * POINT_BYTES))
         keys[read++] = highestBits(credentials, i) * BALLOTS_AT_ONCE + i
     }
-    const sorted = inOrder(credentials, keys.subarray(0, read).sort())
+
+    const sorted = sortTies(credentials, keys.subarray(0, read).sort())
     let next = 0
     let line = 0
     for (const chunk of streamRoll(roll, 0)) {
@@ -75,7 +77,7 @@ function highestBits(credentials: Uint8Array, index: number): number {
  * Finishes sorting ballots that are already sorted by the 32 highest bits of their credentials. Ties are
  * broken by comparing the whole credentials.
  */
-function inOrder(credentials: Uint8Array, sorted: Float64Array): Float64Array {
+function sortTies(credentials: Uint8Array, sorted: Float64Array): Float64Array {
   const bitsOf = (place: number): number => Math.floor(sorted[place]! / BALLOTS_AT_ONCE)
   const placeOf = (key: number): number => (key % BALLOTS_AT_ONCE) * POINT_BYTES
   for (let from = 0, to = 1; from < sorted.length; from = to++) {

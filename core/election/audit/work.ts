@@ -6,7 +6,7 @@ import { sha256Hex, toHex } from '../../base/index.ts'
 import { type ArchiveEntry, nameOf } from '../archive/archive.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import type { AnyElection } from '../question-types.ts'
-import { fileWithHeader, hashOf } from './plain-files.ts'
+import { hashOf, loadFileHeader } from './plain-files.ts'
 
 export interface BallotWork {
   readonly archive: ByteSource
@@ -37,20 +37,20 @@ export const BALLOTS_WITH_HINTS = 256
  * Creates a {@link BallotWork} for `count` ballots. `run` holds the tar header positions of the ballots in
  * the run (`ballot-run.ts`). The new arrays are in shared memory if the platform allows it.
  */
-export function ballotWork(
+export function createBallotWork(
   archive: ByteSource,
   election: AnyElection | undefined,
   count: number,
   run: Uint32Array,
   isWeighted: boolean,
 ): BallotWork {
-  const memory = (bytes: number): SharedArrayBuffer | ArrayBuffer =>
+  const allocate = (bytes: number): SharedArrayBuffer | ArrayBuffer =>
     typeof SharedArrayBuffer === 'function' ? new SharedArrayBuffer(bytes) : new ArrayBuffer(bytes)
-  const headers = new Uint32Array(memory(count * Uint32Array.BYTES_PER_ELEMENT))
+  const headers = new Uint32Array(allocate(count * Uint32Array.BYTES_PER_ELEMENT))
   headers.set(run)
   const weights = isWeighted
-    ? new Float64Array(memory(count * Float64Array.BYTES_PER_ELEMENT))
-    : new Uint8Array(memory(count))
+    ? new Float64Array(allocate(count * Float64Array.BYTES_PER_ELEMENT))
+    : new Uint8Array(allocate(count))
   return { archive, election: election?.json, headers, weights, inRun: run.length }
 }
 
@@ -67,10 +67,10 @@ export interface ReadBallot {
   readonly misnamed: readonly string[]
 }
 
-export function ballotBytes({ archive, headers }: BallotWork, index: number): Uint8Array | undefined {
+export function loadBallotJson({ archive, headers }: BallotWork, index: number): Uint8Array | undefined {
   const header = headers[index]!
   if (header === 0) return undefined
-  const { at, length } = fileWithHeader(archive, header * TAR_BLOCK_BYTES)
+  const { at, length } = loadFileHeader(archive, header * TAR_BLOCK_BYTES)
   return archive.read(at, length)
 }
 
@@ -81,21 +81,26 @@ export function ballotWeight({ weights }: BallotWork, index: number): bigint {
 /** Reads a ballot, and checks the names of its files if the ballot is in the run (`ballot-run.ts`). */
 export function readBallot(work: BallotWork, index: number): ReadBallot {
   const { archive, headers, inRun } = work
-  if (index >= inRun) return { json: ballotBytes(work, index), misnamed: [] }
-  const data = fileWithHeader(archive, headers[index]! * TAR_BLOCK_BYTES)
+  if (index >= inRun) return { json: loadBallotJson(work, index), misnamed: [] }
+
+  const data = loadFileHeader(archive, headers[index]! * TAR_BLOCK_BYTES)
   const json = archive.read(data.at, data.length)
-  const event = fileWithHeader(archive, data.end)
+  const event = loadFileHeader(archive, data.end)
   const eventJson = archive.read(event.at, event.length)
   return {
     json,
-    misnamed: [...misnamed('data', data.digits, json), ...misnamed('event', event.digits, eventJson)],
+    misnamed: [...listMisnamed('data', data.digits, json), ...listMisnamed('event', event.digits, eventJson)],
   }
 }
 
 /**
  * Returns a list with the file's name if that name is not the hash of the content; otherwise an empty list.
  */
-function misnamed(kind: ArchiveEntry['kind'], digits: Uint8Array, content: Uint8Array): readonly string[] {
+function listMisnamed(
+  kind: ArchiveEntry['kind'],
+  digits: Uint8Array,
+  content: Uint8Array,
+): readonly string[] {
   const hash = sha256Hex(content)
   for (let i = 0; i < digits.length; i++)
     if (hash.charCodeAt(i) !== digits[i]) return [nameOf({ kind, hash: toHex(hashOf(digits)) })]

@@ -23,7 +23,7 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { signatureText } from '../formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../formats/ballot-json.ts'
 import { byList } from '../formats/rows.ts'
 import { encryptChoices, findChoicesError } from '../homomorphic/encrypt.ts'
 import { buildS0 } from '../homomorphic/proofs.ts'
@@ -194,7 +194,7 @@ export function signBallot(
   ]) as [Point, Point]
 
   // A = g^w, and challenge = H("sig|hash|A").
-  const challenge = hashToScalar(signatureText(unsigned) + pointToHex(octupled(commitmentEighth)))
+  const challenge = hashToScalar(buildSignaturePrefix(unsigned) + pointToHex(octupled(commitmentEighth)))
   return {
     ballot: { ...unsigned, signature: { challenge, response: modOrder(w - secret * challenge) } },
     accelerator: encodeCoordinates([credentialEighth, commitmentEighth, ...eighths]),
@@ -203,6 +203,6 @@ export function signBallot(
 
 /** Makes the same signature as {@link signBallot}, for a ballot of any type and without an accelerator. */
 export function signAnyBallot(unsigned: UnsignedAnyBallot, secret: bigint, random: Random): AnyBallot {
-  const prefix = signatureText(unsigned)
+  const prefix = buildSignaturePrefix(unsigned)
   return { ...unsigned, signature: proveKnowledge(secret, (A) => prefix + A, random) }
 }

@@ -13,7 +13,7 @@
  */
 import { ok, type Result, toHex } from '../../base/index.ts'
 import { arithmetic, GOOD_POINT, type GroupArithmetic, hashToScalar } from '../../crypto/index.ts'
-import { signatureText } from '../formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../formats/ballot-json.ts'
 import { buildS0 } from '../homomorphic/proofs.ts'
 import { verifyChoices } from '../homomorphic/verify.ts'
 import { verifyLists } from '../lists/verify.ts'
@@ -133,7 +133,7 @@ function checkSignatures(ballots: readonly { readonly ballot: AnyBallot }[], by:
     const { verdict, commitment } = commitments[index]!
     if (verdict !== GOOD_POINT)
       return [refuseBallot(pointCode(verdict), 'the credential is no valid point', place).error]
-    return hashToScalar(signatureText(ballot) + toHex(commitment)) === ballot.signature.challenge
+    return hashToScalar(buildSignaturePrefix(ballot) + toHex(commitment)) === ballot.signature.challenge
       ? []
       : [refuseBallot('bad-signature', 'the signature does not verify', place).error]
   })

@@ -35,7 +35,12 @@ import {
   POINT_BYTES,
   sha256,
 } from '../../crypto/index.ts'
-import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from '../formats/ballot-json.ts'
+import {
+  ballotCommitment,
+  ballotJson,
+  buildSignaturePrefix,
+  unsignedBallotJson,
+} from '../formats/ballot-json.ts'
 import { encodeBallot } from '../formats/ballot-ssz.ts'
 import { textShape } from '../formats/json.ts'
 import {
@@ -333,7 +338,7 @@ function planMessages(
   const messages: TemplateMessage[] = [
     { parts: cut(unsignedBallotJson(ballot)), challenges: [] },
     {
-      parts: cut(signatureText(ballot) + formatPoints(SIGNATURE_INDEX, 1)),
+      parts: cut(buildSignaturePrefix(ballot) + formatPoints(SIGNATURE_INDEX, 1)),
       challenges: findChallenges([ballot.signature]),
     },
   ]

@@ -30,7 +30,8 @@ export function sortBallots<T>(
   const invalid: number[] = []
   const remaining = remainingAnswers(settings)
   let blank = 0
-  for (const [place, ballot] of ballots.entries()) {
+
+  for (const [index, ballot] of ballots.entries()) {
     assert(ballot.length === settings.answers, 'a ballot has a number for each answer')
     if (remaining.every((answer) => ballot[answer] === 0)) {
       blank++
@@ -40,8 +41,9 @@ export function sortBallots<T>(
     const group = groups.get(key) ?? { content: read(ballot), count: 0 }
     group.count++
     groups.set(key, group)
-    if (group.content === undefined) invalid.push(place)
+    if (group.content === undefined) invalid.push(index)
   }
+
   return {
     groups: [...groups.values()].filter((group): group is BallotGroup<T> => group.content !== undefined),
     valid: ballots.length - blank - invalid.length,
@@ -52,10 +54,12 @@ export function sortBallots<T>(
 
 /** Lists the answers that are not withdrawn. */
 export function remainingAnswers({ answers, withdrawn = [] }: MethodSettings): readonly number[] {
-  return Array.from({ length: answers }, (_, answer) => answer).filter((one) => !withdrawn.includes(one))
+  return Array.from({ length: answers }, (_, answer) => answer).filter(
+    (answer) => !withdrawn.includes(answer),
+  )
 }
 
 /** Returns each answer's rank on a ballot. Unranked answers share a rank after all others. */
 export function ranksOf(ballot: NumbersBallot): readonly number[] {
-  return ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place))
+  return ballot.map((rank) => (rank === 0 ? Number.POSITIVE_INFINITY : rank))
 }

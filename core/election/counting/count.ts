@@ -47,7 +47,7 @@ export interface MethodCount {
 }
 
 /** Maximum value that a Belenios ballot can give to an answer. */
-const NUMBER_MAX = 255
+const MAX_NUMBER = 255
 
 /** Counts ballots with the given method. Ignores settings that only apply to other methods. */
 export function countBallots(
@@ -55,7 +55,7 @@ export function countBallots(
   ballots: readonly NumbersBallot[],
   settings: CountSettings,
 ): MethodOutcome {
-  const { grades = NUMBER_MAX, most = Number.POSITIVE_INFINITY } = settings
+  const { grades = MAX_NUMBER, most = Number.POSITIVE_INFINITY } = settings
   switch (method) {
     case 'instant-runoff':
       return { kind: 'rounds', ...countInstantRunoff(ballots, settings) }

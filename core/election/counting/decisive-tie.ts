@@ -29,52 +29,61 @@ interface Course {
 }
 
 /** Returns the tie that changes who wins, if any. */
-export function decisiveTie(count: MethodCount, ballots: readonly NumbersBallot[]): DecisiveTie | undefined {
+export function findDecisiveTie(
+  count: MethodCount,
+  ballots: readonly NumbersBallot[],
+): DecisiveTie | undefined {
   const { kind, winners, ties } = count.outcome
   const tie = ties.find(({ by }) => by === 'order')
   if (tie === undefined) return undefined
   if (kind !== 'rounds')
     return { answers: tie.answers, certain: winners.filter((answer) => !tie.answers.includes(answer)) }
   if (testMargin(count, ballots, { tooMany: 0, tooFew: 0 }) === 'firm') return undefined
+
   const remaining = remainingAnswers(count.settings)
-  const courses = allCourses(count, ballots)
+  const courses = listCourses(count, ballots)
   if (courses === undefined) return { answers: remaining, certain: [], isInconclusive: true }
   const certain = winners.filter((answer) => courses.every((course) => course.winners.includes(answer)))
-  return certain.length === winners.length ? undefined : { answers: deciding(remaining, courses), certain }
+  return certain.length === winners.length
+    ? undefined
+    : { answers: findDecidingAnswers(remaining, courses), certain }
 }
 
 /** Lists every course that the count can take; undefined if there are too many. */
-function allCourses(
+function listCourses(
   { method, settings, outcome }: MethodCount,
   ballots: readonly NumbersBallot[],
 ): Course[] | undefined {
   const courses: Course[] = []
   let countsLeft = Math.min(MAX_TIE_COUNTS, MAX_TIE_BALLOTS / ballots.length)
+
   const follow = (precedence: Precedence, { ties, winners }: CountOutcome, broken: number): boolean => {
     const tie = ties.filter(({ by }) => by === 'order')[broken]
     if (tie === undefined) {
       courses.push({ precedence, winners })
       return true
     }
+
     const tied = tie.narrowed ?? tie.answers
     return tied.every((chosen) => {
       const others = tied.filter((answer) => answer !== chosen)
       const next =
         tie.about === 'exclusion'
-          ? ordered(precedence, others, [chosen])
-          : ordered(precedence, [chosen], others)
+          ? extendPrecedence(precedence, others, [chosen])
+          : extendPrecedence(precedence, [chosen], others)
       if (next === undefined) return true
       if (--countsLeft < 0) return false
-      const tieOrder = [...next.keys()].sort((one, other) => next[other]!.size - next[one]!.size)
+      const tieOrder = [...next.keys()].sort((a, b) => next[b]!.size - next[a]!.size)
       return follow(next, countBallots(method, ballots, { ...settings, tieOrder }), broken + 1)
     })
   }
+
   const unordered = Array.from({ length: settings.answers }, () => new Set<number>())
   return follow(unordered, outcome, 0) ? courses : undefined
 }
 
 /** Puts the answers `first` before the answers `last`; undefined if the order already says otherwise. */
-function ordered(
+function extendPrecedence(
   order: Precedence,
   first: readonly number[],
   last: readonly number[],
@@ -82,24 +91,27 @@ function ordered(
   const behind = last.flatMap((answer) => [answer, ...order[answer]!])
   if (first.some((answer) => behind.includes(answer))) return undefined
   return order.map((beaten, answer) =>
-    first.some((one) => one === answer || beaten.has(one)) ? new Set([...beaten, ...behind]) : beaten,
+    first.some((earlier) => earlier === answer || beaten.has(earlier))
+      ? new Set([...beaten, ...behind])
+      : beaten,
   )
 }
 
 /** Leaves out each answer without which an order still tells all courses with different winners apart. */
-function deciding(answers: readonly number[], courses: readonly Course[]): readonly number[] {
-  const pairs = courses.flatMap((one, i) =>
+function findDecidingAnswers(answers: readonly number[], courses: readonly Course[]): readonly number[] {
+  const pairs = courses.flatMap((course, i) =>
     courses
       .slice(0, i)
-      .filter(({ winners }) => winners.some((answer) => !one.winners.includes(answer)))
-      .map((other) => [one.precedence, other.precedence] as const),
+      .filter(({ winners }) => winners.some((answer) => !course.winners.includes(answer)))
+      .map((earlier) => [course.precedence, earlier.precedence] as const),
   )
-  const suffice = (some: readonly number[]): boolean =>
-    pairs.every(([one, other]) =>
-      some.some((a) => one[a]!.size > 0 && some.some((b) => one[a]!.has(b) && other[b]!.has(a))),
+
+  const suffice = (subset: readonly number[]): boolean =>
+    pairs.every(([first, second]) =>
+      subset.some((a) => first[a]!.size > 0 && subset.some((b) => first[a]!.has(b) && second[b]!.has(a))),
     )
-  return answers.reduce((kept, answer) => {
-    const fewer = kept.filter((one) => one !== answer)
-    return suffice(fewer) ? fewer : kept
+  return answers.reduce((needed, answer) => {
+    const fewer = needed.filter((candidate) => candidate !== answer)
+    return suffice(fewer) ? fewer : needed
   }, answers)
 }

@@ -72,81 +72,90 @@ export function countEqualShares(
   settings: SharesSettings,
 ): SharesOutcome | undefined {
   const { amount, costs, raise } = settings
-  const count = prepare(ballots, settings)
-  const all = count.projects.map(({ number }) => number)
-  const fits = (some: readonly number[]): boolean => some.reduce((sum, one) => sum + costs[one]!, 0) <= amount
+  const count = prepareCount(ballots, settings)
+  const eligible = count.projects.map(({ number }) => number)
+  const fits = (projects: readonly number[]): boolean =>
+    projects.reduce((sum, project) => sum + costs[project]!, 0) <= amount
   // If all projects fit together, no count of Add1 would ever overspend.
-  if (all.length === 0 || (raise !== undefined && fits(all))) return { funded: all, ties: [] }
-  const people = peopleIn(count.voters)
-  let outcome = spend(count, { numerator: BigInt(amount), denominator: people })
+  if (eligible.length === 0 || (raise !== undefined && fits(eligible))) return { funded: eligible, ties: [] }
+
+  const people = countPeople(count.voters)
+  let outcome = spendShares(count, { numerator: BigInt(amount), denominator: people })
   if (raise === undefined) return outcome
+
   for (let raises = BigInt(amount) / people / BigInt(raise) + 1n; outcome !== undefined; raises++) {
-    const next = spend(count, { numerator: raises * BigInt(raise), denominator: 1n })
+    const next = spendShares(count, { numerator: raises * BigInt(raise), denominator: 1n })
     if (next !== undefined && !fits(next.funded)) break
     outcome = next
   }
   return outcome
 }
 
-/** Counts the ballots that approve more projects of `one` than of `other`. */
-export function ballotsPreferring(
+/** Counts the ballots that approve more projects of `funding` than of `rival`. */
+export function countPreferring(
   ballots: readonly ApprovalBallot[],
-  one: readonly number[],
-  other: readonly number[],
+  funding: readonly number[],
+  rival: readonly number[],
 ): number {
   const approved = (ballot: ApprovalBallot, funded: readonly number[]): number =>
     ballot.filter((project) => funded.includes(project)).length
-  return ballots.filter((ballot) => approved(ballot, one) > approved(ballot, other)).length
+  return ballots.filter((ballot) => approved(ballot, funding) > approved(ballot, rival)).length
 }
 
-function prepare(ballots: readonly ApprovalBallot[], settings: SharesSettings): Count {
+function prepareCount(ballots: readonly ApprovalBallot[], settings: SharesSettings): Count {
   const { amount, costs, minimumVotes = 1, stepsMax } = settings
   const question = { ...settings, answers: costs.length }
   const remaining = new Set(remainingAnswers(question))
+
   const groups = new Map<string, BallotGroup<ApprovalBallot>>()
   for (const ballot of ballots) {
-    const content = ballot.filter((project) => remaining.has(project)).sort((one, other) => one - other)
+    const content = ballot.filter((project) => remaining.has(project)).sort((a, b) => a - b)
     const key = content.join()
     if (content.length > 0) groups.set(key, { content, count: (groups.get(key)?.count ?? 0) + 1 })
   }
+
   const supportersOf = costs.map((): Voters[] => [])
   const voters = [...groups.values()].map(({ content, count }) => {
     const group = { count: BigInt(count), money: 0n }
     for (const project of content) supportersOf[project]!.push(group)
     return group
   })
+
   const projects = tieOrderOf(question)
     .map((number) => {
       const supporters = supportersOf[number]!
-      return { number, cost: BigInt(costs[number]!), votes: peopleIn(supporters), supporters }
+      return { number, cost: BigInt(costs[number]!), votes: countPeople(supporters), supporters }
     })
     .filter(({ cost, votes }) => votes > 0n && votes >= minimumVotes && cost <= amount)
     .sort(compareTied)
   return { voters, projects, stepsLeft: stepsMax }
 }
 
-function compareTied(one: Project, other: Project): number {
-  return Number(one.cost - other.cost) || Number(other.votes - one.votes)
+function compareTied(a: Project, b: Project): number {
+  return Number(a.cost - b.cost) || Number(b.votes - a.votes)
 }
 
 /** Counts once, with the given share for each voter. Undefined if the count has no steps left. */
-function spend(count: Count, share: Fraction): SharesOutcome | undefined {
+function spendShares(count: Count, share: Fraction): SharesOutcome | undefined {
   // All money is a numerator over this common denominator.
   let unit = share.denominator
   for (const group of count.voters) group.money = share.numerator
+
   const funded = count.projects.filter(({ cost }) => cost === 0n).map(({ number }) => number)
   const open = count.projects.filter(({ cost }) => cost > 0n)
   const rates = new Map(open.map((project) => [project, { numerator: 1n, denominator: project.votes }]))
   const ties: BrokenTie[] = []
+
   while (count.stepsLeft >= 0) {
     count.stepsLeft -= count.voters.length + count.projects.length
-    const bids = bestBids(count, rates, unit)
+    const bids = findBestBids(count, rates, unit)
     if (bids.length === 0) return { funded, share, ties }
     const { project, price } = bids[0]!
     const answers = bids
       .filter((bid) => compareTied(bid.project, project) === 0)
       .map((bid) => bid.project.number)
     if (answers.length > 1) ties.push({ answers, chosen: [project.number], about: 'turn', by: 'order' })
+
     unit *= price.denominator
     for (const group of count.voters) group.money *= price.denominator
     for (const group of project.supporters)
@@ -161,12 +170,12 @@ function spend(count: Count, share: Fraction): SharesOutcome | undefined {
  * Finds the bids with the lowest rate, in the order for ties. `rates` has the last known rate of each open
  * project, and is updated. A rate can only rise, so most projects need no new bid.
  */
-function bestBids(count: Count, rates: Map<Project, Fraction>, unit: bigint): readonly Bid[] {
+function findBestBids(count: Count, rates: Map<Project, Fraction>, unit: bigint): readonly Bid[] {
   let best: Bid[] = []
   const versusBest = (rate: Fraction): number => (best[0] ? compareFractions(rate, best[0].rate) : -1)
-  for (const [project, known] of [...rates].sort(([, one], [, other]) => compareFractions(one, other))) {
-    if (versusBest(known) > 0) break
-    const bid = bidFor(count, project, unit)
+  for (const [project, lastRate] of [...rates].sort(([, a], [, b]) => compareFractions(a, b))) {
+    if (versusBest(lastRate) > 0) break
+    const bid = computeBid(count, project, unit)
     if (bid === undefined) {
       rates.delete(project)
       continue
@@ -175,19 +184,18 @@ function bestBids(count: Count, rates: Map<Project, Fraction>, unit: bigint): re
     if (versusBest(bid.rate) < 0) best = [bid]
     else if (versusBest(bid.rate) === 0) best.push(bid)
   }
-  return best.sort(
-    (one, other) => count.projects.indexOf(one.project) - count.projects.indexOf(other.project),
-  )
+
+  return best.sort((a, b) => count.projects.indexOf(a.project) - count.projects.indexOf(b.project))
 }
 
 /** Divides a project's cost among its supporters. Undefined if they cannot afford it. */
-function bidFor(count: Count, project: Project, unit: bigint): Bid | undefined {
+function computeBid(count: Count, project: Project, unit: bigint): Bid | undefined {
   const cost = project.cost * unit
   let unpaid = cost
   let payers = project.supporters
   while (payers.length > 0) {
     count.stepsLeft -= payers.length
-    const people = peopleIn(payers)
+    const people = countPeople(payers)
     const enough = (unpaid + people - 1n) / people
     const short = payers.filter(({ money }) => money < enough)
     if (short.length === 0) {
@@ -200,6 +208,6 @@ function bidFor(count: Count, project: Project, unit: bigint): Bid | undefined {
   return undefined
 }
 
-function peopleIn(voters: readonly Voters[]): bigint {
+function countPeople(voters: readonly Voters[]): bigint {
   return voters.reduce((sum, { count }) => sum + count, 0n)
 }

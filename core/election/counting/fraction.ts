@@ -9,14 +9,14 @@ export function decimalText({ numerator, denominator }: Fraction, decimals: numb
 }
 
 /** Compares two fractions for sorting, so that the smaller comes first. */
-export function compareFractions(one: Fraction, other: Fraction): number {
-  return Math.sign(Number(one.numerator * other.denominator - other.numerator * one.denominator))
+export function compareFractions(a: Fraction, b: Fraction): number {
+  return Math.sign(Number(a.numerator * b.denominator - b.numerator * a.denominator))
 }
 
 /** Adds two fractions. The sum is in lowest terms. */
-export function addFractions(one: Fraction, other: Fraction): Fraction {
-  const numerator = one.numerator * other.denominator + other.numerator * one.denominator
-  return lowestTerms(numerator, one.denominator * other.denominator)
+export function addFractions(a: Fraction, b: Fraction): Fraction {
+  const numerator = a.numerator * b.denominator + b.numerator * a.denominator
+  return lowestTerms(numerator, a.denominator * b.denominator)
 }
 
 /** Reduces a non-negative fraction, by Euclid's algorithm. */

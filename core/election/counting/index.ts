@@ -11,11 +11,11 @@ export {
   METHODS,
   type MethodOutcome,
 } from './count.ts'
-export { type DecisiveTie, decisiveTie } from './decisive-tie.ts'
+export { type DecisiveTie, findDecisiveTie } from './decisive-tie.ts'
 export {
   type ApprovalBallot,
-  ballotsPreferring,
   countEqualShares,
+  countPreferring,
   type SharesOutcome,
   type SharesSettings,
 } from './equal-shares.ts'
@@ -23,7 +23,7 @@ export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export { testMargin } from './margins.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
-export { MISTAKES, type MistakeRule, preferencesOf } from './preferences.ts'
+export { listPreferences, MISTAKES, type MistakeRule } from './preferences.ts'
 export { countSchulze, type DefeatStrength, type PairsOutcome } from './schulze.ts'
 export { countScottishStv } from './scottish-stv.ts'
 export { countStv, type StvSettings } from './stv.ts'

@@ -7,23 +7,25 @@
  * ballots, so its last round can include the votes of the runner-up.
  */
 import { sortBallots } from './ballots.ts'
-import { preferencesOf } from './preferences.ts'
+import { listPreferences } from './preferences.ts'
 import type { StvSettings } from './stv.ts'
 import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** Counts rankings by instant runoff, for one seat. */
 export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
   const { answers, looksBack = false, mistakes = 'invalid', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    preferencesOf(ballot, mistakes, withdrawn),
+    listPreferences(ballot, mistakes, withdrawn),
   )
+
   const tieOrder = tieOrderOf(settings)
   const papers = new BallotPiles(groups, 1n)
-  const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
+  const open = new Set(groups.flatMap(({ content }) => content).sort((a, b) => a - b))
   const rounds: CountRound[] = []
   const ties: BrokenTie[] = []
+
   while (open.size > 0) {
     const totals = papers.votes(answers)
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
@@ -35,7 +37,8 @@ export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: 
       rounds.push(round)
       break
     }
-    const { answer: excluded, tie } = pick('fewest', open, totals, tieOrder, looksBack ? rounds : [])
+
+    const { answer: excluded, tie } = pickAnswer('fewest', open, totals, tieOrder, looksBack ? rounds : [])
     if (tie !== undefined) ties.push({ ...tie, about: 'exclusion' })
     open.delete(excluded)
     // The last two answers were tied. A transfer would show a majority that the winner never had.
@@ -43,9 +46,11 @@ export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: 
       rounds.push({ ...round, excluded, remaining: [...open] })
       break
     }
+
     const moved = papers.move(excluded, (answer) => open.has(answer), answers)
     rounds.push({ ...round, excluded, transfer: { ...moved, value: { numerator: 1n, denominator: 1n } } })
   }
+
   const winners = rounds.flatMap(({ elected, remaining }) => [...elected, ...remaining])
   return { seats: 1, ...sorted, quota: majorityOf(sorted.valid + sorted.blank), rounds, winners, ties }
 }

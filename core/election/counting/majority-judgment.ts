@@ -7,7 +7,7 @@
  * Belenios takes the better one, which can lead to a different winner.
  */
 import { remainingAnswers, sortBallots } from './ballots.ts'
-import { fillSeats, groupsOf } from './ties.ts'
+import { fillSeats, groupByRank } from './ties.ts'
 import type { MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
 
 export interface GradeSettings extends MethodSettings {
@@ -42,11 +42,13 @@ export function countMajorityJudgment(
       ? ballot
       : undefined,
   )
+
   const grades = Array.from({ length: answers }, () => Array.from({ length: settings.grades }, () => 0))
   for (const { content, count } of groups)
     for (const answer of remaining) grades[answer]![content[answer]! - 1]! += count
-  const ranking = groupsOf(remaining, (one, other) => compareGrades(grades[one]!, grades[other]!, middle))
-  const middles = grades.map((row) => middlesOf(row, middle).next().value ?? 0)
+
+  const ranking = groupByRank(remaining, (a, b) => compareGrades(grades[a]!, grades[b]!, middle))
+  const middles = grades.map((row) => iterateMiddles(row, middle).next().value ?? 0)
   // If there is only one grade, it is also the best one.
   const worst = Math.max(settings.grades, 2)
   const hasSupport = (answer: number): boolean => groups.some(({ content }) => content[answer]! < worst)
@@ -55,21 +57,21 @@ export function countMajorityJudgment(
 
 /** Compares how often two answers got each grade. Negative if the first answer is the better one. */
 export function compareGrades(
-  one: readonly number[],
-  other: readonly number[],
+  a: readonly number[],
+  b: readonly number[],
   middle: GradeSettings['middle'],
 ): number {
-  if (one.every((count, grade) => count === other[grade])) return 0
-  const others = middlesOf(other, middle)
-  for (const grade of middlesOf(one, middle)) {
-    const difference = grade - (others.next().value ?? 0)
+  if (a.every((count, grade) => count === b[grade])) return 0
+  const middlesOfB = iterateMiddles(b, middle)
+  for (const grade of iterateMiddles(a, middle)) {
+    const difference = grade - (middlesOfB.next().value ?? 0)
     if (difference !== 0) return difference
   }
   return 0
 }
 
 /** Yields the middle grade, removes one ballot with that grade, and repeats. */
-function* middlesOf(
+function* iterateMiddles(
   counts: readonly number[],
   middle: GradeSettings['middle'],
 ): Generator<number, undefined> {

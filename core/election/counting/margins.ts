@@ -6,13 +6,13 @@
 import { remainingAnswers, sortBallots } from './ballots.ts'
 import type { MethodCount } from './count.ts'
 import { compareGrades } from './majority-judgment.ts'
-import { preferencesOf } from './preferences.ts'
+import { listPreferences } from './preferences.ts'
 import { testRounds } from './round-margins.ts'
-import { isStronger, type PairsOutcome, strongestChains } from './schulze.ts'
+import { findStrongestChains, isStronger, type PairsOutcome } from './schulze.ts'
 import type { BallotUncertainty, CountMargin, NumbersBallot } from './types.ts'
 
 /** Whether one answer is ranked before another one, whatever the uncertain ballots say. */
-type StaysAhead = (one: number, other: number) => boolean
+type StaysAhead = (winner: number, rival: number) => boolean
 
 /** Tests whether the count of `ballots` has the same winners, whatever the uncertain ballots say. */
 export function testMargin(
@@ -22,59 +22,62 @@ export function testMargin(
 ): CountMargin {
   const { method, settings, outcome } = count
   const { winners, seats } = outcome
+
   const invalid = new Set(outcome.invalid)
   const valid = ballots.filter((_, index) => !invalid.has(index))
-  const { groups } = sortBallots(valid, settings, (ballot) => supportedBy(ballot, count))
+  const { groups } = sortBallots(valid, settings, (ballot) => listSupported(ballot, count))
   const support = Array.from({ length: settings.answers }, () => 0)
   for (const group of groups) for (const answer of group.content) support[answer]! += group.count
+
   if (winners.some((answer) => support[answer]! <= uncertainty.tooMany)) return 'close'
   const rivals = remainingAnswers(settings).filter(
     (answer) => !winners.includes(answer) && support[answer]! + uncertainty.tooFew > 0,
   )
   if (rivals.length === 0) return 'firm'
   if (winners.length < seats) return 'close'
-  const allPairs = (staysAhead: StaysAhead): CountMargin =>
+
+  const testPairs = (staysAhead: StaysAhead): CountMargin =>
     winners.every((winner) => rivals.every((rival) => staysAhead(winner, rival))) ? 'firm' : 'close'
   switch (outcome.kind) {
     case 'rounds':
       return testRounds(groups, outcome, rivals, method === 'scottish-stv', uncertainty)
     case 'pairs':
-      return allPairs(byChains(outcome, uncertainty))
+      return testPairs(compareChains(outcome, uncertainty))
     case 'grades':
-      return allPairs((one, other) => {
-        const worst = worsened(outcome.grades[one]!, uncertainty)
-        const best = worsened([...outcome.grades[other]!].reverse(), uncertainty).reverse()
+      return testPairs((winner, rival) => {
+        const worst = worsenGrades(outcome.grades[winner]!, uncertainty)
+        const best = worsenGrades([...outcome.grades[rival]!].reverse(), uncertainty).reverse()
         return compareGrades(worst, best, method === 'majority-judgment' ? 'worse' : 'better') < 0
       })
     case 'points':
-      return allPairs((one, other) => {
-        const { numerator, denominator } = outcome.points[one]!
+      return testPairs((winner, rival) => {
+        const { numerator, denominator } = outcome.points[winner]!
         const swing = (uncertainty.tooMany + uncertainty.tooFew) * maxPoints(count) * Number(denominator)
-        return numerator - outcome.points[other]!.numerator > swing
+        return numerator - outcome.points[rival]!.numerator > swing
       })
   }
 }
 
 /** Lists the answers that a valid ballot supports. For a count in rounds, the best comes first. */
-function supportedBy(
+function listSupported(
   ballot: NumbersBallot,
   { method, settings, outcome }: MethodCount,
 ): readonly number[] | undefined {
   const { mistakes = method === 'scottish-stv' ? 'count-until' : 'invalid', withdrawn } = settings
-  if (outcome.kind === 'rounds') return preferencesOf(ballot, mistakes, withdrawn)
+  if (outcome.kind === 'rounds') return listPreferences(ballot, mistakes, withdrawn)
   const worst = outcome.kind === 'grades' ? Math.max(outcome.grades[0]!.length, 2) : undefined
   return [...ballot.keys()].filter((answer) => ballot[answer] !== 0 && ballot[answer] !== worst)
 }
 
 /** Compares the weakest that one answer's chain can get with the strongest that the other's can get. */
-function byChains({ pairs }: PairsOutcome, { tooMany, tooFew }: BallotUncertainty): StaysAhead {
-  const weakest = strongestChains(pairs, ([won, lost]) => [won - tooMany, lost + tooFew])
-  const strongest = strongestChains(pairs, ([won, lost]) => [won + tooFew, Math.max(0, lost - tooMany)])
-  return (one, other) => isStronger(weakest[one]![other]!, strongest[other]![one]!)
+function compareChains({ pairs }: PairsOutcome, { tooMany, tooFew }: BallotUncertainty): StaysAhead {
+  const weakest = findStrongestChains(pairs, ([won, lost]) => [won - tooMany, lost + tooFew])
+  const strongest = findStrongestChains(pairs, ([won, lost]) => [won + tooFew, Math.max(0, lost - tooMany)])
+  return (winner, rival) => isStronger(weakest[winner]![rival]!, strongest[rival]![winner]!)
 }
 
 /** Takes the first grades away from an answer, and gives it the last grade on each missing ballot. */
-function worsened(counts: readonly number[], { tooMany, tooFew }: BallotUncertainty): number[] {
+function worsenGrades(counts: readonly number[], { tooMany, tooFew }: BallotUncertainty): number[] {
   let left = tooMany
   return counts.map((count, grade) => {
     const taken = Math.min(count, left)

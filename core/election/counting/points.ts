@@ -1,6 +1,6 @@
 /** The methods that add up points: Borda, score and approval. */
 import { ranksOf, remainingAnswers, sortBallots } from './ballots.ts'
-import { fillSeats, groupsOf } from './ties.ts'
+import { fillSeats, groupByRank } from './ties.ts'
 import type { Fraction, MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
 
 export interface ScoreSettings extends MethodSettings {
@@ -22,7 +22,9 @@ export function countBorda(ballots: readonly NumbersBallot[], settings: MethodSe
     const ranks = ranksOf(ballot)
     return ranks.map(
       (rank) =>
-        2 * ranks.filter((other) => rank < other).length + ranks.filter((other) => other === rank).length - 1,
+        2 * ranks.filter((otherRank) => rank < otherRank).length +
+        ranks.filter((otherRank) => otherRank === rank).length -
+        1,
     )
   })
 }
@@ -49,10 +51,12 @@ function countPoints(
     const points = pointsOf(remaining.map((answer) => ballot[answer]!))
     return points && { ballot, points }
   })
+
   const sums = Array.from({ length: settings.answers }, () => 0n)
   for (const { content, count } of groups)
     for (const [i, answer] of remaining.entries()) sums[answer]! += BigInt(count) * BigInt(content.points[i]!)
-  const ranking = groupsOf(remaining, (one, other) => Number(sums[other]! - sums[one]!))
+
+  const ranking = groupByRank(remaining, (a, b) => Number(sums[b]! - sums[a]!))
   const points = sums.map((sum) => ({ numerator: sum, denominator: BigInt(denominator) }))
   const isMarked = (answer: number): boolean => groups.some(({ content }) => content.ballot[answer]! > 0)
   return { ...sorted, points, ...fillSeats(ranking, settings, isMarked) }

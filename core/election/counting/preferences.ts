@@ -25,7 +25,7 @@ export interface RoundsSettings extends MethodSettings {
  * Returns the answers that a ballot counts for, best first, or undefined if there are none. The rank of a
  * withdrawn answer is no mistake.
  */
-export function preferencesOf(
+export function listPreferences(
   ballot: NumbersBallot,
   mistakes: MistakeRule,
   withdrawn: readonly number[] = [],
@@ -36,9 +36,10 @@ export function preferencesOf(
     if (!ranks.has(rank)) ranks.set(rank, [])
     if (!withdrawn.includes(answer)) ranks.get(rank)!.push(answer)
   }
+
   const skipsEmpty = mistakes === 'skip-empty' || mistakes === 'skip-all'
   const preferences: number[] = []
-  for (const [index, [rank, answers]] of [...ranks].sort(([one], [other]) => one - other).entries()) {
+  for (const [index, [rank, answers]] of [...ranks].sort(([a], [b]) => a - b).entries()) {
     const isShared = answers.length > 1
     if (answers.length === 0 || (isShared && mistakes === 'skip-all')) continue
     if (isShared || (rank !== index + 1 && !skipsEmpty)) {

@@ -59,6 +59,7 @@ export function testRounds(
   const quota = { min: quotaWith(-uncertainty.tooMany), max: quotaWith(uncertainty.tooFew) }
   const search = { ...uncertainty, winners, quota, isScottish }
   const piles = rankings.map(({ content, count }) => ({ content, count, at: 0, min: UNIT, max: UNIT }))
+
   const seen = new Set<string>()
   let steps = 0
   const stands = (stage: Stage): boolean => {
@@ -67,67 +68,81 @@ export function testRounds(
     if (seen.has(key)) return true
     seen.add(key)
     if (steps > MAX_ROUND_STEPS) return false
-    for (const next of nextStages(stage, search)) if (next === 'upset' || !stands(next)) return false
+    for (const next of listNextStages(stage, search)) if (next === 'upset' || !stands(next)) return false
     return true
   }
+
   if (stands({ piles, open: [...winners, ...rivals], waiting: [], history: '' })) return 'firm'
   return steps > MAX_ROUND_STEPS || winners.length > 1 ? 'unknown' : 'close'
 }
 
 /** Yields each stage that can follow, and `upset` if a rival can be elected or a winner excluded. */
-function* nextStages(stage: Stage, search: Search): Generator<Stage | 'upset'> {
+function* listNextStages(stage: Stage, search: Search): Generator<Stage | 'upset'> {
   const { open, waiting } = stage
   const { winners, quota, isScottish } = search
-  const votes = votesAt(stage, search)
+  const votes = boundVotes(stage, search)
   const due = open.filter((answer) => winners.includes(answer))
   const hasQuota = (answer: number): boolean => votes(answer).min >= quota.max
   const isOutOfReach = (answer: number): boolean =>
     votes(answer).min * due.length > votes(...waiting, ...without(open, [answer])).max
   if (due.length === open.length || due.every((answer) => hasQuota(answer) || isOutOfReach(answer))) return
+
   const mayLead = (among: readonly number[]): readonly number[] =>
-    among.filter((one) => among.every((other) => votes(one).max >= votes(other).min))
+    among.filter((candidate) => among.every((rival) => votes(candidate).max >= votes(rival).min))
   // An answer that takes the last seat with a quota would also outlast all others.
   const ignoresQuota = due.length === 1 && waiting.length === 0
   if (!ignoresQuota && (isScottish || waiting.length === 0)) {
     const certain = open.find(hasQuota)
     const next = isScottish ? (certain === undefined ? open : [certain]) : mayLead(open)
-    for (const answer of next.filter((one) => votes(one).max >= quota.min))
+    for (const answer of next.filter((candidate) => votes(candidate).max >= quota.min))
       yield due.includes(answer) ? elect(stage, answer) : 'upset'
     if (certain !== undefined) return
   }
+
   for (const answer of mayLead(waiting)) yield moveSurplus(stage, answer, votes(answer), quota)
   if (waiting.length > 0) return
-  const hopeless = hopelessAnswers(open, due, votes, ignoresQuota ? Number.POSITIVE_INFINITY : quota.min)
+
+  const hopeless = findHopeless(open, due, votes, ignoresQuota ? Number.POSITIVE_INFINITY : quota.min)
   if (hopeless.length > 0) yield exclude(stage, hopeless)
   else
-    for (const answer of open.filter((one) => open.every((other) => votes(one).min <= votes(other).max)))
+    for (const answer of open.filter((candidate) =>
+      open.every((rival) => votes(candidate).min <= votes(rival).max),
+    ))
       yield due.includes(answer) ? 'upset' : exclude(stage, [answer])
 }
 
-function votesAt({ piles }: Stage, { tooMany, tooFew }: BallotUncertainty): VotesOf {
-  const [lower, upper]: [number[], number[]] = [[], []]
+function boundVotes({ piles }: Stage, { tooMany, tooFew }: BallotUncertainty): VotesOf {
+  const lower: number[] = []
+  const upper: number[] = []
   for (const { content, at, count, min, max } of piles) {
     const answer = content[at]!
     lower[answer] = (lower[answer] ?? 0) + count * min
     upper[answer] = (upper[answer] ?? 0) + count * max
   }
+
   return (...answers) => {
-    const sum = (votes: readonly number[]): number => answers.reduce((all, one) => all + (votes[one] ?? 0), 0)
+    const sum = (votes: readonly number[]): number =>
+      answers.reduce((total, answer) => total + (votes[answer] ?? 0), 0)
     return { min: Math.max(0, sum(lower) - tooMany * UNIT), max: sum(upper) + tooFew * UNIT }
   }
 }
 
 /** Finds the most rivals that drop out next in any order: together they pass no answer, and elect none. */
-function hopelessAnswers(
+function findHopeless(
   open: readonly number[],
   due: readonly number[],
   votes: VotesOf,
   quota: number,
 ): readonly number[] {
-  const last = without(open, due).sort((one, other) => votes(one).max - votes(other).max)
+  const last = without(open, due).sort((a, b) => votes(a).max - votes(b).max)
   for (; last.length > 0; last.pop()) {
     const { max } = votes(...last)
-    if (without(open, last).every((one) => votes(one).min > max && votes(one).max + max < quota)) break
+    if (
+      without(open, last).every(
+        (candidate) => votes(candidate).min > max && votes(candidate).max + max < quota,
+      )
+    )
+      break
   }
   return last
 }
@@ -146,8 +161,8 @@ function exclude(stage: Stage, answers: readonly number[]): Stage {
 }
 
 function moveSurplus(stage: Stage, answer: number, votes: Interval, quota: Interval): Stage {
-  const share = (total: number, kept: number): number =>
-    total <= kept ? 0 : Number((BigInt(total - kept) * BigInt(UNIT)) / BigInt(total))
+  const share = (total: number, quotaVotes: number): number =>
+    total <= quotaVotes ? 0 : Number((BigInt(total - quotaVotes) * BigInt(UNIT)) / BigInt(total))
   const value = { min: share(votes.min, quota.max), max: share(votes.max, quota.min) + 1 }
   const next = { ...stage, waiting: without(stage.waiting, [answer]), history: `${stage.history};${answer}` }
   return transfer(next, [answer], value)

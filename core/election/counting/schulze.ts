@@ -35,25 +35,27 @@ export interface PairsOutcome extends RankedOutcome {
 export function countSchulze(ballots: readonly NumbersBallot[], settings: MethodSettings): PairsOutcome {
   const remaining = remainingAnswers(settings)
   const { groups, ...sorted } = sortBallots(ballots, settings, ranksOf)
-  const pairs = square(settings.answers, () => 0)
+  const pairs = createMatrix(settings.answers, () => 0)
   for (const { content, count } of groups)
     for (const i of remaining)
       for (const j of remaining) if (content[i]! < content[j]!) pairs[i]![j]! += count
-  const chains = strongestChains(pairs)
+
+  const chains = findStrongestChains(pairs)
   const isRanked = (answer: number): boolean => groups.some(({ content }) => Number.isFinite(content[answer]))
-  return { ...sorted, pairs, chains, ...fillSeats(rankingOf(remaining, chains), settings, isRanked) }
+  return { ...sorted, pairs, chains, ...fillSeats(rankByChains(remaining, chains), settings, isRanked) }
 }
 
 /** Finds the strongest chain between all answers. `adjust` can change the votes of each comparison first. */
-export function strongestChains(
+export function findStrongestChains(
   pairs: PairsOutcome['pairs'],
   adjust: (votes: DefeatStrength) => DefeatStrength = (votes) => votes,
 ): PairsOutcome['chains'] {
   const answers = pairs.length
-  const chains = square(answers, (i, j): DefeatStrength => {
+  const chains = createMatrix(answers, (i, j): DefeatStrength => {
     const [won, lost] = adjust([pairs[i]![j]!, pairs[j]![i]!])
     return won > lost ? [won, lost] : [0, 0]
   })
+
   for (let by = 0; by < answers; by++)
     for (let i = 0; i < answers; i++)
       for (let j = 0; j < answers; j++) {
@@ -68,7 +70,7 @@ export function strongestChains(
  * Ranks the answers in groups, best first. Each step forms a group from the remaining answers that are not
  * beaten by any other remaining answer.
  */
-function rankingOf(answers: readonly number[], chains: PairsOutcome['chains']): PairsOutcome['ranking'] {
+function rankByChains(answers: readonly number[], chains: PairsOutcome['chains']): PairsOutcome['ranking'] {
   const ranking: (readonly number[])[] = []
   let left = answers
   while (left.length > 0) {
@@ -84,10 +86,10 @@ export function isStronger([won, lost]: DefeatStrength, [otherWon, otherLost]: D
   return won === otherWon ? lost < otherLost : won > otherWon
 }
 
-function weaker(one: DefeatStrength, other: DefeatStrength): DefeatStrength {
-  return isStronger(one, other) ? other : one
+function weaker(a: DefeatStrength, b: DefeatStrength): DefeatStrength {
+  return isStronger(a, b) ? b : a
 }
 
-function square<T>(size: number, value: (row: number, column: number) => T): T[][] {
+function createMatrix<T>(size: number, value: (row: number, column: number) => T): T[][] {
   return Array.from({ length: size }, (_, i) => Array.from({ length: size }, (_, j) => value(i, j)))
 }

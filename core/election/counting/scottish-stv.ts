@@ -12,9 +12,9 @@
  * so it cannot win a seat that is left over.
  */
 import { sortBallots } from './ballots.ts'
-import { preferencesOf, type RoundsSettings } from './preferences.ts'
+import { listPreferences, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
@@ -24,14 +24,16 @@ const UNIT = 100_000n
 export function countScottishStv(ballots: readonly NumbersBallot[], settings: RoundsSettings): RoundsOutcome {
   const { answers, seats = 1, mistakes = 'count-until', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    preferencesOf(ballot, mistakes, withdrawn),
+    listPreferences(ballot, mistakes, withdrawn),
   )
+
   const quota = Math.floor(sorted.valid / (seats + 1)) + 1
   const needed = BigInt(quota) * UNIT
   const tieOrder = tieOrderOf(settings)
   const papers = new BallotPiles(groups, UNIT)
   const ranked = new Set(groups.flatMap(({ content }) => content))
   const open = new Set(tieOrder.filter((answer) => ranked.has(answer)))
+
   /** Elected answers whose surplus has not been transferred yet. */
   const waiting = new Set<number>()
   const rounds: CountRound[] = []
@@ -42,14 +44,16 @@ export function countScottishStv(ballots: readonly NumbersBallot[], settings: Ro
     winners.push(...remaining)
     return remaining
   }
+
   while (winners.length < seats && open.size > 0) {
     const totals = papers.votes(answers)
     const votes = totals.map((total, answer) =>
       open.has(answer) || waiting.has(answer) ? papers.fraction(total) : undefined,
     )
+
     const elected = [...open]
       .filter((answer) => totals[answer]! >= needed)
-      .sort((one, other) => Number(totals[other]! - totals[one]!))
+      .sort((a, b) => Number(totals[b]! - totals[a]!))
     for (const answer of elected) {
       open.delete(answer)
       if (totals[answer]! > needed) waiting.add(answer)
@@ -60,29 +64,33 @@ export function countScottishStv(ballots: readonly NumbersBallot[], settings: Ro
       rounds.push({ votes, elected, remaining })
       break
     }
+
     const isSurplus = waiting.size > 0
     const { answer, tie } = isSurplus
-      ? pick('most', waiting, totals, tieOrder, rounds)
-      : pick('fewest', open, totals, tieOrder, rounds)
+      ? pickAnswer('most', waiting, totals, tieOrder, rounds)
+      : pickAnswer('fewest', open, totals, tieOrder, rounds)
     if (tie !== undefined) ties.push({ ...tie, about: isSurplus ? 'turn' : 'exclusion' })
+
     if (isSurplus) {
       waiting.delete(answer)
       const total = totals[answer]!
       const value = { numerator: total - needed, denominator: total }
       const weigh = (weight: bigint): bigint => (weight * value.numerator) / value.denominator
-      const moved = papers.move(answer, (one) => open.has(one), answers, weigh)
+      const moved = papers.move(answer, (next) => open.has(next), answers, weigh)
       rounds.push({ votes, elected, remaining, transfer: { ...moved, value } })
       continue
     }
+
     open.delete(answer)
     // Rule 52 (2): if the last seats can be filled now, no more votes move.
     const last = electRemaining()
     const act = { votes, elected, remaining: last, excluded: answer }
     if (last.length > 0) rounds.push(act)
     else {
-      const moved = papers.move(answer, (one) => open.has(one), answers)
+      const moved = papers.move(answer, (next) => open.has(next), answers)
       rounds.push({ ...act, transfer: { ...moved, value: { numerator: 1n, denominator: 1n } } })
     }
   }
+
   return { seats, ...sorted, quota, rounds, winners, ties }
 }

@@ -13,9 +13,9 @@
  */
 import { sortBallots } from './ballots.ts'
 import { lowestTerms } from './fraction.ts'
-import { preferencesOf, type RoundsSettings } from './preferences.ts'
+import { listPreferences, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import { BallotPiles, type CountRound, pickAnswer, type RoundsOutcome } from './transfers.ts'
 import type { BrokenTie, NumbersBallot } from './types.ts'
 
 export interface StvSettings extends RoundsSettings {
@@ -30,16 +30,18 @@ export interface StvSettings extends RoundsSettings {
 export function countStv(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {
   const { answers, seats = 1, looksBack = false, mistakes = 'invalid', withdrawn } = settings
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>
-    preferencesOf(ballot, mistakes, withdrawn),
+    listPreferences(ballot, mistakes, withdrawn),
   )
+
   const quota = Math.floor((sorted.valid + sorted.blank) / (seats + 1)) + 1
   const tieOrder = tieOrderOf(settings)
   const papers = new BallotPiles(groups, 1n)
   // An answer that no ballot ranks takes no part in the count.
-  const open = new Set(groups.flatMap(({ content }) => content).sort((one, other) => one - other))
+  const open = new Set(groups.flatMap(({ content }) => content).sort((a, b) => a - b))
   const rounds: CountRound[] = []
   const winners: number[] = []
   const ties: BrokenTie[] = []
+
   while (winners.length < seats && open.size > 0) {
     const totals = papers.votes(answers)
     const votes = totals.map((total, answer) => (open.has(answer) ? papers.fraction(total) : undefined))
@@ -48,25 +50,29 @@ export function countStv(ballots: readonly NumbersBallot[], settings: StvSetting
       winners.push(...open)
       break
     }
+
     const earlier = looksBack ? rounds : []
-    const most = pick('most', open, totals, tieOrder, earlier)
+    const most = pickAnswer('most', open, totals, tieOrder, earlier)
     const isElected = totals[most.answer]! >= BigInt(quota) * papers.unit
-    const { answer, tie } = isElected ? most : pick('fewest', open, totals, tieOrder, earlier)
+    const { answer, tie } = isElected ? most : pickAnswer('fewest', open, totals, tieOrder, earlier)
     if (tie !== undefined) ties.push({ ...tie, about: isElected ? 'turn' : 'exclusion' })
+
     open.delete(answer)
     if (isElected) winners.push(answer)
     const act = isElected ? { elected: [answer] } : { elected: [], excluded: answer }
+
     if (winners.length === seats) rounds.push({ votes, remaining: [], ...act })
     else {
       const transfer = isElected
         ? moveSurplus(papers, answer, totals[answer]!, quota, open, answers)
         : {
-            ...papers.move(answer, (one) => open.has(one), answers),
+            ...papers.move(answer, (next) => open.has(next), answers),
             value: { numerator: 1n, denominator: 1n },
           }
       rounds.push({ votes, remaining: [], ...act, transfer })
     }
   }
+
   return { seats, ...sorted, quota, rounds, winners, ties }
 }
 

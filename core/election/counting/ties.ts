@@ -7,12 +7,12 @@ import type { BrokenTie, MethodSettings, RankedOutcome } from './types.ts'
 
 /** Returns the order in which answers win ties. */
 export function tieOrderOf({ answers, tieOrder }: MethodSettings): readonly number[] {
-  const inOrder = Array.from({ length: answers }, (_, answer) => answer)
+  const questionOrder = Array.from({ length: answers }, (_, answer) => answer)
   assert(
-    tieOrder === undefined || inOrder.every((answer) => tieOrder.includes(answer)),
+    tieOrder === undefined || questionOrder.every((answer) => tieOrder.includes(answer)),
     'the order for ties has every answer',
   )
-  return tieOrder ?? inOrder
+  return tieOrder ?? questionOrder
 }
 
 /**
@@ -43,9 +43,9 @@ export function fillSeats(
  * Sorts answers into groups of equal rank, best first. `compare` is negative if its first argument is the
  * better answer.
  */
-export function groupsOf(
+export function groupByRank(
   answers: readonly number[],
-  compare: (one: number, other: number) => number,
+  compare: (a: number, b: number) => number,
 ): RankedOutcome['ranking'] {
   const sorted = [...answers].sort(compare)
   const groups: number[][] = []

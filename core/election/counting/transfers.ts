@@ -57,7 +57,7 @@ interface Pile {
  * transfer. Once it exceeds this limit, {@link BallotPiles.scale} rounds the weights down to
  * {@link KEPT_BITS} binary places.
  */
-const UNIT_MAX: bigint = 1n << 4096n
+const MAX_UNIT: bigint = 1n << 4096n
 const KEPT_BITS = 1024n
 
 export class BallotPiles {
@@ -109,7 +109,7 @@ export class BallotPiles {
   scale(factor: bigint): void {
     this.unit *= factor
     for (const pile of this.#piles) pile.weight *= factor
-    if (this.unit <= UNIT_MAX) return
+    if (this.unit <= MAX_UNIT) return
     for (const pile of this.#piles) pile.weight = (pile.weight << KEPT_BITS) / this.unit
     this.unit = 1n << KEPT_BITS
   }
@@ -123,32 +123,34 @@ export class BallotPiles {
  * Chooses the answer with the most or the fewest votes. Breaks ties by the votes in the `earlier` rounds,
  * latest round first, and then by `tieOrder`.
  */
-export function pick(
+export function pickAnswer(
   which: 'most' | 'fewest',
   among: Iterable<number>,
   votes: readonly bigint[],
   tieOrder: readonly number[],
   earlier: readonly CountRound[] = [],
 ): { readonly answer: number; readonly tie?: Omit<BrokenTie, 'about'> } {
-  const equal = extremes(which, [...among], (answer) => votes[answer]!)
+  const equal = selectExtremes(which, [...among], (answer) => votes[answer]!)
   if (equal.length === 1) return { answer: equal[0]! }
+
   let left = equal
   for (let round = earlier.length; round > 0; round--) {
-    left = extremes(which, left, (answer) => earlier[round - 1]!.votes[answer]?.numerator ?? 0n)
+    left = selectExtremes(which, left, (answer) => earlier[round - 1]!.votes[answer]?.numerator ?? 0n)
     if (left.length === 1) return { answer: left[0]!, tie: { answers: equal, chosen: left, by: { round } } }
   }
+
   const inOrder = tieOrder.filter((answer) => left.includes(answer))
   const answer = which === 'most' ? inOrder[0]! : inOrder.at(-1)!
   const narrowed = left.length < equal.length && { narrowed: left }
   return { answer, tie: { answers: equal, chosen: [answer], by: 'order', ...narrowed } }
 }
 
-function extremes(
+function selectExtremes(
   which: 'most' | 'fewest',
   answers: readonly number[],
   votesOf: (answer: number) => bigint,
 ): readonly number[] {
-  const isBetter = (one: bigint, other: bigint): boolean => (which === 'most' ? one > other : one < other)
-  const best = answers.map(votesOf).reduce((one, other) => (isBetter(other, one) ? other : one))
+  const isBetter = (a: bigint, b: bigint): boolean => (which === 'most' ? a > b : a < b)
+  const best = answers.map(votesOf).reduce((a, b) => (isBetter(b, a) ? b : a))
   return answers.filter((answer) => votesOf(answer) === best)
 }

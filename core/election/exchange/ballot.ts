@@ -22,7 +22,17 @@ export function createExchangeBallot(
   assert(exchangeIn(questions) !== undefined, 'only an exchange takes credentials')
   const point = decodePoint(credential)
   assert(point.ok && !equalBytes(credential, NEUTRAL), 'a device hands in a credential of its own')
-  const own = publicCredential(ticket)
-  const answer = encryptNumbers(precompute(publicKey), buildS0(fingerprint, toHex(own)), point.value, random)
-  return signAnyBallot({ uuid, electionHash, credential: own, answers: [answer] }, ticket, random)
+
+  const ticketCredential = publicCredential(ticket)
+  const answer = encryptNumbers(
+    precompute(publicKey),
+    buildS0(fingerprint, toHex(ticketCredential)),
+    point.value,
+    random,
+  )
+  return signAnyBallot(
+    { uuid, electionHash, credential: ticketCredential, answers: [answer] },
+    ticket,
+    random,
+  )
 }

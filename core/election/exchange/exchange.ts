@@ -61,10 +61,10 @@ export interface ExchangeTerms {
 
 /** Whether the first exchange is the reserve for the second. Both must have the same weight and group. */
 export function isReserveOf(
-  one: ExchangeTerms,
+  terms: ExchangeTerms,
   { isReserve, weight, group }: Pick<ExchangeTerms, 'isReserve' | 'weight' | 'group'>,
 ): boolean {
-  return one.isReserve && !isReserve && one.weight === weight && one.group === group
+  return terms.isReserve && !isReserve && terms.weight === weight && terms.group === group
 }
 
 /** Maximum number of exchanges for one weight. 64 exchanges are enough for a million voters. */
@@ -91,6 +91,7 @@ export function exchangeIn(questions: readonly AnyQuestion[]): ExchangeTerms | u
   const { answers, extra } = question
   const json = extra === undefined ? undefined : parseJson(extra, MAX_EXTRA_LENGTH)
   if (answers.length !== 1 || typeof json !== 'object' || json === null) return undefined
+
   const { type, election, weight, group, groups, reserve, large } = json as Readonly<Record<string, unknown>>
   const isKnown =
     type === TYPE &&
@@ -101,6 +102,7 @@ export function exchangeIn(questions: readonly AnyQuestion[]): ExchangeTerms | u
     isWithin(group, 0, groups - 1) &&
     typeof reserve === 'boolean'
   if (!isKnown) return undefined
+
   // No value of `large` makes the question invalid, because blocks of earlier versions ignored the field.
   const size = large === true && ({ isLarge: true } as const)
   return { election, weight: BigInt(weight), group, groups, isReserve: reserve, ...size }
@@ -146,13 +148,13 @@ export function exchangesAmong(
   administrators: readonly string[] = [],
 ): ReadonlyMap<string, string> {
   const earlier = new Map<string, string | undefined>()
-  const found = new Map<string, string>()
+  const exchanges = new Map<string, string>()
   for (const [i, election] of uuids.entries()) {
-    for (const uuid of exchangeUuidsWhile(election, (one) => earlier.has(one)))
-      if (earlier.get(uuid) === administrators[i]) found.set(uuid, election)
+    for (const uuid of exchangeUuidsWhile(election, (candidate) => earlier.has(candidate)))
+      if (earlier.get(uuid) === administrators[i]) exchanges.set(uuid, election)
     earlier.set(election, administrators[i])
   }
-  return found
+  return exchanges
 }
 
 interface ListOfElections {
@@ -176,19 +178,21 @@ export async function checkedExchangesAmong(
   questionsOf: (uuid: string) => Promise<readonly AnyQuestion[] | undefined>,
 ): Promise<ReadonlyMap<string, string>> {
   const uuids = elections.map(({ uuid }) => uuid)
-  const found = new Map(exchangesAmong(uuids, administrators))
-  if (hasSafeguards) return found
-  const due = elections.filter(({ uuid, phase }) => found.has(uuid) && ['frozen', 'open'].includes(phase))
+  const exchanges = new Map(exchangesAmong(uuids, administrators))
+  if (hasSafeguards) return exchanges
+
+  const due = elections.filter(({ uuid, phase }) => exchanges.has(uuid) && ['frozen', 'open'].includes(phase))
   while (due.length > 0) {
-    const some = due.splice(0, READS_AT_ONCE)
-    const read = await Promise.all(some.map(({ uuid }) => questionsOf(uuid)))
-    for (const [i, { uuid }] of some.entries()) {
-      const questions = read[i]
-      if (questions !== undefined && exchangeIn(questions)?.election !== found.get(uuid)) found.delete(uuid)
+    const batch = due.splice(0, READS_AT_ONCE)
+    const fetched = await Promise.all(batch.map(({ uuid }) => questionsOf(uuid)))
+    for (const [i, { uuid }] of batch.entries()) {
+      const questions = fetched[i]
+      if (questions !== undefined && exchangeIn(questions)?.election !== exchanges.get(uuid))
+        exchanges.delete(uuid)
     }
-    if (read.includes(undefined)) break
+    if (fetched.includes(undefined)) break
   }
-  return found
+  return exchanges
 }
 
 /**
@@ -212,8 +216,10 @@ export function exchangedCredentials(points: readonly Point[]): readonly Uint8Ar
 
 /** Like {@link exchangedCredentials}, for encoded points. */
 export function credentialsAmong(encoded: Uint8Array): readonly Uint8Array[] {
-  const all = Array.from({ length: encoded.length / POINT_BYTES }, (_, i) =>
+  const sorted = Array.from({ length: encoded.length / POINT_BYTES }, (_, i) =>
     encoded.slice(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   ).sort(compareCredentials)
-  return all.filter((one, i) => !equalBytes(one, NEUTRAL) && !(i > 0 && equalBytes(one, all[i - 1]!)))
+  return sorted.filter(
+    (point, i) => !equalBytes(point, NEUTRAL) && !(i > 0 && equalBytes(point, sorted[i - 1]!)),
+  )
 }

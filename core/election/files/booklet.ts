@@ -10,8 +10,8 @@ import {
   MAX_BOOKLET_BYTES,
   MAX_PICTURE_BYTES,
   MAX_STATEMENT_LENGTH,
+  requireTranslations,
   translationPairs,
-  translationsIn,
 } from '../rules/index.ts'
 import { decodePicture } from './picture.ts'
 import type { Booklet, Picture } from './types.ts'
@@ -37,25 +37,34 @@ export function decodeBooklet(
   return checkedJson('file-invalid', () => {
     if (bytes.length > MAX_BOOKLET_BYTES)
       throwJsonError('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
+
     let at = bytes.indexOf(LINE_FEED) + 1
     const json: unknown = JSON.parse(fromUtf8(bytes.subarray(0, at)) ?? '')
     const fields = object(json, 'booklet', ['statements', 'translations', 'pictures'])
-    const all = <T>(key: 'statements' | 'pictures', read: (one: unknown, where: string) => T): T[] => {
+    const parseList = <T>(
+      key: 'statements' | 'pictures',
+      read: (element: unknown, where: string) => T,
+    ): T[] => {
       const count = questions.flatMap((question) => question[key] ?? []).length
       return [...list(fields[key], key, [count, count], read)]
     }
-    const statements = all('statements', statementIn)
-    const pictures = all('pictures', (size, where): Picture => {
+
+    const statements = parseList('statements', requireStatement)
+    const pictures = parseList('pictures', (size, where): Picture => {
       const start = at
       at += wholeNumber(size, where, [1, MAX_PICTURE_BYTES])
       const picture = decodePicture(bytes.slice(start, at))
       return picture.ok ? picture.value : throwJsonError(where, picture.error.detail)
     })
-    const translations = translationsIn(fields.translations, statementIn)
+
+    const translations = requireTranslations(fields.translations, requireStatement)
     // Otherwise a booklet could translate the name of an answer, and so swap two candidates.
     const known = new Set(statements)
-    if (Object.values(translations).some((texts) => Object.keys(texts).some((one) => !known.has(one))))
+    if (
+      Object.values(translations).some((texts) => Object.keys(texts).some((original) => !known.has(original)))
+    )
       throwJsonError('booklet', 'translates a text that is no statement')
+
     const profiles = asked.map(({ answers }, i) =>
       answers.flat().map((_, answer) => ({
         ...(questions[i]?.statements?.includes(answer) && { statement: statements.shift()! }),
@@ -70,7 +79,7 @@ export function decodeBooklet(
 }
 
 /** Reads a statement from untrusted JSON. Call it only inside `checkedJson`. */
-export function statementIn(json: unknown, where: string): string {
+export function requireStatement(json: unknown, where: string): string {
   const statement = text(json, where)
   return statement.length >= 1 && statement.length <= MAX_STATEMENT_LENGTH
     ? statement

@@ -24,8 +24,9 @@ const JFIF_LENGTH = 16
 export function decodePicture(bytes: Uint8Array): Result<Picture, CodedError<'file-invalid'>> {
   if (bytes.length > MAX_PICTURE_BYTES)
     return refuse('file-invalid', `a picture has more than ${MAX_PICTURE_BYTES} bytes`)
+
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  const header = bytes.length < 24 ? undefined : (jpegHeader(view) ?? pngHeader(bytes, view))
+  const header = bytes.length < 24 ? undefined : (readJpegHeader(view) ?? readPngHeader(bytes, view))
   if (header === undefined) return refuse('file-invalid', 'a picture is neither a plain JPEG nor a plain PNG')
   return [header.width, header.height].every((side) => side >= 1 && side <= MAX_PICTURE_SIDE)
     ? ok({ ...header, bytes })
@@ -37,7 +38,7 @@ export function pictureUrl({ type, bytes }: Pick<Picture, 'type' | 'bytes'>): st
   return `data:${type};base64,${toBase64(bytes)}`
 }
 
-function jpegHeader(view: DataView): Header | undefined {
+function readJpegHeader(view: DataView): Header | undefined {
   if (view.getUint16(0) !== JPEG.start) return undefined
   let header: Header | undefined
   for (let at = 2; at + 9 <= view.byteLength; at += 2 + view.getUint16(at + 2)) {
@@ -57,9 +58,10 @@ function isLastScan(view: DataView, start: number): boolean {
   return view.getUint16(end) === JPEG.end
 }
 
-function pngHeader(bytes: Uint8Array, view: DataView): Header | undefined {
+function readPngHeader(bytes: Uint8Array, view: DataView): Header | undefined {
   const letters = (from: number, to: number): string => String.fromCharCode(...bytes.subarray(from, to))
   if (letters(0, 12) !== '\x89PNG\r\n\x1a\n\0\0\0\r') return undefined
+
   let chunks = ''
   let at = 8
   for (; at + 12 <= bytes.length; at += 12 + view.getUint32(at)) chunks += letters(at + 4, at + 8)

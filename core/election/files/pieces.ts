@@ -13,7 +13,7 @@ export function referenceTo(file: Uint8Array): FileReference {
 }
 
 /** Finds the file that a reference names. */
-export function fileAmong(
+export function findFile(
   files: readonly Uint8Array[],
   wanted: FileReference | undefined,
 ): Uint8Array | undefined {

@@ -42,7 +42,7 @@ export const ciphertextShape: Shape<EncodedCiphertext> = objectShape({
 /** A proof that one of two statements is true: a challenge and a response for each statement. */
 const BRANCHES: Shape<readonly Proof[]> = arrayShape(proofShape, 2, 2)
 
-export const answerShape: Shape<EncryptedAnswer> = mappedShape(
+const answerShape: Shape<EncryptedAnswer> = mappedShape(
   objectShape({
     choices: arrayShape(ciphertextShape, MAX_CHOICES, 1),
     individualProofs: named('individual_proofs', arrayShape(BRANCHES, MAX_CHOICES, 1)),
@@ -73,7 +73,7 @@ const SIGNATURE = ',"signature":'
  */
 const signedHashes = new WeakMap<object, string>()
 
-function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
+function createBallotForm<A>(answer: Shape<A>): BallotForm<A> {
   const fields = {
     uuid: named('election_uuid', textShape(MAX_UUID_LENGTH)),
     electionHash: named('election_hash', base64HashShape),
@@ -85,6 +85,7 @@ function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
     ...fields,
     signature: objectShape({ hash: base64HashShape, proof: proofShape }),
   })
+
   return {
     unsigned,
     write: (ballot) => {
@@ -95,6 +96,7 @@ function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
     parse: (json) => {
       const written = decodeJson(signed, json, MAX_BALLOT_JSON, 'ballot-malformed')
       if (!written.ok) return written
+
       const { signature, ...rest } = written.value
       const hash = sha256(`${json.slice(0, json.lastIndexOf(SIGNATURE))}}`)
       if (!equalBytes(hash, signature.hash))
@@ -102,6 +104,7 @@ function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
           'ballot-malformed',
           'signature.hash is not the hash of the ballot without its signature',
         )
+
       const ballot = { ...rest, signature: signature.proof } as SignedOf<A>
       signedHashes.set(ballot, toBase64(hash))
       return ok(ballot)
@@ -109,16 +112,16 @@ function ballotForm<A>(answer: Shape<A>): BallotForm<A> {
   }
 }
 
-const listsOf = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
+const listsShape = <T>(element: Shape<T>): Shape<readonly (readonly T[])[]> =>
   arrayShape(arrayShape(element, MAX_CHOICES, 1), MAX_CHOICES, 1)
 
 /**
  * Builds the shape of an answer of any type. The JSON structure of `choices` shows which type an answer has.
  */
-function answerShapes(): Shape<AnyAnswer> {
+function anyAnswerShape(): Shape<AnyAnswer> {
   const lists: Shape<ListsAnswer> = objectShape({
-    choices: listsOf(ciphertextShape),
-    individualProofs: named('individual_proofs', listsOf(BRANCHES)),
+    choices: listsShape(ciphertextShape),
+    individualProofs: named('individual_proofs', listsShape(BRANCHES)),
     overallProof: named('overall_proof', proofShape),
     listProofs: named('list_proofs', arrayShape(BRANCHES, MAX_CHOICES, 1)),
     nonzeroProof: named(
@@ -131,6 +134,7 @@ function answerShapes(): Shape<AnyAnswer> {
     ),
   })
   const numbers: Shape<NumbersAnswer> = objectShape({ choices: ciphertextShape, proof: proofShape })
+
   return shapeOf<AnyAnswer>({
     scan: (cursor) => {
       const begins = (text: string): boolean => cursor.text.startsWith(`{"choices":${text}`, cursor.at)
@@ -147,30 +151,30 @@ function answerShapes(): Shape<AnyAnswer> {
 let form: BallotForm<AnyAnswer> | undefined
 
 /** Returns the writer and parser for ballots with answers of any type, creating them on first use. */
-function formOfAny(): BallotForm<AnyAnswer> {
-  form ??= ballotForm(answerShapes())
+function getAnyForm(): BallotForm<AnyAnswer> {
+  form ??= createBallotForm(anyAnswerShape())
   return form
 }
 
 export function anyBallotJson(ballot: AnyBallot): string {
-  return formOfAny().write(ballot)
+  return getAnyForm().write(ballot)
 }
 
 /** Parses a ballot from its canonical JSON. Its points and proofs are not verified. */
 export function parseAnyBallot(json: string): Result<AnyBallot, CodedError<'ballot-malformed'>> {
-  return formOfAny().parse(json)
+  return getAnyForm().parse(json)
 }
 
 /** Writes the JSON of a ballot without its signature. This is the text that the voter signs. */
 export function unsignedAnyBallotJson(ballot: UnsignedAnyBallot): string {
-  return formOfAny().unsigned.write(ballot)
+  return getAnyForm().unsigned.write(ballot)
 }
 
 /** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
 export function parseUnsignedAnyBallot(
   json: string,
 ): Result<UnsignedAnyBallot, CodedError<'ballot-malformed'>> {
-  return decodeJson(formOfAny().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
+  return decodeJson(getAnyForm().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 
 /**
@@ -182,7 +186,7 @@ export function anyBallotCommitment(ballot: UnsignedAnyBallot): Uint8Array {
 }
 
 /** The writer and parser for ballots that have only homomorphic answers. */
-const FORM = ballotForm(answerShape)
+const FORM = createBallotForm(answerShape)
 
 export function ballotJson(ballot: Ballot): string {
   return anyBallotJson(ballot)
@@ -207,7 +211,7 @@ export function ballotCommitment(ballot: UnsignedBallot): Uint8Array {
  * Returns the prefix of the text that a ballot's signature hashes (4.16). The signature's commitment A
  * follows the prefix.
  */
-export function signatureText(ballot: UnsignedAnyBallot): string {
+export function buildSignaturePrefix(ballot: UnsignedAnyBallot): string {
   return `sig|${signedHashes.get(ballot) ?? toBase64(anyBallotCommitment(ballot))}|`
 }
 
@@ -216,7 +220,7 @@ export function parseBallot(
   json: string,
 ): Result<Ballot, CodedError<'ballot-malformed' | 'question-type-unsupported'>> {
   const ballot = FORM.parse(json)
-  const type = ballot.ok ? undefined : unsupportedAnswer(parseJson(json, MAX_BALLOT_JSON))
+  const type = ballot.ok ? undefined : findUnsupportedAnswer(parseJson(json, MAX_BALLOT_JSON))
   return type === undefined
     ? ballot
     : refuse('question-type-unsupported', `an answer of type ${type}; only homomorphic ones are supported`)
@@ -235,7 +239,7 @@ const CREDENTIAL_WITHIN = 6 * MAX_UUID_LENGTH + 256
  * field name is safe, because any quotes inside the preceding strings are escaped. The caller checks the
  * digits.
  */
-export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
+export function extractCredential(json: Uint8Array): Uint8Array | undefined {
   const { length } = BEFORE_CREDENTIAL
   const nextQuote = (from: number): number => json.indexOf(BEFORE_CREDENTIAL[0]!, from)
   for (let at = nextQuote(0); at >= 0 && at < CREDENTIAL_WITHIN; at = nextQuote(at + 1)) {
@@ -247,7 +251,7 @@ export function writtenCredential(json: Uint8Array): Uint8Array | undefined {
 }
 
 /** Returns the type of the first answer that has the fields of an unsupported type (4.11.2, 4.11.3). */
-function unsupportedAnswer(json: unknown): 'Lists' | 'NonHomomorphic' | undefined {
+function findUnsupportedAnswer(json: unknown): 'Lists' | 'NonHomomorphic' | undefined {
   const answers = (json as { readonly answers?: unknown } | null | undefined)?.answers
   if (!Array.isArray(answers)) return undefined
   for (const answer of answers) {

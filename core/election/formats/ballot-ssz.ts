@@ -45,20 +45,22 @@ export const CREDENTIAL_AT: number = 4 + POINT_BYTES
 
 /** Encodes a ballot. Each individual proof and blank proof must have exactly two branches. */
 export function encodeBallot({ uuid, electionHash, credential, answers, signature }: Ballot): Uint8Array {
-  const name = utf8(uuid)
+  const uuidBytes = utf8(uuid)
   const parts = answers.map(encodeAnswer)
-  const listAt = FIXED_BYTES + name.length + 4 * parts.length
+  const listAt = FIXED_BYTES + uuidBytes.length + 4 * parts.length
   const bytes = new Uint8Array(parts.reduce((sum, { length }) => sum + length, listAt))
   const view = new DataView(bytes.buffer)
+
   view.setUint32(0, FIXED_BYTES, true)
   bytes.set(electionHash, 4)
   bytes.set(credential, CREDENTIAL_AT)
-  view.setUint32(ANSWERS_OFFSET_AT, FIXED_BYTES + name.length, true)
+  view.setUint32(ANSWERS_OFFSET_AT, FIXED_BYTES + uuidBytes.length, true)
   writeProofs(view, ANSWERS_OFFSET_AT + 4, [signature])
-  bytes.set(name, FIXED_BYTES)
+  bytes.set(uuidBytes, FIXED_BYTES)
+
   let at = listAt
   for (const [i, part] of parts.entries()) {
-    view.setUint32(FIXED_BYTES + name.length + 4 * i, at - FIXED_BYTES - name.length, true)
+    view.setUint32(FIXED_BYTES + uuidBytes.length + 4 * i, at - FIXED_BYTES - uuidBytes.length, true)
     bytes.set(part, at)
     at += part.length
   }
@@ -71,6 +73,7 @@ function encodeAnswer(answer: EncryptedAnswer): Uint8Array {
   const blankAt = overallAt + PROOF_BYTES * overallProof.length
   const bytes = new Uint8Array(blankAt + PROOF_BYTES * blankProof.length)
   const view = new DataView(bytes.buffer)
+
   for (const [i, at] of [FIXED_ANSWER_BYTES, overallAt, blankAt].entries()) view.setUint32(4 * i, at, true)
   for (const [i, { alpha, beta }] of choices.entries()) {
     const at = FIXED_ANSWER_BYTES + CHOICE_BYTES * i
@@ -102,17 +105,21 @@ export function decodeBallot(bytes: Uint8Array): Result<Ballot, CodedError<'ball
     return refuse('ballot-malformed', `${bytes.length} bytes, at most ${MAX_BALLOT_BYTES}`)
   if (bytes.length < FIXED_BYTES)
     return refuse('ballot-malformed', `${bytes.length} bytes, at least ${FIXED_BYTES}`)
+
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-  const [uuidAt, answersAt] = [view.getUint32(0, true), view.getUint32(ANSWERS_OFFSET_AT, true)]
+  const uuidAt = view.getUint32(0, true)
+  const answersAt = view.getUint32(ANSWERS_OFFSET_AT, true)
   const uuidBytes = answersAt - FIXED_BYTES
   if (uuidAt !== FIXED_BYTES || answersAt > bytes.length || uuidBytes < 0 || uuidBytes > MAX_UUID_LENGTH)
     return refuse('ballot-malformed', 'the offsets of its parts are wrong')
   const uuid = fromUtf8(bytes.subarray(uuidAt, answersAt))
   if (uuid === undefined) return refuse('ballot-malformed', 'the uuid is not text')
+
   const answers = readAnswers({ bytes, view }, answersAt, bytes.length)
   if (typeof answers === 'string') return refuse('ballot-malformed', answers)
   const signatureAt = ANSWERS_OFFSET_AT + 4
   if (!areReduced(view, signatureAt, 1)) return refuse('ballot-malformed', UNREDUCED)
+
   const electionHash = bytes.slice(4, 4 + POINT_BYTES)
   const credential = bytes.slice(CREDENTIAL_AT, ANSWERS_OFFSET_AT)
   const ballot = { uuid, electionHash, credential, answers }
@@ -153,6 +160,7 @@ function readAnswers(source: Source, from: number, to: number): readonly Encrypt
   const first = view.getUint32(from, true)
   const count = first / 4
   if (!Number.isInteger(count) || count < 1 || count > MAX_QUESTIONS || first > to - from) return MISSHAPEN
+
   const answers: EncryptedAnswer[] = []
   let start = from + first
   for (let i = 1; i <= count; i++) {
@@ -168,21 +176,25 @@ function readAnswers(source: Source, from: number, to: number): readonly Encrypt
 
 function readAnswer({ bytes, view }: Source, from: number, to: number): EncryptedAnswer | DecodeFailure {
   if (to - from < FIXED_ANSWER_BYTES || view.getUint32(from, true) !== FIXED_ANSWER_BYTES) return MISSHAPEN
+
   const choicesAt = from + FIXED_ANSWER_BYTES
   const overallAt = from + view.getUint32(from + 4, true)
   const blankAt = from + view.getUint32(from + 8, true)
-  const choiceCount = countOf(choicesAt, overallAt, CHOICE_BYTES, MAX_CHOICES)
-  const overallCount = countOf(overallAt, blankAt, PROOF_BYTES, MAX_CHOICES + 2)
-  const blankCount = countOf(blankAt, to, 2 * PROOF_BYTES, 1)
+  const choiceCount = countParts(choicesAt, overallAt, CHOICE_BYTES, MAX_CHOICES)
+  const overallCount = countParts(overallAt, blankAt, PROOF_BYTES, MAX_CHOICES + 2)
+  const blankCount = countParts(blankAt, to, 2 * PROOF_BYTES, 1)
   if (choiceCount === undefined || overallCount === undefined || blankCount === undefined) return MISSHAPEN
+
   let isReduced = areReduced(view, overallAt, overallCount + 2 * blankCount)
   const choices: { readonly alpha: Uint8Array; readonly beta: Uint8Array }[] = []
   for (let at = choicesAt; at < overallAt; at += CHOICE_BYTES) {
-    const [betaAt, proofsAt] = [at + POINT_BYTES, at + 2 * POINT_BYTES]
+    const betaAt = at + POINT_BYTES
+    const proofsAt = betaAt + POINT_BYTES
     choices.push({ alpha: bytes.slice(at, betaAt), beta: bytes.slice(betaAt, proofsAt) })
     isReduced &&= areReduced(view, proofsAt, 2)
   }
   if (!isReduced) return UNREDUCED
+
   const proofs = (): Proofs => ({
     individualProofs: choices.map((_, i) =>
       readProofs(view, choicesAt + i * CHOICE_BYTES + 2 * POINT_BYTES, 2),
@@ -197,7 +209,7 @@ function readAnswer({ bytes, view }: Source, from: number, to: number): Encrypte
  * Counts the parts of `size` bytes between two offsets. Undefined unless the result is a whole number from 0
  * to `limit`.
  */
-function countOf(from: number, to: number, size: number, limit: number): number | undefined {
+function countParts(from: number, to: number, size: number, limit: number): number | undefined {
   const count = (to - from) / size
   return Number.isInteger(count) && count >= 0 && count <= limit ? count : undefined
 }

@@ -61,6 +61,7 @@ export function compactForm<const F extends Fields, C extends string>(
     length += kind === 'point' ? POINT_BYTES : PROOF_BYTES
     return { name, kind, from, to: length }
   })
+
   return {
     bytes: length,
     encode: (value: Readonly<Record<string, Point | Proof>>) =>
@@ -77,9 +78,9 @@ export function compactForm<const F extends Fields, C extends string>(
         const part = bytes.subarray(from, to)
         const point = kind === 'point' ? decodePoint(part) : undefined
         if (point?.ok === false) return refuse(code, `${name}: ${point.error.detail}`)
-        const read = point?.value ?? decodeProof(part)
-        if (read === undefined) return refuse(code, `${name}: a scalar is not reduced modulo the order`)
-        value[name] = read
+        const decoded = point?.value ?? decodeProof(part)
+        if (decoded === undefined) return refuse(code, `${name}: a scalar is not reduced modulo the order`)
+        value[name] = decoded
       }
       return ok(value as Value<F>)
     },

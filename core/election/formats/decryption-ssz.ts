@@ -19,10 +19,10 @@ const PROOF: SszSchema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, 
   if (proof === undefined) throw new SszDecodeError('a scalar is not reduced modulo the order')
   return proof
 })
-const table = <V>(element: SszSchema<V>): SszSchema<readonly (readonly V[])[]> =>
+const tableSchema = <V>(element: SszSchema<V>): SszSchema<readonly (readonly V[])[]> =>
   listOf(listOf(element, MAX_CHOICES), MAX_QUESTIONS)
 const CODEC = codecOf(
-  container<PartialDecryption>({ factors: table(BYTES32), proofs: table(PROOF) }),
+  container<PartialDecryption>({ factors: tableSchema(BYTES32), proofs: tableSchema(PROOF) }),
   MAX_DECRYPTION_BYTES,
 )
 

@@ -53,12 +53,12 @@ export function shapeOf<T>({
     const value = scan(cursor)
     return value !== undefined && cursor.at === cursor.text.length
       ? ok(value)
-      : errorAt(cursor, path, 'json-malformed')
+      : refuseAtCursor(cursor, path, 'json-malformed')
   }
   return { scan, write, read, arrange }
 }
 
-function errorAt<C extends string>(
+function refuseAtCursor<C extends string>(
   { fault }: JsonCursor,
   start: string,
   code: C,
@@ -119,7 +119,7 @@ export function scanWhole<T, C extends string>(
     return cursor.at === cursor.text.length
       ? ok(value)
       : refuse(code, 'not the canonical JSON: more text follows it')
-  return errorAt(cursor, '', code)
+  return refuseAtCursor(cursor, '', code)
 }
 
 /**
@@ -286,28 +286,33 @@ export function optional<T>(shape: Shape<T>, key?: string): JsonField<T, true> {
 }
 
 export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
-  const all = Object.entries(fields).map(([name, field]) => {
-    const given = 'optional' in field ? optional(field.optional) : field
-    const { shape, isOptional, key = name } = 'shape' in given ? given : { shape: given, isOptional: false }
+  const declared = Object.entries(fields).map(([name, field]) => {
+    const declaration = 'optional' in field ? optional(field.optional) : field
+    const {
+      shape,
+      isOptional,
+      key = name,
+    } = 'shape' in declaration ? declaration : { shape: declaration, isOptional: false }
     return { name, key, before: `"${key}":`, shape, isOptional }
   })
-  const names = all.map(({ key, isOptional }) => (isOptional ? `${key} (optional)` : key))
+  const names = declared.map(({ key, isOptional }) => (isOptional ? `${key} (optional)` : key))
   const expected = `an object of the fields ${names.join(', ')} in this order`
+
   return shapeOf({
     arrange: (json) => {
       if (typeof json !== 'object' || json === null || Array.isArray(json)) return json
-      const given = json as Readonly<Record<string, unknown>>
-      const known = all.filter(({ key }) => Object.hasOwn(given, key))
+      const object = json as Readonly<Record<string, unknown>>
+      const known = declared.filter(({ key }) => Object.hasOwn(object, key))
       return {
-        ...Object.fromEntries(known.map(({ key, shape }) => [key, shape.arrange(given[key])])),
-        ...unknownIn(given, known),
+        ...Object.fromEntries(known.map(({ key, shape }) => [key, shape.arrange(object[key])])),
+        ...pickUnknown(object, known),
       }
     },
     scan: (cursor) => {
       if (!skip(cursor, '{')) return noteError(cursor, expected)
       const values: Record<string, unknown> = {}
       let comma = ''
-      for (const { name, key, before, shape, isOptional } of all) {
+      for (const { name, key, before, shape, isOptional } of declared) {
         if (!skip(cursor, comma + before)) {
           if (isOptional) continue
           return noteError(cursor, expected)
@@ -322,7 +327,7 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
     write: (object) => {
       const values = object as Readonly<Record<string, unknown>>
       let text = ''
-      for (const { name, before, shape } of all) {
+      for (const { name, before, shape } of declared) {
         const value = values[name]
         if (value !== undefined) text += (text === '' ? '' : ',') + before + shape.write(value)
       }
@@ -332,8 +337,8 @@ export function objectShape<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
 }
 
 /** Returns the unknown fields of an object. `arrange` puts them last, so that `scan` refuses them. */
-function unknownIn(given: object, known: readonly { readonly key: string }[]): object {
-  return Object.fromEntries(Object.entries(given).filter(([name]) => !known.some(({ key }) => key === name)))
+function pickUnknown(object: object, known: readonly { readonly key: string }[]): object {
+  return Object.fromEntries(Object.entries(object).filter(([name]) => !known.some(({ key }) => key === name)))
 }
 
 /**
@@ -366,12 +371,13 @@ export function taggedShape<F extends Readonly<Record<string, Shape<unknown>>>>(
     pair: pairShape(literalShape(tag), shape),
   }))
   const expected = `a pair that begins with ${Object.keys(tags).join(' or ')}`
+
   return shapeOf({
     scan: (cursor) => {
-      const found = pairs.find(({ tag }) => cursor.text.startsWith(`["${tag}"`, cursor.at))
-      return found === undefined
+      const match = pairs.find(({ tag }) => cursor.text.startsWith(`["${tag}"`, cursor.at))
+      return match === undefined
         ? noteError(cursor, expected)
-        : (found.pair.scan(cursor) as Tagged | undefined)
+        : (match.pair.scan(cursor) as Tagged | undefined)
     },
     write: ([tag, value]) => `["${tag}",${tags[tag]!.write(value)}]`,
   })

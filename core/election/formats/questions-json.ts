@@ -53,11 +53,12 @@ function typedShape<const T extends string, A>(
 }
 
 /** Builds the shape of a question of any type. */
-function questionShapes(): Shape<AnyQuestion> {
+function anyQuestionShape(): Shape<AnyQuestion> {
   const text = textShape(MAX_TEXT_LENGTH)
   const homomorphic = mappedShape(questionShape, 'a question', questionOf, writtenQuestion)
   const lists = typedShape('Lists', arrayShape(arrayShape(text, MAX_CHOICES, 1), MAX_CHOICES))
   const numbers = typedShape('NonHomomorphic', arrayShape(text, MAX_CHOICES))
+
   return shapeOf<AnyQuestion>({
     arrange: (json) => {
       const type = typeof json === 'object' && json !== null && 'type' in json ? json.type : undefined
@@ -83,7 +84,7 @@ let shape: Shape<readonly AnyQuestion[]> | undefined
  * read questions.
  */
 export function anyQuestionsShape(): Shape<readonly AnyQuestion[]> {
-  shape ??= arrayShape(questionShapes(), MAX_QUESTIONS)
+  shape ??= arrayShape(anyQuestionShape(), MAX_QUESTIONS)
   return shape
 }
 
@@ -110,11 +111,11 @@ export function parseAnyQuestions(
 }
 
 /** Checks that voters can answer the questions of a draft, and that the questions are within the limits. */
-export function checkAnyQuestions(
+function checkAnyQuestions(
   questions: readonly AnyQuestion[],
 ): Result<readonly AnyQuestion[], CodedError<'questions-invalid'>> {
   for (const [index, question] of questions.entries()) {
-    const error = draftError(question)
+    const error = findDraftError(question)
     if (error !== undefined) return refuse('questions-invalid', `question ${index + 1} ${error}`)
   }
   return questions.length === 0
@@ -122,7 +123,7 @@ export function checkAnyQuestions(
     : readAnyQuestions(questions)
 }
 
-function draftError(question: AnyQuestion): string | undefined {
+function findDraftError(question: AnyQuestion): string | undefined {
   if (isNumbers(question)) return undefined
   if (isLists(question)) {
     const empty = question.answers.find((list) => list.length < 2)

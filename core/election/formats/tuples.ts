@@ -7,12 +7,13 @@ export function tupleShape<T extends readonly unknown[]>(
     readonly [K in keyof T]: Shape<T[K]>
   },
 ): Shape<T> {
-  const all: readonly Shape<unknown>[] = shapes
-  const expected = `an array of ${all.length} elements`
+  const elements: readonly Shape<unknown>[] = shapes
+  const expected = `an array of ${elements.length} elements`
+
   const scan = (cursor: JsonCursor): T | undefined => {
     if (!skip(cursor, '[')) return noteError(cursor, expected)
     const values: unknown[] = []
-    for (const [index, shape] of all.entries()) {
+    for (const [index, shape] of elements.entries()) {
       if (index > 0 && !skip(cursor, ',')) return noteError(cursor, expected)
       const value = scanPart(shape, cursor, index)
       if (value === undefined) return undefined
@@ -20,5 +21,9 @@ export function tupleShape<T extends readonly unknown[]>(
     }
     return skip(cursor, ']') ? (values as readonly unknown[] as T) : noteError(cursor, expected)
   }
-  return shapeOf({ scan, write: (values) => `[${values.map((value, i) => all[i]!.write(value)).join(',')}]` })
+
+  return shapeOf({
+    scan,
+    write: (values) => `[${values.map((value, i) => elements[i]!.write(value)).join(',')}]`,
+  })
 }

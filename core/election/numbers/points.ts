@@ -88,7 +88,7 @@ export function isEncodedNumbers(encoded: Uint8Array, count: number): boolean {
 }
 
 /** Reads the numbers that each voter gave from the decrypted points of a question. */
-export function decodeRowNumbers(
+export function extractNumbers(
   { answers }: NumbersQuestion,
   points: readonly Point[],
 ): readonly (readonly number[])[] {

@@ -33,12 +33,12 @@ export interface DigitsContext {
 const DIGITS = 4
 
 /** Computes the four digits of each line of `linesOf`, from the printer's secret k. */
-export function digitsOf(secret: bigint, sheet: DigitsContext): readonly string[] {
-  return digitsIn(multiplySecrets(linePoints(sheet).map((point) => [[point, secret]])))
+export function computeDigits(secret: bigint, sheet: DigitsContext): readonly string[] {
+  return hashToDigits(multiplySecrets(deriveLinePoints(sheet).map((point) => [[point, secret]])))
 }
 
 /** Turns each P^k into its four digits. */
-export function digitsIn(powers: readonly Point[]): readonly string[] {
+export function hashToDigits(powers: readonly Point[]): readonly string[] {
   return pointsToHex(powers).map((power) => {
     const number = bigEndian(sha256(`psephos/return-code/1|${power}`)) % 10n ** BigInt(DIGITS)
     return String(number).padStart(DIGITS, '0')
@@ -46,7 +46,7 @@ export function digitsIn(powers: readonly Point[]): readonly string[] {
 }
 
 /** Derives the point P of each line of `linesOf`. */
-export function linePoints({
+export function deriveLinePoints({
   networkId,
   uuid,
   name,

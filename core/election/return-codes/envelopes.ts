@@ -1,5 +1,5 @@
 /**
- * Seals, verifies and opens the *envelopes* with which a member answers a ballot
+ * Makes, verifies and opens the *envelopes* with which a member answers a ballot
  * (docs/specification/return-codes.md). A line says that a ciphertext (alpha, beta) encrypts v. With B = beta
  * / g^v, the member's share s, and random a and b, the line's envelope is
  *
@@ -48,14 +48,14 @@ import { ballotId } from '../ballots/tracker.ts'
 import { MAX_RETURN_LINES } from '../limits.ts'
 import { computeLagrange } from '../tally/result.ts'
 import type { Ballot, Election } from '../types.ts'
-import { digitsIn, linePoints } from './digits.ts'
+import { deriveLinePoints, hashToDigits } from './digits.ts'
 import {
+  computeShareKey,
   decodeShareProof,
   encodeShareProof,
   type ReturnKey,
   SCALAR_BYTES,
   SHARE_PROOF_BYTES,
-  shareKey,
 } from './key.ts'
 import { isShown, linesOf } from './lines.ts'
 
@@ -96,30 +96,32 @@ interface Exponents {
  * Makes a member's answer. The ballot must be the one that counts in the member's own chain, because the
  * answers to two ballots of one voter would reveal the digits of both.
  */
-export function sealEnvelopes(
-  asked: Omit<EnvelopeSubject, 'key'>,
+export function makeEnvelopes(
+  subject: Omit<EnvelopeSubject, 'key'>,
   index: number,
   share: bigint,
   random: Random,
 ): Uint8Array {
-  const y = precompute(asked.election.publicKey)
-  const statements = statementsOf(asked)
+  const y = precompute(subject.election.publicKey)
+  const statements = computeStatements(subject)
   const w = randomScalar(random)
   const drawn = statements.map(() => {
     const [a, b, nonceA, nonceB] = randomScalars(random, 4) as [bigint, bigint, bigint, bigint]
     return { secrets: { s: share, a, b }, nonces: { s: w, a: nonceA, b: nonceB } }
   })
+
   // Neighbouring sums have the same shape, because the kernel computes two sums at once.
   const sums = drawn.flatMap(({ secrets, nonces }, i) => {
-    const [Z, E] = envelopeSums(y, statements[i]!, secrets)
-    const [U, V] = envelopeSums(y, statements[i]!, nonces)
+    const [Z, E] = draftEnvelope(y, statements[i]!, secrets)
+    const [U, V] = draftEnvelope(y, statements[i]!, nonces)
     return [Z, U, E, V]
   })
   const texts = pointsToHex([
     ...multiplySecrets([[[GENERATOR, share]], [[GENERATOR, w]], ...sums]),
     ...statements.map(({ P }) => P),
   ])
-  const challenge = challengeOf(asked, index, texts)
+
+  const challenge = deriveChallenge(subject, index, texts)
   const respond = (nonce: bigint, secret: bigint): bigint => modOrder(nonce - challenge * secret)
   const lines = drawn.map(({ secrets, nonces }, i) => {
     const [Z, , E] = texts.slice(2 + 4 * i)
@@ -134,29 +136,34 @@ export function sealEnvelopes(
 
 /** Verifies a member's answer as a whole. Takes no secret, so anybody gets the same result. Never throws. */
 export function verifyEnvelopes(
-  asked: EnvelopeSubject,
+  subject: EnvelopeSubject,
   bytes: Uint8Array,
 ): Result<MemberEnvelopes, CodedError<'envelopes-invalid'>> {
-  const statements = statementsOf(asked)
+  const statements = computeStatements(subject)
   const length = SHARE_PROOF_BYTES + statements.length * LINE_BYTES
   if (bytes.length !== length) return refuse('envelopes-invalid', `${bytes.length} bytes, not ${length}`)
+
   const proof = decodeShareProof(bytes.subarray(0, SHARE_PROOF_BYTES))
-  const X = proof && shareKey(asked.key, proof.index)
+  const X = proof && computeShareKey(subject.key, proof.index)
   if (proof === undefined || X === undefined) return refuse('envelopes-invalid', 'not the answer of a member')
+
   const { index, challenge, response: s } = proof
-  const committed = (sum: SecretSum, power: Point): Point => linearCombination([...sum, [power, challenge]])
-  const points = [X, committed([[GENERATOR, s]], X)]
+  const recomputeCommitment = (sum: SecretSum, power: Point): Point =>
+    linearCombination([...sum, [power, challenge]])
+  const points = [X, recomputeCommitment([[GENERATOR, s]], X)]
   const lines: MemberEnvelopes['lines'][number][] = []
   for (const [i, statement] of statements.entries()) {
     const line = decodeLine(bytes.subarray(SHARE_PROOF_BYTES + i * LINE_BYTES))
     if (line === undefined)
       return refuse('envelopes-invalid', `line ${i + 1} has a point or a number outside the group`)
     const { Z, E, a, b } = line
-    const [first, second] = envelopeSums(asked.election.publicKey, statement, { s, a, b })
-    points.push(Z, committed(first, Z), E, committed(second, E))
+    const [first, second] = draftEnvelope(subject.election.publicKey, statement, { s, a, b })
+    points.push(Z, recomputeCommitment(first, Z), E, recomputeCommitment(second, E))
     lines.push({ Z, E })
   }
-  return challengeOf(asked, index, pointsToHex([...points, ...statements.map(({ P }) => P)])) === challenge
+
+  return deriveChallenge(subject, index, pointsToHex([...points, ...statements.map(({ P }) => P)])) ===
+    challenge
     ? ok({ index, lines })
     : refuse('envelopes-invalid', `the proof of member ${index} does not verify`)
 }
@@ -176,52 +183,60 @@ export function openEnvelopes(
   const indexes = verified.map(({ index }) => index)
   assert(new Set(indexes).size >= key.coefficients.length, 'the threshold of members has answered')
   assert(new Set(indexes).size === indexes.length, 'each member has answered once')
+
   const weights = indexes.map((index) => computeLagrange(indexes, index).coefficient)
   const randomness = extractChoiceRandomness(questions, opening.randomness)
-  const all = linesOf(questions)
+  const letterLines = linesOf(questions)
+
   // P^k is the product of (E / Z^r)^weight over the members.
-  const sums = all.map(({ question, kind, value }, at): SecretSum => {
+  const sums = letterLines.map(({ question, kind, value }, at): SecretSum => {
     const row = randomness[question]!
-    const r = kind === 'choice' ? row[value]! : row.reduce((sum, one) => sum + one)
+    const r = kind === 'choice' ? row[value]! : row.reduce((sum, scalar) => sum + scalar)
     return verified.flatMap(({ lines }, i) => [
       [lines[at]!.E, weights[i]!],
       [lines[at]!.Z, modOrder(-r * weights[i]!)],
     ])
   })
-  const digits = digitsIn(multiplySecrets(sums))
+  const digits = hashToDigits(multiplySecrets(sums))
+
   const shown = questions.map((): string[] => [])
-  for (const [at, line] of all.entries())
+  for (const [at, line] of letterLines.entries())
     if (isShown(line, questions, opening.answers)) shown[line.question]!.push(digits[at]!)
   return shown.map((row) => row.sort())
 }
 
 /** Computes P, alpha and B of each line. A count line is about the product of its question's ciphertexts. */
-function statementsOf({ networkId, election, ballot }: Omit<EnvelopeSubject, 'key'>): readonly Statement[] {
+function computeStatements({
+  networkId,
+  election,
+  ballot,
+}: Omit<EnvelopeSubject, 'key'>): readonly Statement[] {
   const { uuid, name, questions } = election
-  const points = linePoints({ networkId, uuid, name, questions, credential: ballot.credential })
+  const points = deriveLinePoints({ networkId, uuid, name, questions, credential: ballot.credential })
   const rows = ballot.answers.map(({ choices }) => ({
-    alphas: curvePoints(choices.map(({ alpha }) => alpha)),
-    betas: curvePoints(choices.map(({ beta }) => beta)),
+    alphas: decodeValidPoints(choices.map(({ alpha }) => alpha)),
+    betas: decodeValidPoints(choices.map(({ beta }) => beta)),
   }))
-  const product = (all: readonly Point[]): Point => all.reduce((sum, point) => sum.add(point))
+
+  const multiply = (factors: readonly Point[]): Point => factors.reduce((sum, point) => sum.add(point))
   return linesOf(questions).map(({ question, kind, value }, i) => {
     const { alphas, betas } = rows[question]!
     const P = points[i]!
     if (kind === 'choice') return { P, alpha: alphas[value]!, B: betas[value]!.subtract(GENERATOR) }
-    const B = product(betas).subtract(linearCombination([[GENERATOR, BigInt(value)]]))
-    return { P, alpha: product(alphas), B }
+    const B = multiply(betas).subtract(linearCombination([[GENERATOR, BigInt(value)]]))
+    return { P, alpha: multiply(alphas), B }
   })
 }
 
 /** Decodes points of a valid ballot, which are known to be in the subgroup. */
-function curvePoints(encoded: readonly Uint8Array[]): readonly Point[] {
+function decodeValidPoints(encoded: readonly Uint8Array[]): readonly Point[] {
   const coordinates = arithmetic().coordinates(concatAll(encoded))
   assert(coordinates !== undefined, 'the points of a valid ballot are on the curve')
   return decodeCoordinates(coordinates)!
 }
 
 /** Returns g^a y^b and P^s alpha^a B^b as sums. */
-function envelopeSums(
+function draftEnvelope(
   y: Point,
   { P, alpha, B }: Statement,
   { s, a, b }: Exponents,
@@ -240,7 +255,7 @@ function envelopeSums(
 }
 
 /** Hashes the challenge. `points` are X_i, A, then Z, U, E, V of each line, and then P of each line. */
-function challengeOf(
+function deriveChallenge(
   { networkId, election, ballot }: Omit<EnvelopeSubject, 'key'>,
   index: number,
   points: readonly string[],

@@ -3,22 +3,22 @@
  * its ballot encrypts (docs/specification/return-codes.md).
  */
 export { MAX_RETURN_LINES } from '../limits.ts'
-export { type DigitsContext, digitsOf } from './digits.ts'
+export { computeDigits, type DigitsContext } from './digits.ts'
 export {
   type EnvelopeSubject,
   MAX_ENVELOPES_BYTES,
   type MemberEnvelopes,
+  makeEnvelopes,
   openEnvelopes,
-  sealEnvelopes,
   verifyEnvelopes,
 } from './envelopes.ts'
 export {
   dealReturnKey,
+  findReturnKeyError,
   isKeyOf,
   openReturnShare,
   proveShare,
   type ReturnKey,
-  returnKeyError,
   verifyShare,
 } from './key.ts'
 export { isShown, linesOf, type ReturnCodeLine, returnLinesError } from './lines.ts'

@@ -37,7 +37,7 @@ import { coefficientPoints, evaluateCommitments, polynomialAt } from '../dkg/coe
 import type { CeremonyContext } from '../dkg/types.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 
-/** What the printer publishes. Its points are encoded, and only {@link returnKeyError} checks them. */
+/** What the printer publishes. Its points are encoded, and only {@link findReturnKeyError} checks them. */
 export interface ReturnKey {
   /** g to the power of each coefficient of F, as many as the threshold. The first is g^k. */
   readonly coefficients: readonly Uint8Array[]
@@ -61,21 +61,22 @@ export interface ReturnMemberContext extends ReturnKeyContext {
 /** Shares the secret k among the members with these encryption keys, in the order of the ceremony. */
 export function dealReturnKey(
   secret: bigint,
-  place: ReturnKeyContext & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
+  context: ReturnKeyContext & { readonly threshold: number; readonly encryptionKeys: readonly Point[] },
   random: Random,
 ): ReturnKey {
-  const { threshold, encryptionKeys } = place
+  const { threshold, encryptionKeys } = context
   assert(threshold >= 2 && threshold <= encryptionKeys.length, 'no member gets the whole secret')
+
   const polynomial = [secret, ...randomScalars(random, threshold - 1)]
-  const exponent = randomScalar(random)
-  const ephemeral = encodePoint(multiplySecret(GENERATOR, exponent))
-  const shares = multiplySecrets(encryptionKeys.map((key) => [[key, exponent]])).map((shared, i) =>
-    modOrder(polynomialAt(polynomial, i + 1) + padOf({ ...place, index: i + 1 }, ephemeral, shared)),
+  const e = randomScalar(random)
+  const ephemeral = encodePoint(multiplySecret(GENERATOR, e))
+  const shares = multiplySecrets(encryptionKeys.map((key) => [[key, e]])).map((shared, i) =>
+    modOrder(polynomialAt(polynomial, i + 1) + derivePad({ ...context, index: i + 1 }, ephemeral, shared)),
   )
   return { coefficients: coefficientPoints(polynomial).map(encodePoint), ephemeral, shares }
 }
 
-function padOf(
+function derivePad(
   { networkId, uuid, index }: ReturnMemberContext,
   ephemeral: Uint8Array,
   shared: Point,
@@ -88,13 +89,14 @@ function padOf(
  * Says why a key does not fit a ceremony; undefined if it does. The other functions take only keys that pass.
  * Only a member can tell whether its share is right.
  */
-export function returnKeyError(
+export function findReturnKeyError(
   { coefficients, ephemeral, shares }: ReturnKey,
   { size, threshold }: CeremonyContext,
 ): string | undefined {
   if (coefficients.length !== threshold) return `${coefficients.length} coefficients, not ${threshold}`
   if (shares.length !== size) return `${shares.length} shares for ${size} members`
   if (shares.some((share) => share < 0n || share >= ORDER)) return 'a share is not reduced modulo the order'
+
   for (const encoded of [...coefficients, ephemeral]) {
     const point = decodePoint(encoded)
     if (!point.ok) return `a point is refused: ${point.error.detail}`
@@ -111,20 +113,21 @@ export function isKeyOf(secret: bigint, { coefficients }: ReturnKey): boolean {
 /** Decrypts a member's share F(i) with the decryption key of its certificate, and checks the share. */
 export function openReturnShare(
   key: ReturnKey,
-  place: ReturnMemberContext,
+  context: ReturnMemberContext,
   decryption: bigint,
 ): Result<bigint, CodedError<'return-share-invalid'>> {
-  const expected = shareKey(key, place.index)
-  if (expected === undefined) return refuse('return-share-invalid', `there is no member ${place.index}`)
+  const expected = computeShareKey(key, context.index)
+  if (expected === undefined) return refuse('return-share-invalid', `there is no member ${context.index}`)
+
   const shared = multiplySecret(unwrap(decodePoint(key.ephemeral)), decryption)
-  const share = modOrder(key.shares[place.index - 1]! - padOf(place, key.ephemeral, shared))
+  const share = modOrder(key.shares[context.index - 1]! - derivePad(context, key.ephemeral, shared))
   return multiplySecret(GENERATOR, share).equals(expected)
     ? ok(share)
-    : refuse('return-share-invalid', `the share of member ${place.index} does not match the coefficients`)
+    : refuse('return-share-invalid', `the share of member ${context.index} does not match the coefficients`)
 }
 
 /** Computes X_i = g^F(i); undefined if no member has this index. */
-export function shareKey({ coefficients, shares }: ReturnKey, index: number): Point | undefined {
+export function computeShareKey({ coefficients, shares }: ReturnKey, index: number): Point | undefined {
   if (index < 1 || index > shares.length) return undefined
   return evaluateCommitments(
     coefficients.map((encoded) => unwrap(decodePoint(encoded))),
@@ -162,27 +165,27 @@ export function decodeShareProof(bytes: Uint8Array): ShareProof | undefined {
 }
 
 /** Proves that a member has its share. The proof may be kept and sent again. */
-export function proveShare(place: ReturnMemberContext, share: bigint, random: Random): Uint8Array {
-  const proof = proveKnowledge(share, memberText(place, multiplySecret(GENERATOR, share)), random)
-  return encodeShareProof({ index: place.index, ...proof })
+export function proveShare(context: ReturnMemberContext, share: bigint, random: Random): Uint8Array {
+  const proof = proveKnowledge(share, buildMemberText(context, multiplySecret(GENERATOR, share)), random)
+  return encodeShareProof({ index: context.index, ...proof })
 }
 
 /** Verifies the output of {@link proveShare}, and returns the member's index. Never throws. */
 export function verifyShare(
   key: ReturnKey,
-  place: ReturnKeyContext,
+  context: ReturnKeyContext,
   bytes: Uint8Array,
 ): Result<number, CodedError<'share-proof-invalid'>> {
   const proof = decodeShareProof(bytes)
-  const expected = proof && shareKey(key, proof.index)
+  const expected = proof && computeShareKey(key, proof.index)
   if (proof === undefined || expected === undefined)
     return refuse('share-proof-invalid', 'not the proof of a member')
-  return verifyKnowledge(expected, proof, memberText({ ...place, index: proof.index }, expected))
+  return verifyKnowledge(expected, proof, buildMemberText({ ...context, index: proof.index }, expected))
     ? ok(proof.index)
     : refuse('share-proof-invalid', `the proof of member ${proof.index} does not verify`)
 }
 
-function memberText(
+function buildMemberText(
   { networkId, uuid, index }: ReturnMemberContext,
   key: Point,
 ): (commitment: string) => string {

@@ -21,12 +21,12 @@ export interface ReturnCodeLine {
 export function linesOf(questions: readonly Question[]): readonly ReturnCodeLine[] {
   return questions.flatMap((asked, question) => [
     ...range(0, choiceCount(asked) - 1).map((value): ReturnCodeLine => ({ question, kind: 'choice', value })),
-    ...countsOf(asked).map((value): ReturnCodeLine => ({ question, kind: 'count', value })),
+    ...listCounts(asked).map((value): ReturnCodeLine => ({ question, kind: 'count', value })),
   ])
 }
 
 /** Lists the counts that need a line, because a device could otherwise add a cross unseen. */
-function countsOf({ min, max }: Question): readonly number[] {
+function listCounts({ min, max }: Question): readonly number[] {
   if (min === max) return []
   // If only one cross is allowed, the digits of that choice already show that there is no other.
   return max === 1 ? [0] : range(min, max)
@@ -45,6 +45,7 @@ export function returnLinesError(questions: readonly AnyQuestion[]): string | un
     if (question.max === 0) return `question ${index + 1} allows no cross, so it cannot have return codes`
     plain.push(question)
   }
+
   const { length } = linesOf(plain)
   return length > MAX_RETURN_LINES
     ? `the questions need ${length} return codes on each letter, at most ${MAX_RETURN_LINES} are possible`

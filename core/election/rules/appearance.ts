@@ -9,7 +9,7 @@
 import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import * as limits from './limits.ts'
-import { flag, nameIn } from './provisions.ts'
+import { requireFlag, requireName } from './provisions.ts'
 
 /** Names a file by its size and by the SHA-256 of each of its pieces, in hexadecimal. */
 export interface FileReference {
@@ -51,19 +51,22 @@ export function filesOf({ organiser, booklet, questions = [] }: Appearance = {})
 }
 
 /** Reads an appearance from untrusted JSON. Call it only inside `checkedJson`. */
-export function appearanceIn(json: unknown, asked: readonly AnyQuestion[]): Appearance {
+export function requireAppearance(json: unknown, asked: readonly AnyQuestion[]): Appearance {
   const keys = ['organiser', 'questions', 'booklet']
   const { organiser, questions, booklet } = object(json, 'appearance', [], keys)
   const appearance: Appearance = {
-    ...(organiser !== undefined && { organiser: organiserIn(organiser) }),
+    ...(organiser !== undefined && { organiser: requireOrganiser(organiser) }),
     ...(questions !== undefined && {
-      questions: list(questions, 'appearance', [asked.length, asked.length], (one) => one).map((one, i) =>
-        questionIn(one, `question ${i + 1}`, asked[i]!.answers.flat().length),
+      questions: list(questions, 'appearance', [asked.length, asked.length], (question) => question).map(
+        (question, i) => requireQuestion(question, `question ${i + 1}`, asked[i]!.answers.flat().length),
       ),
     }),
-    ...(booklet !== undefined && { booklet: fileIn(booklet, 'booklet', limits.MAX_BOOKLET_BYTES) }),
+    ...(booklet !== undefined && { booklet: requireFile(booklet, 'booklet', limits.MAX_BOOKLET_BYTES) }),
   }
-  const needsBooklet = (appearance.questions ?? []).some((one) => one.statements ?? one.pictures)
+
+  const needsBooklet = (appearance.questions ?? []).some(
+    (question) => question.statements ?? question.pictures,
+  )
   if (needsBooklet !== (booklet !== undefined))
     throwJsonError('booklet', 'belongs with statements or pictures')
   if (filesOf(appearance).flatMap(({ pieces }) => pieces).length > limits.MAX_PIECES)
@@ -74,46 +77,46 @@ export function appearanceIn(json: unknown, asked: readonly AnyQuestion[]): Appe
   return appearance
 }
 
-function organiserIn(json: unknown): ElectionOrganiser {
+function requireOrganiser(json: unknown): ElectionOrganiser {
   const { name, colour, logo } = object(json, 'organiser', ['name'], ['colour', 'logo'])
   return {
-    name: nameIn(name, 'organiser, name', limits.MAX_LABEL_LENGTH),
-    ...(colour !== undefined && { colour: colourIn(colour) }),
-    ...(logo !== undefined && { logo: fileIn(logo, 'logo', limits.MAX_PICTURE_BYTES) }),
+    name: requireName(name, 'organiser, name', limits.MAX_LABEL_LENGTH),
+    ...(colour !== undefined && { colour: requireColour(colour) }),
+    ...(logo !== undefined && { logo: requireFile(logo, 'logo', limits.MAX_PICTURE_BYTES) }),
   }
 }
 
-function colourIn(json: unknown): string {
+function requireColour(json: unknown): string {
   const isColour = typeof json === 'string' && /^#[0-9a-f]{6}$/.test(json)
   return isColour ? json : throwJsonError('organiser, colour', 'write it like "#1d4f91", in quotes')
 }
 
-function questionIn(json: unknown, where: string, answers: number): QuestionAppearance {
+function requireQuestion(json: unknown, where: string, answers: number): QuestionAppearance {
   const keys = ['randomOrder', 'document', 'statements', 'pictures']
   const { randomOrder, document, statements, pictures } = object(json, where, [], keys)
-  const answersIn = (places: unknown): readonly number[] => {
-    const all = list(places, where, [1, answers], (index) => wholeNumber(index, where, [0, answers - 1]))
-    return all.every((index, i) => index > (all[i - 1] ?? -1))
-      ? all
+  const requireAnswers = (places: unknown): readonly number[] => {
+    const indexes = list(places, where, [1, answers], (index) => wholeNumber(index, where, [0, answers - 1]))
+    return indexes.every((index, i) => index > (indexes[i - 1] ?? -1))
+      ? indexes
       : throwJsonError(where, 'answers must ascend')
   }
   return {
-    ...(randomOrder !== undefined && { randomOrder: flag(randomOrder, `${where}, randomOrder`) }),
-    ...(document !== undefined && { document: documentIn(document, `${where}, document`) }),
-    ...(statements !== undefined && { statements: answersIn(statements) }),
-    ...(pictures !== undefined && { pictures: answersIn(pictures) }),
+    ...(randomOrder !== undefined && { randomOrder: requireFlag(randomOrder, `${where}, randomOrder`) }),
+    ...(document !== undefined && { document: requireDocument(document, `${where}, document`) }),
+    ...(statements !== undefined && { statements: requireAnswers(statements) }),
+    ...(pictures !== undefined && { pictures: requireAnswers(pictures) }),
   }
 }
 
-function documentIn(json: unknown, where: string): NonNullable<QuestionAppearance['document']> {
+function requireDocument(json: unknown, where: string): NonNullable<QuestionAppearance['document']> {
   const { name, file } = object(json, where, ['name', 'file'])
   return {
-    name: nameIn(name, `${where}, name`, limits.MAX_LABEL_LENGTH),
-    file: fileIn(file, where, limits.MAX_DOCUMENT_BYTES),
+    name: requireName(name, `${where}, name`, limits.MAX_LABEL_LENGTH),
+    file: requireFile(file, where, limits.MAX_DOCUMENT_BYTES),
   }
 }
 
-function fileIn(json: unknown, where: string, maxBytes: number): FileReference {
+function requireFile(json: unknown, where: string, maxBytes: number): FileReference {
   const fields = object(json, where, ['bytes', 'pieces'])
   const bytes = wholeNumber(fields.bytes, `${where}, bytes`, [1, maxBytes])
   const count = Math.ceil(bytes / limits.PIECE_BYTES)

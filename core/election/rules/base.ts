@@ -49,7 +49,8 @@ export function majoritiesOf(rule: QuestionRule): readonly Majority[] {
 
 /** Returns the answers whose votes are abstentions. In a motion, these are all but its two sides. */
 export function abstentionsOf(rule: QuestionRule, { answers }: BaseQuestion): readonly number[] {
-  if (rule.kind === 'motion') return [...answers.keys()].filter((one) => one !== rule.yes && one !== rule.no)
+  if (rule.kind === 'motion')
+    return [...answers.keys()].filter((answer) => answer !== rule.yes && answer !== rule.no)
   return 'cannotWin' in rule ? rule.cannotWin : []
 }
 

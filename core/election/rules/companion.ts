@@ -10,10 +10,16 @@
 import { type CodedError, type Result, sha256Hex, utf8 } from '../../base/index.ts'
 import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
-import { type Appearance, appearanceIn } from './appearance.ts'
+import { type Appearance, requireAppearance } from './appearance.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
-import { rulesOf } from './parse.ts'
-import { type ElectionSeries, type Provisions, provisionsIn, seriesIn, uuidIn } from './provisions.ts'
+import { requireRules } from './parse.ts'
+import {
+  type ElectionSeries,
+  type Provisions,
+  requireProvisions,
+  requireSeries,
+  requireUuid,
+} from './provisions.ts'
 import type { ElectionRules } from './types.ts'
 
 /**
@@ -41,7 +47,9 @@ const LINE = /(?:^|\n\n)Companion: ([0-9a-f]{64})$/
 
 /** Checks a companion against the election's questions, and returns its text. */
 export function encodeCompanion(companion: Companion, questions: readonly AnyQuestion[]): Checked<string> {
-  return checkedJson('draft-invalid', () => textOf(companionOf(textOf(companion), questions)))
+  return checkedJson('draft-invalid', () =>
+    writeCompanion(parseCompanion(writeCompanion(companion), questions)),
+  )
 }
 
 /** Reads a companion's text. Refuses it unless the election's description names its hash. */
@@ -52,8 +60,8 @@ export function decodeCompanion(
   return checkedJson('draft-invalid', () => {
     if (splitDescription(election.description).hash !== sha256Hex(utf8(encoded)))
       throwJsonError('companion', "the election's description does not name its hash")
-    const companion = companionOf(encoded, election.questions)
-    return textOf(companion) === encoded
+    const companion = parseCompanion(encoded, election.questions)
+    return writeCompanion(companion) === encoded
       ? companion
       : throwJsonError('companion', 'is not in its canonical form')
   })
@@ -67,11 +75,11 @@ export function withCompanionLine(description: string, encoded: string): string 
 
 /** Splits a description into the text that people read and, if it names one, the companion's hash. */
 export function splitDescription(description: string): { readonly text: string; readonly hash?: string } {
-  const found = LINE.exec(description)
-  return found === null ? { text: description } : { text: description.slice(0, found.index), hash: found[1]! }
+  const match = LINE.exec(description)
+  return match === null ? { text: description } : { text: description.slice(0, match.index), hash: match[1]! }
 }
 
-function textOf({
+function writeCompanion({
   rules,
   timeZone,
   provisions,
@@ -94,40 +102,49 @@ function textOf({
 
 /** Writes translations as sorted pairs, because JavaScript reorders keys that look like numbers. */
 export function translationPairs(translations: Translations): unknown {
-  return sorted(translations).map(([language, texts]) => [language, sorted(texts)])
+  return sortEntries(translations).map(([language, texts]) => [language, sortEntries(texts)])
 }
 
 /** Reverses {@link translationPairs} for untrusted JSON. Call it only inside `checkedJson`. */
-export function translationsIn(json: unknown, readText: Read<string>): Translations {
-  return mapOf(json, 'translations', tagOf, (texts, where) => mapOf(texts, where, text, readText))
+export function requireTranslations(json: unknown, readText: Read<string>): Translations {
+  return requireMap(json, 'translations', requireTag, (texts, where) =>
+    requireMap(texts, where, text, readText),
+  )
 }
 
-function sorted<T>(map: Readonly<Record<string, T>>): readonly (readonly [string, T])[] {
-  return Object.entries(map).sort(([one], [other]) => (one < other ? -1 : 1))
+function sortEntries<T>(map: Readonly<Record<string, T>>): readonly (readonly [string, T])[] {
+  return Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1))
 }
 
-function companionOf(encoded: string, questions: readonly AnyQuestion[]): Companion {
+function parseCompanion(encoded: string, questions: readonly AnyQuestion[]): Companion {
   const bytes = utf8(encoded).length
   if (bytes > MAX_COMPANION_BYTES)
     throwJsonError('rules and translations', `${bytes} bytes altogether, at most ${MAX_COMPANION_BYTES}`)
+
   const keys = ['rules', 'timeZone', 'provisions', 'series', 'corrects', 'appearance', 'translations']
   const fields = object(JSON.parse(encoded), 'companion', ['format'], keys)
   const { format, rules, timeZone, provisions, series, corrects, appearance, translations } = fields
   if (format !== FORMAT) throwJsonError('companion', `its format must be ${FORMAT}`)
+
   return {
-    ...(rules !== undefined && { rules: rulesOf(rules, questions) }),
-    ...(timeZone !== undefined && { timeZone: tagOf(timeZone, 'timeZone') }),
-    ...(provisions !== undefined && { provisions: provisionsIn(provisions) }),
-    ...(series !== undefined && { series: seriesIn(series) }),
-    ...(corrects !== undefined && { corrects: uuidIn(corrects, 'corrects') }),
-    ...(appearance !== undefined && { appearance: appearanceIn(appearance, questions) }),
-    ...(translations !== undefined && { translations: translationsIn(translations, text) }),
+    ...(rules !== undefined && { rules: requireRules(rules, questions) }),
+    ...(timeZone !== undefined && { timeZone: requireTag(timeZone, 'timeZone') }),
+    ...(provisions !== undefined && { provisions: requireProvisions(provisions) }),
+    ...(series !== undefined && { series: requireSeries(series) }),
+    ...(corrects !== undefined && { corrects: requireUuid(corrects, 'corrects') }),
+    ...(appearance !== undefined && { appearance: requireAppearance(appearance, questions) }),
+    ...(translations !== undefined && { translations: requireTranslations(translations, text) }),
   }
 }
 
 type Read<T> = (json: unknown, where: string) => T
 
-function mapOf<T>(json: unknown, where: string, readKey: Read<string>, read: Read<T>): Record<string, T> {
+function requireMap<T>(
+  json: unknown,
+  where: string,
+  readKey: Read<string>,
+  read: Read<T>,
+): Record<string, T> {
   const pairs = list(json, where, [0, MAX_COMPANION_BYTES], (pair, location) => {
     const [key, value] = list(pair, location, [2, 2], (part) => part)
     return [readKey(key, location), read(value, location)] as const
@@ -135,7 +152,7 @@ function mapOf<T>(json: unknown, where: string, readKey: Read<string>, read: Rea
   return Object.fromEntries(pairs)
 }
 
-function tagOf(json: unknown, where: string): string {
+function requireTag(json: unknown, where: string): string {
   const tag = text(json, where)
   const isTag = tag.length <= MAX_TAG_LENGTH && /^[A-Za-z+-][\w/:+-]*$/.test(tag)
   return isTag ? tag : throwJsonError(where, 'is not the name of a time zone or language')

@@ -10,7 +10,7 @@ export * from './base.ts'
 export * from './companion.ts'
 export * from './limits.ts'
 export * from './money.ts'
-export { currencyOf, parseRules } from './parse.ts'
+export { parseRules, requireCurrency } from './parse.ts'
 export {
   type ClosingRange,
   type ElectionSeries,
@@ -20,7 +20,7 @@ export {
   type PaperAudience,
   type PaperSeries,
   type Provisions,
-  seriesIn,
+  requireSeries,
 } from './provisions.ts'
 export * from './types.ts'
 export * from './version-5-forms.ts'

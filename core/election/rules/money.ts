@@ -10,15 +10,15 @@ export function hasCents({ amount, costs }: Amounts): boolean {
 
 /** Returns what these projects cost together. */
 export function costOf({ costs }: Amounts, projects: readonly number[]): number {
-  return exactSum(projects.map((project) => costs[project]!))
+  return addExactly(projects.map((project) => costs[project]!))
 }
 
 /** Returns the money that is left after these projects. */
 export function leftAfter(rule: Amounts, projects: readonly number[]): number {
-  return exactSum([rule.amount, -costOf(rule, projects)])
+  return addExactly([rule.amount, -costOf(rule, projects)])
 }
 
-function exactSum(amounts: readonly number[]): number {
+function addExactly(amounts: readonly number[]): number {
   // Whole amounts can be too large to be counted in cents.
   const scale = amounts.every(Number.isInteger) ? 1 : 100
   return amounts.reduce((sum, amount) => sum + Math.round(amount * scale), 0) / scale

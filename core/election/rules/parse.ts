@@ -51,72 +51,74 @@ export function parseRules(
   json: unknown,
   questions: readonly AnyQuestion[],
 ): Result<ElectionRules, CodedError<'draft-invalid'>> {
-  return checkedJson('draft-invalid', () => rulesOf(json, questions))
+  return checkedJson('draft-invalid', () => requireRules(json, questions))
 }
 
 /** Reads rules like {@link parseRules}. Call it only inside `checkedJson`. */
-export function rulesOf(json: unknown, questions: readonly AnyQuestion[]): ElectionRules {
+export function requireRules(json: unknown, questions: readonly AnyQuestion[]): ElectionRules {
   const fields = object(json, 'rules', ['questions'], ['quorum', 'eligible', 'weightScale'])
   const rules = list(fields.questions, 'rules', [questions.length, questions.length], (rule) => rule)
   return {
-    questions: questions.map((question, i) => ruleOf(rules[i], `question ${i + 1}`, question)),
-    ...(fields.quorum !== undefined && { quorum: quorumOf(fields.quorum) }),
-    ...(fields.eligible !== undefined && { eligible: eligibleOf(fields.eligible) }),
+    questions: questions.map((question, i) => requireRule(rules[i], `question ${i + 1}`, question)),
+    ...(fields.quorum !== undefined && { quorum: requireQuorum(fields.quorum) }),
+    ...(fields.eligible !== undefined && { eligible: requireEligible(fields.eligible) }),
     ...(fields.weightScale !== undefined && {
       weightScale: wholeNumber(fields.weightScale, 'weightScale', [2, MAX_WEIGHT_SCALE]),
     }),
   }
 }
 
-function ruleOf(json: unknown, where: string, question: AnyQuestion): QuestionRule {
+function requireRule(json: unknown, where: string, question: AnyQuestion): QuestionRule {
   const kind = typeof json === 'object' && json !== null && 'kind' in json ? json.kind : undefined
   switch (oneOf(kind, `${where}, kind`, KINDS)) {
     case 'none':
       object(json, where, ['kind'])
       return { kind: 'none' }
     case 'motion':
-      return motionOf(json, where, plain(question, where))
+      return requireMotion(json, where, requirePlain(question, where))
     case 'seats':
-      return seatsOf(json, where, plain(question, where))
+      return requireSeats(json, where, requirePlain(question, where))
     case 'lists':
-      return listsOf(json, where, isLists(question) ? question : plain(question, where))
+      return requireLists(json, where, isLists(question) ? question : requirePlain(question, where))
     case 'budget':
-      return budgetOf(json, where, plain(question, where))
+      return requireBudget(json, where, requirePlain(question, where))
     case 'ranked':
-      return rankedOf(json, where, question)
+      return requireRanked(json, where, question)
   }
 }
 
-function plain(question: AnyQuestion, where: string): Question {
+function requirePlain(question: AnyQuestion, where: string): Question {
   if (isLists(question) || isNumbers(question))
     throwJsonError(where, 'the rule does not fit this kind of question')
   return question
 }
 
-function motionOf(json: unknown, where: string, question: Question): MotionRule {
+function requireMotion(json: unknown, where: string, question: Question): MotionRule {
   const { answers, max } = question
   const fields = object(json, where, ['kind', 'yes', 'no', 'majorities'])
   if (max !== 1) throwJsonError(where, 'voters can choose only one answer to a motion, so max must be 1')
+
   const yes = wholeNumber(fields.yes, `${where}, yes`, [0, answers.length - 1])
   const no = wholeNumber(fields.no, `${where}, no`, [0, answers.length - 1])
   if (yes === no) throwJsonError(where, 'a motion needs one answer for it and another one against it')
-  const majorities = list(fields.majorities, `${where}, majorities`, [1, BASES.length], majorityOf)
+
+  const majorities = list(fields.majorities, `${where}, majorities`, [1, BASES.length], requireMajority)
   if (new Set(majorities.map(({ base }) => JSON.stringify(base))).size < majorities.length)
     throwJsonError(where, 'two majorities have the same base')
   for (const { base } of majorities) checkBase(where, base, { kind: 'motion' }, question)
   return { kind: 'motion', yes, no, majorities }
 }
 
-function seatsOf(json: unknown, where: string, question: Question): SeatsRule {
+function requireSeats(json: unknown, where: string, question: Question): SeatsRule {
   const fields = object(json, where, ['kind', 'seats'], ['majority', ...CONTEST_KEYS])
   const seats = wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS])
   const majority =
-    fields.majority === undefined ? undefined : majorityOf(fields.majority, `${where}, majority`)
+    fields.majority === undefined ? undefined : requireMajority(fields.majority, `${where}, majority`)
   if (majority) checkBase(where, majority.base, { ...fields, kind: 'seats' }, question)
-  return { kind: 'seats', seats, ...(majority && { majority }), ...contestOf(fields, where, question) }
+  return { kind: 'seats', seats, ...(majority && { majority }), ...requireContest(fields, where, question) }
 }
 
-function listsOf(json: unknown, where: string, question: AnyQuestion): ListsRule {
+function requireLists(json: unknown, where: string, question: AnyQuestion): ListsRule {
   const keys = ['kind', 'seats', 'method', 'candidates', 'unfilled']
   const fields = object(json, where, keys, ['threshold', ...CONTEST_KEYS])
   return {
@@ -124,31 +126,33 @@ function listsOf(json: unknown, where: string, question: AnyQuestion): ListsRule
     seats: wholeNumber(fields.seats, `${where}, seats`, [1, MAX_SEATS]),
     method: oneOf(fields.method, `${where}, method`, APPORTIONMENTS),
     ...(fields.threshold !== undefined && {
-      threshold: thresholdOf(fields, `${where}, threshold`, question),
+      threshold: requireThreshold(fields, `${where}, threshold`, question),
     }),
     candidates: oneOf(fields.candidates, `${where}, candidates`, ['list-order', 'personal-votes']),
     unfilled: oneOf(fields.unfilled, `${where}, unfilled`, ['stay-empty', 'pass-on']),
-    ...contestOf(fields, where, question),
+    ...requireContest(fields, where, question),
   }
 }
 
-function budgetOf(json: unknown, where: string, question: Question): BudgetRule {
+function requireBudget(json: unknown, where: string, question: Question): BudgetRule {
   const keys = ['kind', 'amount', 'currency', 'costs', 'tooCostly']
   const fields = object(json, where, keys, ['minimumVotes', ...CONTEST_KEYS])
-  const amount = amountOf(fields.amount, `${where}, budget`, POSITIVE)
+  const amount = requireAmount(fields.amount, `${where}, budget`, POSITIVE)
   const projects = question.answers.length
-  const costOf = (cost: unknown, location: string): number => amountOf(cost, location, [0, amount])
+  const requireCost = (cost: unknown, location: string): number => requireAmount(cost, location, [0, amount])
+
   const rule: BudgetRule = {
     kind: 'budget',
     amount,
-    currency: currencyOf(fields.currency, `${where}, currency`),
-    costs: list(fields.costs, `${where}, costs`, [projects, projects], costOf),
+    currency: requireCurrency(fields.currency, `${where}, currency`),
+    costs: list(fields.costs, `${where}, costs`, [projects, projects], requireCost),
     tooCostly: oneOf(fields.tooCostly, `${where}, tooCostly`, ['skip', 'stop']),
     ...(fields.minimumVotes !== undefined && {
       minimumVotes: wholeNumber(fields.minimumVotes, `${where}, minimumVotes`, POSITIVE),
     }),
-    ...contestOf(fields, where, question),
+    ...requireContest(fields, where, question),
   }
+
   if (hasCents(rule) && amount > MAX_BUDGET_WITH_CENTS)
     throwJsonError(`${where}, budget`, `above ${MAX_BUDGET_WITH_CENTS}, all amounts must be whole numbers`)
   if (rule.cannotWin?.some((answer) => rule.costs[answer] !== 0))
@@ -156,7 +160,7 @@ function budgetOf(json: unknown, where: string, question: Question): BudgetRule 
   return rule
 }
 
-function amountOf(json: unknown, where: string, [min, max]: readonly [number, number]): number {
+function requireAmount(json: unknown, where: string, [min, max]: readonly [number, number]): number {
   const isDecimal = typeof json === 'number' && /^\d+\.\d\d?$/.test(String(json))
   return isDecimal && json >= min && json <= max ? json : wholeNumber(json, where, [min, max])
 }
@@ -170,14 +174,14 @@ const CURRENCY =
   /^[A-Za-z$.\u00a2-\u00a5\u00c0-\u02af\u0370-\u05ff\u0620-\u064a\u0900-\u0e4f\u20a0-\u20cf\u3041-\ud7a3\uffe0-\uffe6]+$/
 
 /** Reads the currency of a budget. Call it only inside `checkedJson`. */
-export function currencyOf(json: unknown, where: string): string {
+export function requireCurrency(json: unknown, where: string): string {
   const currency = text(json, where)
   if (currency.length > MAX_CURRENCY_LENGTH || !CURRENCY.test(currency))
     throwJsonError(where, `must be a sign or a word of at most ${MAX_CURRENCY_LENGTH} letters, such as EUR`)
   return currency
 }
 
-function rankedOf(json: unknown, where: string, question: AnyQuestion): RankedRule {
+function requireRanked(json: unknown, where: string, question: AnyQuestion): RankedRule {
   const fields = object(json, where, ['kind', 'mistakes'])
   const method = isNumbers(question) ? statedMethod(question)?.method : undefined
   if (method !== 'instant-runoff' && method !== 'stv' && method !== 'scottish-stv')
@@ -185,37 +189,39 @@ function rankedOf(json: unknown, where: string, question: AnyQuestion): RankedRu
   return { kind: 'ranked', mistakes: oneOf(fields.mistakes, `${where}, mistakes`, MISTAKES) }
 }
 
-function contestOf(fields: Fields, where: string, question: AnyQuestion): ContestRule {
-  const ties = tiesOf(fields.tieOrder, where, question)
+function requireContest(fields: Fields, where: string, question: AnyQuestion): ContestRule {
+  const ties = requireTies(fields.tieOrder, where, question)
   if (fields.cannotWin === undefined) return ties
+
   const last = question.answers.length - 1
-  const answerOf = (answer: unknown, location: string): number => wholeNumber(answer, location, [0, last])
-  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], answerOf)
+  const requireAnswer = (answer: unknown, location: string): number =>
+    wholeNumber(answer, location, [0, last])
+  const named = list(fields.cannotWin, `${where}, cannotWin`, [1, last], requireAnswer)
   return { ...ties, cannotWin: [...question.answers.keys()].filter((answer) => named.includes(answer)) }
 }
 
-function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
+function requireTies(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
   if (json === undefined) return {}
-  const answerOf = (answer: unknown, location: string): number =>
+  const requireAnswer = (answer: unknown, location: string): number =>
     wholeNumber(answer, location, [0, length - 1])
-  const tieOrder = list(json, `${where}, tieOrder`, [length, length], answerOf)
+  const tieOrder = list(json, `${where}, tieOrder`, [length, length], requireAnswer)
   if (new Set(tieOrder).size < length) throwJsonError(`${where}, tieOrder`, 'must name each answer once')
   return { tieOrder }
 }
 
-function majorityOf(json: unknown, where: string): Majority {
+function requireMajority(json: unknown, where: string): Majority {
   const { base, ...share } = object(json, where, [...SHARE_KEYS, 'base'])
-  return { ...shareOf(share, where), base: baseIn(base, `${where}, base`) }
+  return { ...requireShare(share, where), base: requireBase(base, `${where}, base`) }
 }
 
-function thresholdOf(fields: Fields, where: string, question: AnyQuestion): RequiredShare | Majority {
+function requireThreshold(fields: Fields, where: string, question: AnyQuestion): RequiredShare | Majority {
   const stated = object(fields.threshold, where, SHARE_KEYS, ['base'])
-  const { base, ...share } = majorityOf({ base: 'valid', ...stated }, where)
+  const { base, ...share } = requireMajority({ base: 'valid', ...stated }, where)
   checkBase(where, base, { ...fields, kind: 'lists' }, question)
   return base === 'valid' ? share : { ...share, base }
 }
 
-function baseIn(json: unknown, where: string): StatedBase {
+function requireBase(json: unknown, where: string): StatedBase {
   if (typeof json !== 'object' || json === null) return oneOf(json, where, BASES)
   const { counts, plus } = object(json, where, ['counts', 'plus'])
   return statedBase(
@@ -231,7 +237,7 @@ function checkBase(where: string, ...use: Parameters<typeof baseError>): void {
   if (code !== undefined) throwJsonError(where, BASE_ERRORS[code])
 }
 
-function shareOf(json: unknown, where: string): RequiredShare {
+function requireShare(json: unknown, where: string): RequiredShare {
   const fields = object(json, where, SHARE_KEYS)
   const comparison = oneOf(fields.comparison, `${where}, comparison`, COMPARISONS)
   const denominator = wholeNumber(fields.denominator, `${where}, denominator`, [1, MAX_DENOMINATOR])
@@ -241,15 +247,15 @@ function shareOf(json: unknown, where: string): RequiredShare {
   return { comparison, numerator, denominator }
 }
 
-function quorumOf(json: unknown): TurnoutQuorum {
+function requireQuorum(json: unknown): TurnoutQuorum {
   const { counts, needs } = object(json, 'quorum', ['counts', 'needs'])
   return {
     counts: oneOf(counts, 'quorum, counts', ['people', 'weights']),
-    needs: typeof needs === 'number' ? wholeNumber(needs, 'quorum', POSITIVE) : shareOf(needs, 'quorum'),
+    needs: typeof needs === 'number' ? wholeNumber(needs, 'quorum', POSITIVE) : requireShare(needs, 'quorum'),
   }
 }
 
-function eligibleOf(json: unknown): NonNullable<ElectionRules['eligible']> {
+function requireEligible(json: unknown): NonNullable<ElectionRules['eligible']> {
   const fields = object(json, 'eligible', ['people', 'weight'])
   const people = wholeNumber(fields.people, 'eligible, people', POSITIVE)
   return { people, weight: wholeNumber(fields.weight, 'eligible, weight', [people, Number.MAX_SAFE_INTEGER]) }

@@ -91,35 +91,36 @@ const WAIT = [limits.MIN_WAIT_MS, limits.MAX_WAIT_MS] as const
 const BALLOTS = [2, 2 ** 32 - 1] as const
 
 /** Reads provisions from untrusted JSON. Call it only inside `checkedJson`. */
-export function provisionsIn(json: unknown): Provisions {
+export function requireProvisions(json: unknown): Provisions {
   const keys = ['closing', 'opensByHand', 'spares', 'withdrawals', 'oneBallot', 'returnCodes']
   const fields = object(json, 'provisions', [], [...keys, ...ENDING_PROVISIONS, 'reconcile'])
   const { closing, opensByHand, spares, withdrawals, oneBallot, returnCodes } = fields
   const { paper, release, releaseMs, countMs, leastBallots, maker, reconcile } = fields
   if (reconcile !== undefined && (paper !== true || release !== true))
     throwJsonError('reconcile', 'needs the provisions paper and release')
+
   return {
-    ...(closing !== undefined && { closing: closingIn(closing) }),
-    ...(opensByHand !== undefined && { opensByHand: flag(opensByHand, 'opensByHand') }),
+    ...(closing !== undefined && { closing: requireClosing(closing) }),
+    ...(opensByHand !== undefined && { opensByHand: requireFlag(opensByHand, 'opensByHand') }),
     ...(spares !== undefined && { spares: wholeNumber(spares, 'spares', [1, limits.MAX_SPARES]) }),
-    ...(withdrawals !== undefined && { withdrawals: flag(withdrawals, 'withdrawals') }),
-    ...(oneBallot !== undefined && { oneBallot: flag(oneBallot, 'oneBallot') }),
-    ...(returnCodes !== undefined && { returnCodes: flag(returnCodes, 'returnCodes') }),
-    ...(paper !== undefined && { paper: paper === false ? paper : flag(paper, 'paper') }),
-    ...(release !== undefined && { release: flag(release, 'release') }),
+    ...(withdrawals !== undefined && { withdrawals: requireFlag(withdrawals, 'withdrawals') }),
+    ...(oneBallot !== undefined && { oneBallot: requireFlag(oneBallot, 'oneBallot') }),
+    ...(returnCodes !== undefined && { returnCodes: requireFlag(returnCodes, 'returnCodes') }),
+    ...(paper !== undefined && { paper: paper === false ? paper : requireFlag(paper, 'paper') }),
+    ...(release !== undefined && { release: requireFlag(release, 'release') }),
     ...(releaseMs !== undefined && { releaseMs: wholeNumber(releaseMs, 'releaseMs', WAIT) }),
     ...(countMs !== undefined && { countMs: wholeNumber(countMs, 'countMs', WAIT) }),
     ...(leastBallots !== undefined && { leastBallots: wholeNumber(leastBallots, 'leastBallots', BALLOTS) }),
-    ...(maker !== undefined && { maker: flag(maker, 'maker') }),
-    ...(reconcile !== undefined && { reconcile: flag(reconcile, 'reconcile') }),
+    ...(maker !== undefined && { maker: requireFlag(maker, 'maker') }),
+    ...(reconcile !== undefined && { reconcile: requireFlag(reconcile, 'reconcile') }),
   }
 }
 
-export function flag(json: unknown, where: string): true {
+export function requireFlag(json: unknown, where: string): true {
   return json === true ? json : throwJsonError(where, 'must be true or left out')
 }
 
-function closingIn(json: unknown): ClosingRange {
+function requireClosing(json: unknown): ClosingRange {
   const fields = object(json, 'closing', ['earliest', 'latest', 'reopenMs', 'leastVoters'])
   const voters = [limits.MIN_EARLY_VOTERS, Number.MAX_SAFE_INTEGER] as const
   return {
@@ -131,35 +132,46 @@ function closingIn(json: unknown): ClosingRange {
 }
 
 /** Reads a series from untrusted JSON. Call it only inside `checkedJson`. */
-export function seriesIn(json: unknown): ElectionSeries {
+export function requireSeries(json: unknown): ElectionSeries {
   const keys = ['kind', 'name', 'nonce']
   const fields = object(json, 'series', keys, ['papers', 'audiences', 'motions'])
   const kind = oneOf(fields.kind, 'series, kind', ['papers', 'meeting'])
-  const named = { name: nameIn(fields.name, 'series, name'), nonce: uuidIn(fields.nonce, 'series, nonce') }
+  const named = {
+    name: requireName(fields.name, 'series, name'),
+    nonce: requireUuid(fields.nonce, 'series, nonce'),
+  }
   if (kind === 'meeting')
     return { kind, ...named, motions: wholeNumber(fields.motions, 'motions', [1, limits.MAX_SERIES]) }
-  const papers = list(fields.papers, 'papers', [2, limits.MAX_SERIES], nameIn)
+
+  const papers = list(fields.papers, 'papers', [2, limits.MAX_SERIES], requireName)
   if (new Set(papers).size < papers.length) throwJsonError('papers', 'two ballot papers have the same name')
   if (fields.audiences === undefined) return { kind, ...named, papers }
-  const audiences = list(fields.audiences, 'audiences', [papers.length, papers.length], audienceIn)
+  const audiences = list(fields.audiences, 'audiences', [papers.length, papers.length], requireAudience)
   return { kind, ...named, papers, audiences }
 }
 
-function audienceIn(json: unknown, where: string): PaperAudience | null {
+function requireAudience(json: unknown, where: string): PaperAudience | null {
   if (json === null) return null
   const { column, values } = object(json, where, ['column', 'values'])
-  return { column: nameIn(column, where), values: list(values, where, [1, limits.MAX_SERIES], nameIn) }
+  return {
+    column: requireName(column, where),
+    values: list(values, where, [1, limits.MAX_SERIES], requireName),
+  }
 }
 
 /** Reads an election's uuid from untrusted JSON. Call it only inside `checkedJson`. */
-export function uuidIn(json: unknown, where: string): string {
+export function requireUuid(json: unknown, where: string): string {
   const uuid = text(json, where)
   return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid)
     ? uuid
     : throwJsonError(where, 'is not a uuid')
 }
 
-export function nameIn(json: unknown, where: string, max: number = limits.MAX_SERIES_NAME_LENGTH): string {
+export function requireName(
+  json: unknown,
+  where: string,
+  max: number = limits.MAX_SERIES_NAME_LENGTH,
+): string {
   const name = text(json, where)
   return name.length <= max && isPlainLine(name)
     ? name

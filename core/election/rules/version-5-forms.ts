@@ -3,13 +3,14 @@ import { majoritiesOf } from './base.ts'
 import type { QuestionRule } from './types.ts'
 
 /** Returns the location of each such form in a question of a draft file, such as `['costs', 2]`. */
-export function newerForms(rule: QuestionRule): readonly (readonly (string | number)[])[] {
-  const places: (string | number)[][] = 'cannotWin' in rule ? [['cannotWin']] : []
+export function findNewerForms(rule: QuestionRule): readonly (readonly (string | number)[])[] {
+  const locations: (string | number)[][] = 'cannotWin' in rule ? [['cannotWin']] : []
   for (const [k, { base }] of majoritiesOf(rule).entries()) {
-    if (rule.kind === 'lists' && base !== 'valid') places.push(['threshold'])
-    else if (typeof base !== 'string') places.push(rule.kind === 'motion' ? ['majority', k] : ['majority'])
+    if (rule.kind === 'lists' && base !== 'valid') locations.push(['threshold'])
+    else if (typeof base !== 'string') locations.push(rule.kind === 'motion' ? ['majority', k] : ['majority'])
   }
-  if (rule.kind !== 'budget') return places
-  if (!Number.isInteger(rule.amount)) places.push(['budget'])
-  return [...places, ...rule.costs.flatMap((cost, k) => (Number.isInteger(cost) ? [] : [['costs', k]]))]
+
+  if (rule.kind !== 'budget') return locations
+  if (!Number.isInteger(rule.amount)) locations.push(['budget'])
+  return [...locations, ...rule.costs.flatMap((cost, k) => (Number.isInteger(cost) ? [] : [['costs', k]]))]
 }

@@ -14,7 +14,7 @@ import { arrayShape, decodeJson, objectShape, type Shape } from '../formats/json
 import { naturalShape } from '../formats/json-values.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_TOTAL_WEIGHT } from '../limits.ts'
-import { decodeRowNumbers } from '../numbers/points.ts'
+import { extractNumbers } from '../numbers/points.ts'
 import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import type { Counts, EncryptedTally, PartialDecryption, TrusteeKind } from '../types.ts'
 
@@ -107,7 +107,7 @@ export function decryptTally(
   for (const [at, row] of points.value.entries()) {
     const question = questions[at]
     if (question !== undefined && isNumbers(question)) {
-      result.push(decodeRowNumbers(question, row))
+      result.push(extractNumbers(question, row))
       continue
     }
 

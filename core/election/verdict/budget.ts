@@ -1,6 +1,6 @@
 /** Funds the projects of a participatory budget in the order of their votes. */
 import { type BudgetRule, costOf, leftAfter } from '../rules/index.ts'
-import { groupsByVotes, type SeatTie, type WithLot, winningOrder, wonBy } from './ties.ts'
+import { groupByVotes, type SeatTie, type WithLot, winningOrder, wonBy } from './ties.ts'
 
 export interface BudgetVerdict {
   readonly kind: 'budget'
@@ -18,15 +18,20 @@ export interface BudgetVerdict {
 
 /** Funds projects from the votes for each. A project without a vote is never funded. */
 export function fundProjects(rule: BudgetRule & WithLot, votes: readonly bigint[]): BudgetVerdict {
-  const groups = groupsByVotes(votes, BigInt(rule.minimumVotes ?? 1))
+  const groups = groupByVotes(votes, BigInt(rule.minimumVotes ?? 1))
   const isSkipping = rule.tooCostly === 'skip'
   const funded: number[] = []
   const ties: BudgetVerdict['ties'][number][] = []
+
   const left = (): number => leftAfter(rule, funded)
   const fits = (project: number): boolean => rule.costs[project]! <= left()
-  const verdict = (status: BudgetVerdict['status'], undecided: readonly number[] = []): BudgetVerdict => {
+  const buildVerdict = (
+    status: BudgetVerdict['status'],
+    undecided: readonly number[] = [],
+  ): BudgetVerdict => {
     return { kind: 'budget', status, funded, spent: costOf(rule, funded), left: left(), ties, undecided }
   }
+
   for (const [i, group] of groups.entries()) {
     const answers = isSkipping ? group.filter(fits) : group
     const isTie = answers.some(fits) && costOf(rule, answers) > left()
@@ -34,7 +39,7 @@ export function fundProjects(rule: BudgetRule & WithLot, votes: readonly bigint[
     const inOrder = isTie || rule.tieOrder !== undefined ? winningOrder(answers, rule) : answers
     if (inOrder === undefined) {
       ties.push({ answers })
-      return verdict(
+      return buildVerdict(
         'tied',
         isSkipping
           ? groups
@@ -44,12 +49,14 @@ export function fundProjects(rule: BudgetRule & WithLot, votes: readonly bigint[
           : [],
       )
     }
+
     const chosen = fundInOrder(rule, inOrder, left())
     funded.push(...chosen)
     if (isTie) ties.push({ answers, ...wonBy(chosen, rule) })
     if (!isSkipping && chosen.length < answers.length) break
   }
-  return verdict(funded.length === 0 ? 'nobody' : 'funded')
+
+  return buildVerdict(funded.length === 0 ? 'nobody' : 'funded')
 }
 
 function fundInOrder(rule: BudgetRule, projects: readonly number[], money: number): readonly number[] {

@@ -11,7 +11,7 @@ import type { ListsRule } from '../rules/index.ts'
 import { type MajorityHurdle, sumOf } from './shares.ts'
 import {
   compareVotes,
-  groupsByVotes,
+  groupByVotes,
   type SeatAssignment,
   type SeatTie,
   seatGroups,
@@ -66,9 +66,11 @@ export function apportionSeats(
   )
   const outcome =
     rule.unfilled === 'pass-on' ? apportionUpTo(rule, admitted, sizes) : apportion(rule, admitted)
-  const seats = seatsByList(outcome, lists.length)
+
+  const seats = countSeatsByList(outcome, lists.length)
   const filled = seats.reduce((sum, won, list) => sum + Math.min(won, sizes[list]!), 0)
   const tied = undecidedSeats(outcome.tie) > 0 ? outcome.tie!.answers : []
+
   return {
     kind: 'lists',
     status: statusOf(outcome),
@@ -93,12 +95,13 @@ function apportionUpTo(
 ): SeatAssignment {
   const { tieOrder: _, lot: __, ...withOpenTies } = rule
   const outcome = apportion(withOpenTies, votes)
-  const seats = seatsByList(outcome, votes.length)
+  const seats = countSeatsByList(outcome, votes.length)
   const tied = outcome.tie?.answers ?? []
   const full = [...votes.keys()].filter((list) => seats[list]! + Number(tied.includes(list)) > sizes[list]!)
   if (full.length === 0) return apportion(rule, votes)
+
   const taken = full.flatMap((list) => repeated(list, sizes[list]!))
-  const others = votes.map((own, list) => (full.includes(list) ? 0n : own))
+  const others = votes.map((listVotes, list) => (full.includes(list) ? 0n : listVotes))
   const rest = apportionUpTo({ ...rule, seats: rule.seats - taken.length }, others, sizes)
   return { ...rest, seated: [...taken, ...rest.seated] }
 }
@@ -107,22 +110,23 @@ function apportion(rule: ListsRule & WithLot, votes: readonly bigint[]): SeatAss
   const total = sumOf(votes)
   if (total === 0n) return { seated: [] }
   if (rule.method !== 'largest-remainder')
-    return seatGroups(highestQuotients(votes, rule.method === 'dhondt' ? 1n : 2n), rule.seats, rule)
-  const claims = votes.map((own) => own * BigInt(rule.seats))
+    return seatGroups(iterateHighestQuotients(votes, rule.method === 'dhondt' ? 1n : 2n), rule.seats, rule)
+
+  const claims = votes.map((listVotes) => listVotes * BigInt(rule.seats))
   const whole = claims.flatMap((claim, list) => repeated(list, Number(claim / total)))
   const remainders = claims.map((claim) => claim % total)
-  const rest = seatGroups(groupsByVotes(remainders, 1n), rule.seats - whole.length, rule)
+  const rest = seatGroups(groupByVotes(remainders, 1n), rule.seats - whole.length, rule)
   return { ...rest, seated: [...whole, ...rest.seated] }
 }
 
 /** Yields the lists with the highest quotient, then raises their divisors by `step`, and repeats forever. */
-function* highestQuotients(votes: readonly bigint[], step: bigint): Generator<readonly number[]> {
+function* iterateHighestQuotients(votes: readonly bigint[], step: bigint): Generator<readonly number[]> {
   const lists = [...votes.keys()]
   const divisors = votes.map(() => 1n)
-  const compare = (one: number, other: number): number =>
-    compareVotes(votes[one]! * divisors[other]!, votes[other]! * divisors[one]!)
+  const compare = (a: number, b: number): number =>
+    compareVotes(votes[a]! * divisors[b]!, votes[b]! * divisors[a]!)
   while (true) {
-    const best = lists.reduce((one, other) => (compare(one, other) <= 0 ? one : other))
+    const best = lists.reduce((a, b) => (compare(a, b) <= 0 ? a : b))
     const equal = lists.filter((list) => compare(list, best) === 0)
     yield equal
     for (const list of equal) divisors[list]! += step
@@ -132,17 +136,18 @@ function* highestQuotients(votes: readonly bigint[], step: bigint): Generator<re
 function seatCandidates(rule: ListsRule, list: ListVotes, seats: number): ListSeats {
   const { candidates: votes = [], withdrawn = [] } = list
   if (seats === 0) return { seats, elected: [], substitutes: [] }
+
   const listOrder = [...votes.keys()]
   const ranked =
-    rule.candidates === 'personal-votes' ? groupsByVotes(votes, 0n) : listOrder.map((one) => [one])
+    rule.candidates === 'personal-votes' ? groupByVotes(votes, 0n) : listOrder.map((candidate) => [candidate])
   const groups = ranked
-    .map((group) => group.filter((one) => !withdrawn.includes(one)))
+    .map((group) => group.filter((candidate) => !withdrawn.includes(candidate)))
     .filter(({ length }) => length > 0)
   const { seated, tie } = seatGroups(groups, seats, { tieOrder: listOrder })
   return { seats, elected: seated, substitutes: groups.flat().slice(seats), ...(tie && { tie }) }
 }
 
-function seatsByList({ seated }: SeatAssignment, lists: number): readonly number[] {
+function countSeatsByList({ seated }: SeatAssignment, lists: number): readonly number[] {
   const seats = repeated(0, lists)
   for (const list of seated) seats[list]! += 1
   return seats

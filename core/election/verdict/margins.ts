@@ -54,7 +54,7 @@ interface Prospect extends Range {
 /** Whether a rule gives the same verdict, whatever the uncertain ballots say. It ignores lots. */
 export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolean {
   if (rule.kind === 'none' || rule.kind === 'ranked') return true
-  const prospects = votes.lists.map((_, answer) => prospectOf(answer, rule, votes))
+  const prospects = votes.lists.map((_, answer) => computeProspect(answer, rule, votes))
   switch (rule.kind) {
     case 'motion':
       return prospects[rule.yes]!.mustQualify || !prospects[rule.yes]!.mayQualify
@@ -67,17 +67,18 @@ export function verdictStands(rule: QuestionRule, votes: UncertainVotes): boolea
   }
 }
 
-function rangeOf(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): Range {
+function boundVotes(index: number, votes: UncertainVotes, of: (votes: SummedVotes) => bigint): Range {
   const lost = sumOf(votes.surpluses.map((part) => smaller(part.tooMany, of(part))))
   return { index, min: of(votes) - lost, max: of(votes) + votes.tooFew }
 }
 
-function prospectOf(answer: number, rule: QuestionRule, votes: UncertainVotes): Prospect {
+function computeProspect(answer: number, rule: QuestionRule, votes: UncertainVotes): Prospect {
   if (votes.out.includes(answer))
     return { index: answer, min: 0n, max: 0n, mustQualify: false, mayQualify: false }
-  const range = rangeOf(answer, votes, ({ lists }) => lists[answer]!.votes)
+
+  const range = boundVotes(answer, votes, ({ lists }) => lists[answer]!.votes)
   const minimum = BigInt(rule.kind === 'budget' ? (rule.minimumVotes ?? 1) : 1)
-  const margins = votes.hurdles.map((hurdle) => marginOver(hurdle, range, rule, votes))
+  const margins = votes.hurdles.map((hurdle) => boundMargin(hurdle, range, rule, votes))
   return {
     ...range,
     mustQualify: range.min >= minimum && margins.every(({ min }) => min >= 0n),
@@ -86,55 +87,63 @@ function prospectOf(answer: number, rule: QuestionRule, votes: UncertainVotes): 
 }
 
 /** Bounds a number that is negative exactly if the answer misses the hurdle. Ballots also move its base. */
-function marginOver(
+function boundMargin(
   hurdle: MajorityHurdle,
   { index: answer, min, max }: Range,
   rule: QuestionRule,
   { totals, surpluses, tooFew }: UncertainVotes,
 ): Omit<Range, 'index'> {
   const size = (of: BaseTotals): bigint => sizeOf(hurdle.base, rule, { ...of, eligible: 0n })?.of ?? hurdle.of
-  const ballot = (answers: readonly number[], more: Partial<BaseTotals> = {}): bigint => {
+  const sizeWithBallot = (answers: readonly number[], more: Partial<BaseTotals> = {}): bigint => {
     const chosen = new Set(answers)
-    const votes = totals.votes.map((_, one) => (chosen.has(one) ? 1n : 0n))
+    const votes = totals.votes.map((_, index) => (chosen.has(index) ? 1n : 0n))
     return size({ ...totals, votes, blank: 0n, invalid: 0n, ballots: 1n, ...more })
   }
+
   const abstentions = abstentionsOf(rule, totals.question)
-  const rivals = [...totals.votes.keys()].filter((one) => one !== answer && !abstentions.includes(one))
+  const rivals = [...totals.votes.keys()].filter((index) => index !== answer && !abstentions.includes(index))
   // The least that a ballot for the answer adds to the base, and the most that another ballot adds.
-  const own = ballot([answer])
-  const other = [
-    ballot([...rivals, ...abstentions].slice(0, totals.question.max ?? 1)),
-    ballot([], { blank: 1n }),
-    ballot([], { invalid: 1n }),
-  ].reduce((max, one) => (one > max ? one : max))
+  const forAnswer = sizeWithBallot([answer])
+  const forOthers = [
+    sizeWithBallot([...rivals, ...abstentions].slice(0, totals.question.max ?? 1)),
+    sizeWithBallot([], { blank: 1n }),
+    sizeWithBallot([], { invalid: 1n }),
+  ].reduce((max, size) => (size > max ? size : max))
+
   const othersLost = sumOf(
     surpluses.map((part) =>
-      smaller(part.tooMany * other, size(part.totals) - own * part.totals.votes[answer]!),
+      smaller(part.tooMany * forOthers, size(part.totals) - forAnswer * part.totals.votes[answer]!),
     ),
   )
-  const rest = hurdle.of - own * totals.votes[answer]!
+  const rest = hurdle.of - forAnswer * totals.votes[answer]!
+
   const margin = (votes: bigint, others: bigint): bigint =>
     votes * BigInt(hurdle.denominator * hurdle.per) -
-    (own * votes + others) * BigInt(hurdle.numerator) -
+    (forAnswer * votes + others) * BigInt(hurdle.numerator) -
     (hurdle.comparison === 'more-than' ? 1n : 0n)
-  return { min: margin(min, rest + tooFew * other), max: margin(max, rest - othersLost) }
+  return { min: margin(min, rest + tooFew * forOthers), max: margin(max, rest - othersLost) }
 }
 
-function staysAhead(one: Range, other: Range, { tieOrder = [] }: TieRule): boolean {
-  if (one.min !== other.max) return one.min > other.max
-  return tieOrder.indexOf(one.index) < tieOrder.indexOf(other.index)
+function staysAhead(leader: Range, rival: Range, { tieOrder = [] }: TieRule): boolean {
+  if (leader.min !== rival.max) return leader.min > rival.max
+  return tieOrder.indexOf(leader.index) < tieOrder.indexOf(rival.index)
 }
 
-function allStayAhead(some: readonly Range[], others: readonly Range[], rule: TieRule): boolean {
-  return some.every((one) => others.every((other) => staysAhead(one, other, rule)))
+function allStayAhead(leaders: readonly Range[], rivals: readonly Range[], rule: TieRule): boolean {
+  return leaders.every((leader) => rivals.every((rival) => staysAhead(leader, rival, rule)))
 }
 
-function seatsStand(rule: SeatsRule, { lists, hurdles }: UncertainVotes, all: readonly Prospect[]): boolean {
+function seatsStand(
+  rule: SeatsRule,
+  { lists, hurdles }: UncertainVotes,
+  prospects: readonly Prospect[],
+): boolean {
   const { status, elected, tie, emptySeats } = electAnswers(rule, votesIn(lists), hurdles)
-  const winners = elected.map((answer) => all[answer]!)
-  const tied = status === 'tied' ? tie!.answers.map((answer) => all[answer]!) : []
+  const winners = elected.map((answer) => prospects[answer]!)
+  const tied = status === 'tied' ? tie!.answers.map((answer) => prospects[answer]!) : []
   const ahead = [...winners, ...tied]
-  const rivals = all.filter((one) => one.mayQualify && !ahead.includes(one))
+  const rivals = prospects.filter((prospect) => prospect.mayQualify && !ahead.includes(prospect))
+
   if (!ahead.every(({ mustQualify }) => mustQualify) || tied.some(({ min, max }) => min < max)) return false
   if (emptySeats > 0) return rivals.length === 0
   return allStayAhead(winners, tied, rule) && allStayAhead(ahead, rivals, rule)
@@ -144,25 +153,30 @@ function seatsStand(rule: SeatsRule, { lists, hurdles }: UncertainVotes, all: re
 function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: readonly Prospect[]): boolean {
   const running = sharing.filter(({ mayQualify }) => mayQualify)
   if (running.length === 0 || rule.seats === 0) return true
+
   const lists = running.map(({ index }) => votes.lists[index]!)
   const { tieOrder: _, ...open } = rule
   const verdict = apportionSeats({ ...open, unfilled: 'stay-empty' }, lists, votes.hurdles)
   if (verdict.status !== 'elected') return false
+
   const seats = verdict.lists.map((list) => BigInt(list.seats))
-  const total = totalOf(running, votes)
+  const total = boundTotal(running, votes)
   const keepsSeat = (i: number, j: number): boolean => {
-    const [own, other] = [running[i]!.min, running[j]!.max]
+    const fewest = running[i]!.min
+    const most = running[j]!.max
     if (rule.method === 'largest-remainder') {
       const lead = seats[i]! - seats[j]! - 1n
-      return BigInt(rule.seats) * (own - other) > lead * (lead > 0n ? total.max : total.min)
+      return BigInt(rule.seats) * (fewest - most) > lead * (lead > 0n ? total.max : total.min)
     }
     const step = rule.method === 'dhondt' ? 1n : 2n
-    return own * (seats[j]! * step + 1n) > other * ((seats[i]! - 1n) * step + 1n)
+    return fewest * (seats[j]! * step + 1n) > most * ((seats[i]! - 1n) * step + 1n)
   }
+
   const isFirm = running.every(
     ({ mustQualify }, i) =>
       seats[i] === 0n || (mustQualify && running.every((_, j) => i === j || keepsSeat(i, j))),
   )
+
   const sizes = lists.map(
     ({ candidates, withdrawn = [] }) => (candidates?.length ?? rule.seats) - withdrawn.length,
   )
@@ -174,8 +188,9 @@ function apportionmentStands(rule: ListsRule, votes: UncertainVotes, sharing: re
 }
 
 /** Bounds the sum of the votes of those lists that reach the threshold. */
-function totalOf(running: readonly Prospect[], votes: UncertainVotes): Omit<Range, 'index'> {
-  const sum = (some: readonly Prospect[]): bigint => sumOf(some.map(({ index }) => votes.lists[index]!.votes))
+function boundTotal(running: readonly Prospect[], votes: UncertainVotes): Omit<Range, 'index'> {
+  const sum = (lists: readonly Prospect[]): bigint =>
+    sumOf(lists.map(({ index }) => votes.lists[index]!.votes))
   const perBallot = BigInt(votes.totals.question.max ?? 1)
   const tooMany = sumOf(votes.surpluses.map((part) => part.tooMany))
   return {
@@ -187,31 +202,37 @@ function totalOf(running: readonly Prospect[], votes: UncertainVotes): Omit<Rang
 function candidatesStand(rule: ListsRule, votes: UncertainVotes): boolean {
   if (rule.candidates === 'list-order') return true
   return apportionSeats(rule, votes.lists, votes.hurdles).lists.every(({ elected, substitutes }, list) => {
-    const range = (one: number): Range => rangeOf(one, votes, ({ lists }) => lists[list]!.candidates![one]!)
+    const range = (candidate: number): Range =>
+      boundVotes(candidate, votes, ({ lists }) => lists[list]!.candidates![candidate]!)
     const tieOrder = [...(votes.lists[list]!.candidates ?? []).keys()]
     return allStayAhead(elected.map(range), substitutes.map(range), { tieOrder })
   })
 }
 
-function budgetStands(rule: BudgetRule, { lists }: UncertainVotes, all: readonly Prospect[]): boolean {
+function budgetStands(rule: BudgetRule, { lists }: UncertainVotes, prospects: readonly Prospect[]): boolean {
   const { status, funded } = fundProjects(rule, votesIn(lists))
-  const winners = funded.map((project) => all[project]!)
+  const winners = funded.map((project) => prospects[project]!)
   if (status === 'tied' || !winners.every(({ mustQualify }) => mustQualify)) return false
-  const rivals = all.filter((one) => one.mayQualify && !winners.includes(one))
+
+  const rivals = prospects.filter((prospect) => prospect.mayQualify && !winners.includes(prospect))
   const isTooCostly = (rival: Prospect): boolean => {
-    const before = funded.filter((project) => staysAhead(all[project]!, rival, rule))
+    const before = funded.filter((project) => staysAhead(prospects[project]!, rival, rule))
     return rule.costs[rival.index]! > leftAfter(rule, before)
   }
   if (rule.tooCostly === 'skip') return rivals.every(isTooCostly)
+
   const isNeverNext = (rival: Prospect): boolean =>
-    rivals.some((one) => one.mustQualify && staysAhead(one, rival, rule))
-  return allStayAhead(winners, rivals, rule) && rivals.every((one) => isTooCostly(one) || isNeverNext(one))
+    rivals.some((prospect) => prospect.mustQualify && staysAhead(prospect, rival, rule))
+  return (
+    allStayAhead(winners, rivals, rule) &&
+    rivals.every((prospect) => isTooCostly(prospect) || isNeverNext(prospect))
+  )
 }
 
 function votesIn(lists: readonly ListVotes[]): readonly bigint[] {
   return lists.map(({ votes }) => votes)
 }
 
-function smaller(one: bigint, other: bigint): bigint {
-  return one < other ? one : other
+function smaller(a: bigint, b: bigint): bigint {
+  return a < b ? a : b
 }

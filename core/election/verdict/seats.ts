@@ -1,7 +1,7 @@
 /** Elects the answers with the most votes. */
 import type { SeatsRule } from '../rules/index.ts'
 import type { MajorityHurdle } from './shares.ts'
-import { groupsByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
+import { groupByVotes, type SeatTie, seatGroups, statusOf, undecidedSeats, type WithLot } from './ties.ts'
 
 export interface SeatsVerdict {
   readonly kind: 'seats'
@@ -22,7 +22,7 @@ export function electAnswers(
   votes: readonly bigint[],
   hurdles: readonly MajorityHurdle[],
 ): SeatsVerdict {
-  const outcome = seatGroups(groupsByVotes(votes, hurdles[0]?.needed ?? 1n), rule.seats, rule)
+  const outcome = seatGroups(groupByVotes(votes, hurdles[0]?.needed ?? 1n), rule.seats, rule)
   const { seated, tie } = outcome
   return {
     kind: 'seats',

@@ -42,16 +42,18 @@ export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: BaseTotal
   const { counts, plus } = baseOf(stated, rule.kind)
   if (baseError(stated, rule, question) !== undefined) return undefined
   if (counts === 'eligible') return { of: eligible, per: 1 }
+
   const isSingle = (question.max ?? 1) <= 1
   const abstentions = sumOf(abstentionsOf(rule, question).map((answer) => votes[answer]!))
   // An empty ballot is a blank one that is not marked as such.
-  const blank = isSingle ? less(ballots, [invalid, sumOf(votes)]) : totals.blank
+  const blank = isSingle ? subtractParts(ballots, [invalid, sumOf(votes)]) : totals.blank
   const parts = { abstentions, blank, invalid }
   if (counts === 'ballots' && (!isSingle || plus.includes('blank'))) {
     const leftOut = BASE_PARTS.filter((part) => !plus.includes(part)).map((part) => parts[part])
-    const of = less(ballots, leftOut)
+    const of = subtractParts(ballots, leftOut)
     return of === undefined ? undefined : { of, per: 1 }
   }
+
   const per = counts === 'votes-per-seat' && 'seats' in rule ? rule.seats : 1
   let of = sumOf(votes) - abstentions
   for (const part of plus) {
@@ -62,7 +64,10 @@ export function sizeOf(stated: StatedBase, rule: QuestionRule, totals: BaseTotal
   return { of, per }
 }
 
-function less(whole: bigint | undefined, parts: readonly (bigint | undefined)[]): bigint | undefined {
+function subtractParts(
+  whole: bigint | undefined,
+  parts: readonly (bigint | undefined)[],
+): bigint | undefined {
   return whole !== undefined && parts.every((part) => part !== undefined) ? whole - sumOf(parts) : undefined
 }
 

@@ -1,5 +1,5 @@
 /** Gives seats to the strongest claims, and finds the tie for the last of them. */
-import { groupsOf } from '../counting/ties.ts'
+import { groupByRank } from '../counting/ties.ts'
 import type { TieRule } from '../rules/index.ts'
 
 /** A tie: `answers` have equal claims to fewer `seats`. */
@@ -27,13 +27,13 @@ export interface SeatAssignment {
 }
 
 /** Compares two numbers of votes for sorting, so that the greater comes first. */
-export function compareVotes(one: bigint, other: bigint): number {
-  return Math.sign(Number(other - one))
+export function compareVotes(a: bigint, b: bigint): number {
+  return Math.sign(Number(b - a))
 }
 
 /** Groups the answers that have at least `minimum` votes by their votes, the most first. */
-export function groupsByVotes(votes: readonly bigint[], minimum: bigint): readonly (readonly number[])[] {
-  const groups = groupsOf([...votes.keys()], (one, other) => compareVotes(votes[one]!, votes[other]!))
+export function groupByVotes(votes: readonly bigint[], minimum: bigint): readonly (readonly number[])[] {
+  const groups = groupByRank([...votes.keys()], (a, b) => compareVotes(votes[a]!, votes[b]!))
   return groups.filter(([answer]) => votes[answer!]! >= minimum)
 }
 

@@ -97,20 +97,22 @@ const LOOKS_LIKE: Readonly<Record<string, string>> = { 0: 'o, D or Q', I: '1 or 
 export function parseCredential(text: string): Result<string, CodedError<'credential-mistyped'>> {
   // Credentials never contain a capital O, so read it as a lower-case o.
   const typed = [...normalised(text, 'NFKC').replace(IGNORED, '').replaceAll('O', 'o')]
-  if (typed.length === 0) return mistyped('it is empty')
+  if (typed.length === 0) return refuseMistyped('it is empty')
+
   const wrong = typed.findIndex((character) => !BASE58.includes(character))
   const character = typed[wrong]
   if (character !== undefined) {
     const likely = LOOKS_LIKE[character]
     const advice = likely === undefined ? '' : `; look whether it is ${likely}`
-    return mistyped(`its character ${wrong + 1} is "${character}", which no credential has${advice}`)
+    return refuseMistyped(`its character ${wrong + 1} is "${character}", which no credential has${advice}`)
   }
+
   if (typed.length !== CHARACTERS)
-    return mistyped(`it has ${typed.length} letters and digits, and a credential has ${CHARACTERS}`)
+    return refuseMistyped(`it has ${typed.length} letters and digits, and a credential has ${CHARACTERS}`)
   return ok(GROUPS.map((length) => typed.splice(0, length).join('')).join('-'))
 }
 
-function mistyped(fault: string): Result<never, CodedError<'credential-mistyped'>> {
+function refuseMistyped(fault: string): Result<never, CodedError<'credential-mistyped'>> {
   return refuse(
     'credential-mistyped',
     `there is a typing error in the credential: ${fault}. Compare it with your letter: credentials ` +

@@ -47,7 +47,7 @@ export function createPaperCode(
 ): PaperCode {
   const secret = credentialSecret(uuid, credential)
   const point = publicCredential(secret)
-  const proof = proveKnowledge(secret, codeText(uuid, station, point), random)
+  const proof = proveKnowledge(secret, buildCodeText(uuid, station, point), random)
   return { election: uuid, credential: point, proof: encodeProof(proof) }
 }
 
@@ -63,9 +63,10 @@ export function verifyPaperCode(
   if (!point.ok) return refuse('paper-code-invalid', point.error.detail)
   if (equalBytes(credential, NEUTRAL))
     return refuse('paper-code-invalid', 'everybody knows the secret of the neutral element')
+
   const decoded = decodeProof(proof)
   return decoded !== undefined &&
-    verifyKnowledge(point.value, decoded, codeText(election, station, credential))
+    verifyKnowledge(point.value, decoded, buildCodeText(election, station, credential))
     ? ok(undefined)
     : refuse('paper-code-invalid', 'its proof does not fit this credential, election and polling station')
 }
@@ -76,7 +77,11 @@ const NEUTRAL = encodePoint(IDENTITY)
  * Builds the text that the proof hashes. The station's name is the only part that may contain any character,
  * and only the fixed-length commitment follows it, so the text is unambiguous.
  */
-function codeText(uuid: string, station: string, credential: Uint8Array): (commitment: string) => string {
+function buildCodeText(
+  uuid: string,
+  station: string,
+  credential: Uint8Array,
+): (commitment: string) => string {
   const prefix = `psephos/paper/1|Ed25519|${uuid}|${toHex(credential)}|${plainStation(station)}|`
   return (commitment) => prefix + commitment
 }
@@ -106,7 +111,9 @@ export function isPaperCode(text: string): boolean {
 export function parsePaperCode(copied: string): Result<PaperCode, CodedError<'paper-code-invalid'>> {
   const text = copied.replace(/\s+/g, '')
   const [election = '', point, response, ...more] = text.slice(PREFIX.length).split('/')
-  const [credential, proof] = [fromBase64Url(point, POINT_BYTES), fromBase64Url(response, PROOF_BYTES)]
+  const credential = fromBase64Url(point, POINT_BYTES)
+  const proof = fromBase64Url(response, PROOF_BYTES)
+
   const isWhole = text.startsWith(PREFIX) && isUuid(election) && more.length === 0
   if (isWhole && credential !== undefined && proof !== undefined) return ok({ election, credential, proof })
   return refuse(

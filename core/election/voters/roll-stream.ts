@@ -42,7 +42,7 @@ const NO_LINE = 'is not "point" or "point,weight"'
 
 /**
  * Yields a roll's chunks in order, and stops after the first refusal. Does not check the credentials;
- * `credentialsRejection` does that.
+ * `findCredentialFault` does that.
  */
 export function* streamRoll(
   json: ByteSource,
@@ -51,9 +51,11 @@ export function* streamRoll(
   const { length } = json
   if (length > MAX_ROLL_JSON)
     return yield refuse('roll-malformed', `${length} characters, at most ${MAX_ROLL_JSON}`)
+
   const start = json.read(0, Math.min(length, 3 + DIGITS))
   if (start[0] !== OPENING) return yield refuse('roll-malformed', NO_LIST)
   const isWeighted = start[2 + DIGITS] === COMMA
+
   for (let [at, before] = [1, 0]; ; before += STREAM_CHUNK_VOTERS) {
     const text = json.read(at, Math.min(length - at, STREAM_CHUNK_VOTERS * MAX_LINE + 1))
     const read = readLines(text, before, isWeighted, leastWeight)
@@ -79,29 +81,34 @@ function readLines(
   const room = Math.min(Math.ceil(text.length / (DIGITS + 2)), STREAM_CHUNK_VOTERS)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const weights = new Float64Array(room).fill(1)
-  let [at, voters, totalWeight] = [0, 0, 0n]
-  const error = (code: RollRejection['code'], what: string): Result<never, RollRejection> =>
-    refuse(code, `line ${before + voters + 1} ${what}`)
+  let at = 0
+  let voters = 0
+  let totalWeight = 0n
+  const refuseLine = (code: RollRejection['code'], problem: string): Result<never, RollRejection> =>
+    refuse(code, `line ${before + voters + 1} ${problem}`)
+
   while (text[at] !== CLOSING && voters < STREAM_CHUNK_VOTERS) {
     if (before + voters === MAX_ROLL_ENTRIES)
       return refuse('roll-malformed', `more than ${MAX_ROLL_ENTRIES} lines`)
     const isBegun = (before + voters === 0 || text[at++] === COMMA) && text[at++] === QUOTE
     if (!isBegun || !readHex(text, at, credentials, voters * POINT_BYTES))
-      return error('roll-malformed', NO_LINE)
+      return refuseLine('roll-malformed', NO_LINE)
     at += DIGITS
+
     if (text[at] !== (isWeighted ? COMMA : QUOTE))
-      return error('roll-weight', 'differs from the first: weights stand on every line or on none')
+      return refuseLine('roll-weight', 'differs from the first: weights stand on every line or on none')
     if (isWeighted) {
-      const weight = weightAt(text, at + 1)
+      const weight = parseWeight(text, at + 1)
       at += 1 + String(weight).length
-      if (weight === undefined || text[at] !== QUOTE) return error('roll-malformed', NO_LINE)
-      if (weight < leastWeight) return error('roll-malformed', 'has weight 0, and must have at least 1')
+      if (weight === undefined || text[at] !== QUOTE) return refuseLine('roll-malformed', NO_LINE)
+      if (weight < leastWeight) return refuseLine('roll-malformed', 'has weight 0, and must have at least 1')
       weights[voters] = weight
       totalWeight += BigInt(weight)
     }
     at += 1
     voters += 1
   }
+
   const piece = {
     voters,
     isWeighted,
@@ -126,8 +133,9 @@ export function readHex(digits: Uint8Array, at: number, bytes: Uint8Array, to: n
   return true
 }
 
-function weightAt(json: Uint8Array, at: number): number | undefined {
-  let [end, value] = [at, 0]
+function parseWeight(json: Uint8Array, at: number): number | undefined {
+  let end = at
+  let value = 0
   while (json[end]! >= ZERO && json[end]! <= ZERO + 9) value = 10 * value + json[end++]! - ZERO
   const digits = end - at
   const isShortest = digits === 1 || (digits > 0 && json[at] !== ZERO)

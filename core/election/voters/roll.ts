@@ -100,20 +100,21 @@ export function parseRoll(json: string, leastWeight: 0n | 1n = 1n): Result<FlatR
     utf8(json.slice(at, at + length)).subarray(0, length)
   const roll = scanRoll({ length: json.length, read }, Number(leastWeight))
   if (!roll.ok) return roll
+
   const { voters, credentials, totalWeight } = roll.value
   for (let from = 0; from < voters; from += STREAM_CHUNK_VOTERS) {
-    const some = credentials.subarray(from * POINT_BYTES, (from + STREAM_CHUNK_VOTERS) * POINT_BYTES)
-    const refused = credentialsRejection(
-      some,
+    const chunk = credentials.subarray(from * POINT_BYTES, (from + STREAM_CHUNK_VOTERS) * POINT_BYTES)
+    const refused = findCredentialFault(
+      chunk,
       from,
       from === 0 ? undefined : credentialAt(roll.value, from - 1),
     )
     if (refused !== undefined) return refused
   }
-  return weightRejection(totalWeight) ?? roll
+  return findWeightFault(totalWeight) ?? roll
 }
 
-export function weightRejection(totalWeight: bigint): Result<never, RollRejection> | undefined {
+export function findWeightFault(totalWeight: bigint): Result<never, RollRejection> | undefined {
   return totalWeight > MAX_TOTAL_WEIGHT
     ? refuse('roll-weight', `a total weight of ${totalWeight}, at most ${MAX_TOTAL_WEIGHT}`)
     : undefined
@@ -125,7 +126,8 @@ export function weightRejection(totalWeight: bigint): Result<never, RollRejectio
  */
 export function placeOnRoll({ voters, credentials }: FlatRoll, credential: Uint8Array): number | undefined {
   if (credential.length !== POINT_BYTES) return undefined
-  let [low, high] = [0, voters]
+  let low = 0
+  let high = voters
   while (low < high) {
     const middle = (low + high) >>> 1
     const order = compareCredentials(credentials, credential, middle * POINT_BYTES)
@@ -145,7 +147,10 @@ function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollR
   const room = Math.min(Math.floor(json.length / (2 * POINT_BYTES + 3)), MAX_ROLL_ENTRIES)
   const credentials = new Uint8Array(room * POINT_BYTES)
   const weights = new Float64Array(room)
-  let [voters, totalWeight, isWeighted] = [0, 0n, false]
+  let voters = 0
+  let totalWeight = 0n
+  let isWeighted = false
+
   for (const chunk of streamRoll(json, leastWeight)) {
     if (!chunk.ok) return chunk
     credentials.set(chunk.value.credentials, voters * POINT_BYTES)
@@ -154,6 +159,7 @@ function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollR
     totalWeight += chunk.value.totalWeight
     isWeighted ||= chunk.value.isWeighted
   }
+
   return ok({
     voters,
     isWeighted: isWeighted && voters > 0,
@@ -168,24 +174,25 @@ function scanRoll(json: ByteSource, leastWeight: number): Result<FlatRoll, RollR
  * not sort after the previous credential. This check takes much longer than parsing the roll. `line` is the
  * number of lines before these credentials, and `last` is the credential on the last of those lines.
  */
-export function credentialsRejection(
+export function findCredentialFault(
   credentials: Uint8Array,
   line: number,
   last: Uint8Array | undefined,
 ): Result<never, RollRejection> | undefined {
-  const some = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
+  const points = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
     credentials.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
-  const refusals = areInSubgroup(credentials) ? [] : pointRejections(some)
+  const refusals = areInSubgroup(credentials) ? [] : pointRejections(points)
+
   let before = last
-  for (const [i, credential] of some.entries()) {
-    const index = `line ${line + i + 1}`
+  for (const [i, credential] of points.entries()) {
+    const location = `line ${line + i + 1}`
     const rejection = refusals[i]
-    if (rejection !== undefined) return refuse(rejection.code, `${index}: ${rejection.detail}`)
-    if (equalBytes(credential, NEUTRAL)) return refuse('roll-malformed', `${index} is the neutral element`)
+    if (rejection !== undefined) return refuse(rejection.code, `${location}: ${rejection.detail}`)
+    if (equalBytes(credential, NEUTRAL)) return refuse('roll-malformed', `${location} is the neutral element`)
     const order = before === undefined ? -1 : compareCredentials(before, credential)
-    if (order === 0) return refuse('roll-duplicate', `${index} repeats a credential`)
-    if (order > 0) return refuse('roll-unsorted', `${index} is out of order`)
+    if (order === 0) return refuse('roll-duplicate', `${location} repeats a credential`)
+    if (order > 0) return refuse('roll-unsorted', `${location} is out of order`)
     before = credential
   }
   return undefined

@@ -52,11 +52,11 @@ export function createSeal(
   secretAt: (index: number) => bigint,
   random: Random,
 ): Uint8Array {
-  const digest = digestOf(register)
+  const digest = hashRegister(register)
   let sum = 0n
   for (const [i, { credential }] of register.lines.entries())
-    sum += weightOf(digest, credential) * secretAt(i)
-  return encodeProof(proveKnowledge(modOrder(sum), sealText(digest), random))
+    sum += deriveWeight(digest, credential) * secretAt(i)
+  return encodeProof(proveKnowledge(modOrder(sum), buildSealText(digest), random))
 }
 
 /**
@@ -66,17 +66,19 @@ export function createSeal(
 export function verifySeal(register: SealedRegister, seal: Uint8Array): boolean {
   const proof = decodeProof(seal)
   if (proof === undefined) return false
+
   const { lines } = register
-  const digest = digestOf(register)
+  const digest = hashRegister(register)
   let key = IDENTITY
   for (let from = 0; from < lines.length; from += POINTS_AT_ONCE) {
     const credentials = lines.slice(from, from + POINTS_AT_ONCE).map(({ credential }) => credential)
-    const weights = credentials.map((credential) => weightOf(digest, credential))
+    const weights = credentials.map((credential) => deriveWeight(digest, credential))
     const part = arithmetic().sumOfMultiples(concatAll(credentials), weights)
     if (part === undefined) return false
     key = linearCombination([key, part].map((point) => [point, 1n]))
   }
-  return verifyKnowledge(key, proof, sealText(digest))
+
+  return verifyKnowledge(key, proof, buildSealText(digest))
 }
 
 /**
@@ -88,19 +90,19 @@ export function sealFingerprint(
   seal: Uint8Array,
   rollHash: Uint8Array,
 ): Uint8Array {
-  const parts = [register.uuid, toHex(rollHash), digestOf(register), toHex(seal)]
+  const parts = [register.uuid, toHex(rollHash), hashRegister(register), toHex(seal)]
   return sha256(`psephos/sealed-register/1|${parts.join('|')}`)
 }
 
-function digestOf({ uuid, isWeighted, roll, lines }: SealedRegister): string {
+function hashRegister({ uuid, isWeighted, roll, lines }: SealedRegister): string {
   const hashes = lines.map(({ credential, owner }) => sha256Hex(`seal-line|${toHex(credential)}|${owner}`))
   return sha256Hex(`seal-lines|${uuid}|${Number(isWeighted)}|${roll}|${hashes.sort().join('')}`)
 }
 
-function weightOf(digest: string, credential: Uint8Array): bigint {
+function deriveWeight(digest: string, credential: Uint8Array): bigint {
   return BigInt(`0x${sha256Hex(`seal-weight|${digest}|${toHex(credential)}`).slice(0, WEIGHT_DIGITS)}`)
 }
 
-function sealText(digest: string): (commitment: string) => string {
+function buildSealText(digest: string): (commitment: string) => string {
   return (commitment) => `psephos/seal/1|Ed25519|${digest}|${commitment}`
 }

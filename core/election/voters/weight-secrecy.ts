@@ -89,7 +89,7 @@ export function weightGroups(weights: ArrayLike<bigint | number>): readonly Weig
 export function readableVotes(groups: readonly WeightGroup[], maxCounted: number = MAX_COUNTED): number {
   if (groups.length === 0) return 0
   const ways = groups.reduce((product, { voters }) => product * (voters + 1), 1)
-  return ways <= maxCounted ? countedVotes(groups, ways) : estimatedVotes(groups)
+  return ways <= maxCounted ? countReadable(groups, ways) : estimateReadable(groups)
 }
 
 // ---- small electorates ------------------------------------------------------------------------------------
@@ -98,12 +98,12 @@ export function readableVotes(groups: readonly WeightGroup[], maxCounted: number
  * Computes the exact average by enumerating all ways of voting. A *way* says how many voters of each weight
  * chose the first answer. These numbers are the mixed-radix digits of the way's index.
  */
-function countedVotes(groups: readonly WeightGroup[], ways: number): number {
+function countReadable(groups: readonly WeightGroup[], ways: number): number {
   const totals = new Float64Array(ways)
   const chances = new Float64Array(ways).fill(1)
   let stride = 1
   for (const { weight, voters } of groups) {
-    const binomial = binomials(voters)
+    const binomial = computeBinomials(voters)
     for (let way = 0; way < ways; way++) {
       const chosen = Math.floor(way / stride) % (voters + 1)
       totals[way]! += chosen * weight
@@ -111,12 +111,13 @@ function countedVotes(groups: readonly WeightGroup[], ways: number): number {
     }
     stride *= voters + 1
   }
+
   const order = Uint32Array.from(totals.keys()).sort((a, b) => totals[a]! - totals[b]!)
   let readable = 0
   for (let from = 0; from < ways; ) {
     let to = from
     while (to < ways && totals[order[to]!] === totals[order[from]!]) to += 1
-    readable += readableOf(groups, order.subarray(from, to), chances)
+    readable += countReadableAt(groups, order.subarray(from, to), chances)
     from = to
   }
   return readable
@@ -126,9 +127,10 @@ function countedVotes(groups: readonly WeightGroup[], ways: number): number {
  * Computes what one possible total contributes to the average number of revealed votes. `ways` lists the ways
  * of voting that give this total.
  */
-function readableOf(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
+function countReadableAt(groups: readonly WeightGroup[], ways: Uint32Array, chances: Float64Array): number {
   const chance = ways.reduce((sum, way) => sum + chances[way]!, 0)
-  let [readable, stride] = [0, 1]
+  let readable = 0
+  let stride = 1
   for (const { voters } of groups) {
     let chosen = 0
     for (const way of ways) chosen += chances[way]! * (Math.floor(way / stride) % (voters + 1))
@@ -144,7 +146,7 @@ const isKnown = (share: number): boolean => Math.max(share, 1 - share) >= CERTAI
  * Computes, for each k, the probability that exactly k of the voters choose the first answer. Uses
  * logarithms, because 2^-voters underflows to 0 for 1,075 or more voters.
  */
-function binomials(voters: number): readonly number[] {
+function computeBinomials(voters: number): readonly number[] {
   const logarithms = [-voters]
   for (let chosen = 1; chosen <= voters; chosen++)
     logarithms.push(logarithms[chosen - 1]! + Math.log2((voters - chosen + 1) / chosen))
@@ -156,26 +158,32 @@ function binomials(voters: number): readonly number[] {
 /** Returns the entropy, in bits, of a normal distribution over whole numbers with this variance. */
 const rangeBits = (variance: number): number => Math.max(0, 0.5 * Math.log2(2 * Math.PI * Math.E * variance))
 
-function estimatedVotes(groups: readonly WeightGroup[]): number {
+function estimateReadable(groups: readonly WeightGroup[]): number {
   const unit = groups.reduce((divisor, { weight }) => gcd(divisor, weight), 0)
   const weights = groups.map(({ weight }) => weight / unit)
   const bits = groups.map(({ voters }) => (voters === 1 ? 1 : rangeBits(voters / 4)))
+
   /**
    * Entry i of each array covers groups 0..i together. `variances[i]` is the variance of their total.
    * `surplus[i]` is the entropy of their votes minus the entropy of their total, in bits.
    */
   const variances: number[] = []
   const surplus: number[] = []
-  let [variance, sum] = [0, 0]
+  let variance = 0
+  let sum = 0
   for (const [i, { voters }] of groups.entries()) {
     variance += (voters * weights[i]! ** 2) / 4
     sum += bits[i]!
     variances.push(variance)
     surplus.push(sum - rangeBits(variance))
   }
+
   const best = surplus.slice()
   for (let i = best.length - 2; i >= 0; i--) best[i] = Math.max(best[i]!, best[i + 1]!)
-  let [readable, below, before] = [0, 0, 0]
+
+  let readable = 0
+  let below = 0
+  let before = 0
   for (const [i, { voters }] of groups.entries()) {
     const explanations = 2 ** (below - before + best[i]!)
     const lighter = i === 0 ? 0 : variances[i - 1]!
@@ -213,7 +221,7 @@ const normal = (x: number): number => 1 / (1 + Math.exp(-1.702 * x))
 function nearlyUnanimous(voters: number): number {
   if (voters === 1) return 1
   if (voters > 1000) return 0
-  const chances = binomials(voters)
+  const chances = computeBinomials(voters)
   return chances.reduce((sum, chance, chosen) => sum + (isKnown(chosen / voters) ? chance : 0), 0)
 }
 
@@ -233,6 +241,7 @@ export function coarserWeights(
 ): CoarserWeights | undefined {
   const heaviest = groups.at(-1)?.weight ?? 0
   if (groups.length < 2 || !isTooReadable(readable)) return undefined
+
   const voters = groups.reduce((sum, group) => sum + group.voters, 0)
   const enough = Math.max(FEW_VOTES, readableVotes([{ weight: 1, voters }]) * 1.5)
   for (let power = 1; power <= heaviest; power *= 10)
@@ -241,7 +250,7 @@ export function coarserWeights(
       const merged = mergeEqual(rounded)
       const left = readableVotes(merged)
       if (left <= enough)
-        return { step, distinct: merged.length, readable: left, changes: changesOf(groups, rounded) }
+        return { step, distinct: merged.length, readable: left, changes: listChanges(groups, rounded) }
     }
   return undefined
 }
@@ -266,14 +275,15 @@ function mergeEqual(groups: readonly WeightGroup[]): readonly WeightGroup[] {
   return merged
 }
 
-function changesOf(
+function listChanges(
   groups: readonly WeightGroup[],
   rounded: readonly WeightGroup[],
 ): CoarserWeights['changes'] {
   assert(groups.length === rounded.length, 'every weight is rounded')
-  const totalOf = (all: readonly WeightGroup[]): number =>
-    all.reduce((sum, { weight, voters }) => sum + weight * voters, 0)
-  const [before, after] = [totalOf(groups), totalOf(rounded)]
+  const sumWeights = (weighted: readonly WeightGroup[]): number =>
+    weighted.reduce((sum, { weight, voters }) => sum + weight * voters, 0)
+  const before = sumWeights(groups)
+  const after = sumWeights(rounded)
   return groups.map(({ weight, voters }, i) => ({
     weight,
     voters,

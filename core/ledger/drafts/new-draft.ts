@@ -3,7 +3,7 @@
 import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
-import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
+import { ENDING_PROVISIONS, findNewerForms } from '../../election/rules/index.ts'
 import { findCopyError, findCopyOfUnusedCopyError, findElectorateCopyError } from '../changes/copy.ts'
 import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
@@ -110,7 +110,7 @@ function findCompanionVersionError(drafted: WithCompanion, at: CheckContext): st
     return 'the provision reconcile needs protocol version 6'
 
   const { rules } = companionOf(drafted)
-  if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(newerForms).length))
+  if (!applies('finerRules', at) && (rules?.weightScale ?? rules?.questions.flatMap(findNewerForms).length))
     return 'further bases, answers that cannot win, cents and weightScale need protocol version 5'
   return undefined
 }

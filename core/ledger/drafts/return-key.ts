@@ -6,7 +6,7 @@
 
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { dealReturnKey, returnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
+import { dealReturnKey, findReturnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
 import { contextOf } from '../dkg/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
@@ -65,7 +65,7 @@ function verifyReturnCodeKey(
   { record, ceremony }: ElectionEntry,
   { key }: TransactionOf<'returnKey'>,
 ): Checked {
-  const error = returnKeyError(key, contextOf(record.draft, ceremony))
+  const error = findReturnKeyError(key, contextOf(record.draft, ceremony))
   return error === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${error}`)
 }
 

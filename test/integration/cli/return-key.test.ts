@@ -7,7 +7,7 @@ import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/r
 import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
-import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
+import { computeDigits, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { draftBody, memberUuid, provisionsOf } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/home/keys/limits.ts'
 import type { PeerLies } from '../../support/client/certified-peers.ts'
@@ -239,7 +239,7 @@ describe('return codes by commands', () => {
         const credential = publicCredential(
           credentialSecret(uuid, codesIn(path(`${out}/credentials.csv`))[0]!),
         )
-        return digitsOf(secret, {
+        return computeDigits(secret, {
           networkId: chain.networkId,
           uuid,
           name: 'Bridge',
@@ -362,7 +362,7 @@ describe('return codes by commands', () => {
         const secret = secretOf(secrets.find(({ election }) => election === uuid)!)
         assert.ok(isKeyOf(secret, recordOf(chain, uuid).returnKey!), 'signing has sent the key')
         const credential = publicCredential(credentialSecret(uuid, code!))
-        return digitsOf(secret, { networkId: chain.networkId, uuid, ...papers[i]!, credential })
+        return computeDigits(secret, { networkId: chain.networkId, uuid, ...papers[i]!, credential })
       })
       const [ada, ben] = rowsIn(await letters(id, 'codes'))
       assert.deepEqual([ada!.map(([, digits]) => digits), ben!.length], [expected, 2])

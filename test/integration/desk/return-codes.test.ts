@@ -13,7 +13,7 @@ import {
   publicCredential,
   type Question,
 } from '../../../core/election/index.ts'
-import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
+import { computeDigits, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
 import { WRONG_TRUSTEE } from '../../support/client/web-peers.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
@@ -194,7 +194,7 @@ describe('return codes at the desk', () => {
         }
         assert.deepEqual(
           digitsIn(await unlock(passphrase)),
-          digitsOf(secret, { ...sheet, credential: publicCredential(ada) }),
+          computeDigits(secret, { ...sheet, credential: publicCredential(ada) }),
         )
         assert.deepEqual(
           new Set(digitsIn(await browser.open(`letters-file?election=${election}&sample=1`))),

@@ -7,7 +7,7 @@ import { present } from '../../../core/base/index.ts'
 import {
   type CountingMethod,
   countBallots,
-  decisiveTie,
+  findDecisiveTie,
   METHODS,
   MISTAKES,
   type NumbersBallot,
@@ -262,7 +262,7 @@ for (const method of METHODS)
 
     it('has a decisive tie exactly if the order changes who wins, and a lot for it settles the count', () => {
       const property = fc.property(settingsOf, boxOf(kinds, 2, 7), (settings, box) => {
-        const tie = decisiveTie({ method, settings, outcome: countBallots(method, box, settings) }, box)
+        const tie = findDecisiveTie({ method, settings, outcome: countBallots(method, box, settings) }, box)
         const all = ORDERS.map((tieOrder) => countBallots(method, box, { ...settings, tieOrder }).winners)
         assert.equal(tie !== undefined, new Set(all.map(sorted)).size > 1)
         if (tie === undefined) return
@@ -297,7 +297,7 @@ for (const method of METHODS)
         const settings = { answers: 20, grades: 5, most: 1, seats }
         const count = { method, settings, outcome: countBallots(method, box, settings) }
         assert.equal(testMargin(count, box, { tooMany: 3, tooFew: 4 }), 'firm', `${seats} seats`)
-        assert.equal(decisiveTie(count, box), undefined)
+        assert.equal(findDecisiveTie(count, box), undefined)
       }
     })
   })

@@ -2,7 +2,7 @@
  * Says whether a count by `belenios-tool method stv` is right apart from the rounding errors of its
  * floating-point numbers.
  */
-import { type NumbersBallot, preferencesOf } from '../../../core/election/counting/index.ts'
+import { listPreferences, type NumbersBallot } from '../../../core/election/counting/index.ts'
 
 /** An event as the tool writes it: `["Win",[1]]` or `["Lose",2]`. */
 export type ToolEvent = readonly [string, unknown]
@@ -22,9 +22,9 @@ export function isRightButRounded(
 ): boolean {
   const papers = ballots
     .filter(
-      (ballot) => ballot.every((place) => place === 0) || preferencesOf(ballot, 'invalid') !== undefined,
+      (ballot) => ballot.every((place) => place === 0) || listPreferences(ballot, 'invalid') !== undefined,
     )
-    .map((ballot) => ({ ranking: preferencesOf(ballot, 'invalid') ?? [], weight: 1 }))
+    .map((ballot) => ({ ranking: listPreferences(ballot, 'invalid') ?? [], weight: 1 }))
   const quota = Math.floor(papers.length / (seats + 1)) + 1
   const ranked = new Set(papers.flatMap(({ ranking }) => ranking))
   const open = new Set(Array.from({ length: answers }, (_, i) => i).filter((i) => ranked.has(i)))

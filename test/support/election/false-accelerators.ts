@@ -19,7 +19,7 @@ import {
   type Random,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { signatureText } from '../../../core/election/formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../../../core/election/formats/ballot-json.ts'
 import {
   buildProofPrefixes,
   buildS0,
@@ -70,7 +70,7 @@ export function withFittedSignature(
   random: Random,
 ): AcceleratedBallot {
   const eighth = multiply(GENERATOR, randomScalar(random))
-  const challenge = hashToScalar(signatureText(ballot) + toHex(encodePoint(octupled(eighth))))
+  const challenge = hashToScalar(buildSignaturePrefix(ballot) + toHex(encodePoint(octupled(eighth))))
   return {
     ballot: { ...ballot, signature: { challenge, response: randomScalar(random) } },
     accelerator: withPoint(accelerator, 1, () => eighth),

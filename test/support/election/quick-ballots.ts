@@ -16,7 +16,7 @@ import {
   type Random,
   randomScalar,
 } from '../../../core/crypto/index.ts'
-import { signatureText } from '../../../core/election/formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../../../core/election/formats/ballot-json.ts'
 import {
   buildProofPrefixes,
   buildS0,
@@ -109,7 +109,7 @@ function sharedBallot(election: Election, first: number, random: Random): Shared
       overallProof: made[choices.length]!,
     }
     const unsigned = { uuid, electionHash, credential, answers: [answer] }
-    const challenge = hashToScalar(signatureText(unsigned) + signed)
+    const challenge = hashToScalar(buildSignaturePrefix(unsigned) + signed)
     return { ...unsigned, signature: { challenge, response: modOrder(nonce - secret * challenge) } }
   }
 }

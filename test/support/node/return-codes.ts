@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { quorum } from '../../../core/base/index.ts'
 import type { Question, RollEntry } from '../../../core/election/index.ts'
-import { digitsOf } from '../../../core/election/return-codes/index.ts'
+import { computeDigits } from '../../../core/election/return-codes/index.ts'
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import { draftBody, type ElectionDraft, returnKeyBody, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodePorts } from '../../../node/index.ts'
@@ -87,6 +87,6 @@ export async function anElectionWithReturnCodes(
   return {
     uuid,
     draft,
-    letterOf: (credential) => digitsOf(RETURN_SECRET, { networkId, uuid, name, questions, credential }),
+    letterOf: (credential) => computeDigits(RETURN_SECRET, { networkId, uuid, name, questions, credential }),
   }
 }

@@ -21,7 +21,7 @@ import {
   randomScalar,
   type SecretSum,
 } from '../../../core/crypto/index.ts'
-import { digitsOf, sealEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { computeDigits, makeEnvelopes } from '../../../core/election/return-codes/index.ts'
 import { callsOf, filesOf } from '../../browser/pages.ts'
 import { policyOf, serve } from '../../browser/site.ts'
 import { findChromium, startChromium } from '../../support/browser/chromium.ts'
@@ -66,11 +66,11 @@ function inNode(report: BenchReporter, sample: BallotSample, voters: number): vo
     ...repeated(count, [sumOf(GENERATOR), sumOf(GENERATOR)]),
     ...repeated(count * lines, [fixed, fixed, given, given]),
   ]
-  const sealing = rateOf(() => all.map((asked) => sealEnvelopes(asked, 1, scalar, random)))
+  const sealing = rateOf(() => all.map((asked) => makeEnvelopes(asked, 1, scalar, random)))
   report(`return-codes.seal.${name}`, sealing, 'voters/s', {
     against: ['the multiplications alone', rateOf(() => multiplySecrets(bare))],
   })
-  const printing = rateOf(() => all.map((asked) => digitsOf(scalar, sheetOf(asked))))
+  const printing = rateOf(() => all.map((asked) => computeDigits(scalar, sheetOf(asked))))
   const powers = repeated(count * lines, [sumOf(point)])
   report(`return-codes.letters.${name}`, printing, 'letters/s', {
     against: ['the multiplications alone', rateOf(() => multiplySecrets(powers))],
@@ -127,7 +127,7 @@ function answersTo({ election, answers }: BallotSample): {
     election: election.json,
     opening: openingText(asked.ballot, opening),
     coefficients: key.coefficients.map((point) => toBase64(point)),
-    answers: [1, 2, 3].map((index) => toBase64(sealEnvelopes(asked, index, shares[index - 1]!, random))),
+    answers: [1, 2, 3].map((index) => toBase64(makeEnvelopes(asked, index, shares[index - 1]!, random))),
   }
-  return { received, digits: digitsOf(PRINTERS_SECRET, sheetOf(asked))[answers[0]!.indexOf(1)]! }
+  return { received, digits: computeDigits(PRINTERS_SECRET, sheetOf(asked))[answers[0]!.indexOf(1)]! }
 }

@@ -5,11 +5,11 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import type { Election, Question } from '../../../core/election/index.ts'
 import {
-  digitsOf,
+  computeDigits,
   type EnvelopeSubject,
+  makeEnvelopes,
   openReturnShare,
   proveShare,
-  sealEnvelopes,
 } from '../../../core/election/return-codes/index.ts'
 import { returnKeyBody } from '../../../core/ledger/index.ts'
 import { NetworkError } from '../../../network/index.ts'
@@ -64,7 +64,7 @@ function aScene(): Scene {
   return {
     chain,
     uuid,
-    letter: digitsOf(PRINTERS_SECRET, { networkId, uuid, name, questions: QUESTIONS, credential }),
+    letter: computeDigits(PRINTERS_SECRET, { networkId, uuid, name, questions: QUESTIONS, credential }),
     shareOf: (index) => {
       const { decryption } = memberKeys(presentAttempt(stage), `trustee ${index}`)
       return unwrap(openReturnShare(body.key, { networkId, uuid, index }, decryption))
@@ -82,7 +82,7 @@ type Trustee = (scene: Scene, count: number) => Uint8Array | Promise<Uint8Array>
 const honest =
   (index: number): Trustee =>
   ({ asked, shareOf }) =>
-    sealEnvelopes(asked(), index, shareOf(index), seeded(`answer ${index}`))
+    makeEnvelopes(asked(), index, shareOf(index), seeded(`answer ${index}`))
 const spoilsNo: Trustee = ({ asked, shareOf }) =>
   aPlainAnswer(asked(), 1, shareOf(1), seeded('spoiled'), { line: NO, of: 'E', by: GENERATOR })
 const mute: Trustee = () => new Promise(() => {})

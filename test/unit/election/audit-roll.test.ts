@@ -7,7 +7,7 @@ import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sourceOf, TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
 import { findBadCredential } from '../../../core/election/audit/index.ts'
 import { findVoters } from '../../../core/election/audit/voters.ts'
-import { ballotWork } from '../../../core/election/audit/work.ts'
+import { createBallotWork } from '../../../core/election/audit/work.ts'
 import { compareCredentials, parseRoll, publicCredentialsJson } from '../../../core/election/index.ts'
 import { publicCredentials } from '../../../core/election/voters/credentials.ts'
 import { STREAM_CHUNK_VOTERS } from '../../../core/election/voters/roll-stream.ts'
@@ -76,7 +76,7 @@ describe('the voters of ballots', () => {
     const header = new Uint8Array(TAR_BLOCK_BYTES)
     const archive = sourceOf(Buffer.concat([header, ...files]))
     // Each file has one block beside its header.
-    const work = ballotWork(
+    const work = createBallotWork(
       archive,
       undefined,
       files.length,

@@ -5,7 +5,7 @@ import { sourceOf } from '../../../core/election/archive/tar.ts'
 import {
   ballotCount,
   createExaminer,
-  fileAt,
+  loadFile,
   openAudit,
   readFiles,
 } from '../../../core/election/audit/index.ts'
@@ -230,7 +230,7 @@ describe('the audit', () => {
       const head = { height: events.length - 1, hash: hex(payloadHash(events.at(-1)!.text)) }
       assert.deepEqual(openAudit(archive).head, head)
       for (const [index, { kind, text }] of unpack(archive).slice(1).entries()) {
-        const file = fileAt(sourceOf(archive), listed, index)
+        const file = loadFile(sourceOf(archive), listed, index)
         assert.deepEqual([file.kind, Buffer.from(file.content).toString()], [kind, text])
         assert.equal(file.hash, hex(payloadHash(text)))
         if (kind === 'data') assert.equal(listed.dataOf(payloadHash(text)), index)

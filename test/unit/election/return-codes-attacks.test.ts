@@ -61,7 +61,7 @@ function opensFalseLine(code: Code): boolean {
       election.questions,
       opening.randomness,
     )[0]!
-    const answer = partsOf(code.sealEnvelopes(asked, 1, shares[0]!, seeded('answer')))
+    const answer = partsOf(code.makeEnvelopes(asked, 1, shares[0]!, seeded('answer')))
     const opened = [...answer.lines.entries()].filter(([at, { Z, E }]) => {
       const lacking = times(plainPoint(lineText(sheetOf(asked), `0|${lines[at]}`)), shares[0]!)
       const tried = at < 3 ? [[blank, red, blue][at]!] : [red + blue, blank + red + blue]
@@ -103,7 +103,7 @@ const ATTACKS: readonly Attack[] = [
       const guesses = [0, 1].map((choice) =>
         plainDigits(times(publicKey, hashToScalar(lineText(sheetOf(asked), `0|choice|${choice}`)))),
       )
-      return guesses.join() === code.digitsOf(PRINTERS_SECRET, sheetOf(asked)).join()
+      return guesses.join() === code.computeDigits(PRINTERS_SECRET, sheetOf(asked)).join()
     },
     bugs: {
       'P = g^hash': [
@@ -119,7 +119,7 @@ const ATTACKS: readonly Attack[] = [
     succeeds: (code) => {
       const sheet = sheetOf(aYes().asked)
       const swapped = { ...sheet, questions: [{ ...YES_NO, answers: ['No', 'Yes'] }] }
-      return code.digitsOf(PRINTERS_SECRET, swapped)[1] === code.digitsOf(PRINTERS_SECRET, sheet)[1]
+      return code.computeDigits(PRINTERS_SECRET, swapped)[1] === code.computeDigits(PRINTERS_SECRET, sheet)[1]
     },
     bugs: { 'P leaves out the texts': ['digits.ts', '{texts}', "{''}"] },
   },
@@ -127,7 +127,7 @@ const ATTACKS: readonly Attack[] = [
     title: 'a member cannot spoil the envelope of No unseen by a voter for Yes',
     succeeds: (code) => {
       const { asked, share } = aYes()
-      const answer = code.sealEnvelopes(asked, 1, share, seeded('answer'))
+      const answer = code.makeEnvelopes(asked, 1, share, seeded('answer'))
       const spoiled = encodePoint(partsOf(answer).lines[1]!.E.add(GENERATOR))
       return [
         concat(answer.subarray(0, -96), spoiled, answer.subarray(-64)),
@@ -155,7 +155,7 @@ const ATTACKS: readonly Attack[] = [
     title: "a voter cannot compute a member's share from two answers",
     succeeds: (code) => {
       const { asked, share } = aYes()
-      const answerBy = (seed: string) => partsOf(code.sealEnvelopes(asked, 1, share, seeded(seed)))
+      const answerBy = (seed: string) => partsOf(code.makeEnvelopes(asked, 1, share, seeded(seed)))
       const [one, other] = [answerBy('one'), answerBy('other')]
       return modOrder(one.response - other.response - share * (other.challenge - one.challenge)) === 0n
     },

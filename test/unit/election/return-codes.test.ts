@@ -7,18 +7,18 @@ import { plainSecretSums } from '../../../core/crypto/plain-secrets.ts'
 import { provideSecrets } from '../../../core/crypto/secrets.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
-  digitsOf,
+  computeDigits,
+  findReturnKeyError,
   isKeyOf,
   linesOf,
   MAX_ENVELOPES_BYTES,
   MAX_RETURN_LINES,
+  makeEnvelopes,
   openEnvelopes,
   openReturnShare,
   proveShare,
   type ReturnKey,
-  returnKeyError,
   returnLinesError,
-  sealEnvelopes,
   verifyEnvelopes,
   verifyShare,
 } from '../../../core/election/return-codes/index.ts'
@@ -71,7 +71,7 @@ describe('the key of return codes', () => {
   it('is refused unless it fits the ceremony and has only points of the subgroup', () => {
     const { key } = aDealtKey(place.uuid, 3, 2)
     const fault = (change: Partial<ReturnKey>): string =>
-      returnKeyError({ ...key, ...change }, { size: 3, threshold: 2 }) ?? 'none'
+      findReturnKeyError({ ...key, ...change }, { size: 3, threshold: 2 }) ?? 'none'
     assert.equal(fault({}), 'none')
     assert.match(fault({ coefficients: key.coefficients.slice(1) }), /1 coefficients, not 2/)
     assert.match(fault({ shares: key.shares.slice(1) }), /2 shares for 3/)
@@ -118,9 +118,9 @@ describe('envelopes', () => {
     ] as const) {
       const { asked, opening } = anEnvelopeSubject(election, key, [first, second])
       const verified = members.map((i) =>
-        unwrap(verifyEnvelopes(asked, sealEnvelopes(asked, i, shares[i - 1]!, seeded(`answer ${i}`)))),
+        unwrap(verifyEnvelopes(asked, makeEnvelopes(asked, i, shares[i - 1]!, seeded(`answer ${i}`)))),
       )
-      const letter = digitsOf(PRINTERS_SECRET, sheetOf(asked))
+      const letter = computeDigits(PRINTERS_SECRET, sheetOf(asked))
       const expected = lines.split(';').map((row) => row.split(',').map((line) => letter[Number(line)]))
       assert.deepEqual(
         openEnvelopes(asked, verified, opening),
@@ -135,7 +135,7 @@ describe('envelopes', () => {
     const multiplicationsFor = (second: readonly number[]): number => {
       const { asked, opening } = anEnvelopeSubject(election, key, [[1, 0], second])
       const verified = shares.map((share, i) =>
-        unwrap(verifyEnvelopes(asked, sealEnvelopes(asked, i + 1, share, seeded(`answer ${i}`)))),
+        unwrap(verifyEnvelopes(asked, makeEnvelopes(asked, i + 1, share, seeded(`answer ${i}`)))),
       )
       let count = 0
       provideSecrets(() => (sums) => {
@@ -157,7 +157,7 @@ describe('envelopes', () => {
     const ballotWith = (first: readonly number[]) =>
       anEnvelopeSubject(election, key, [first, [1, 0, 0, 0]]).asked
     const asked = ballotWith([1, 0])
-    const seal = (index: number, share: bigint): Uint8Array => sealEnvelopes(asked, index, share, seeded('a'))
+    const seal = (index: number, share: bigint): Uint8Array => makeEnvelopes(asked, index, share, seeded('a'))
     const answer = seal(1, shares[0]!)
     const plusOrder = (at: number): Uint8Array => {
       const word = toBigEndian(numberOf(answer.subarray(at, at + 32)) + ORDER, 32)

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { toHex } from '../../../core/base/index.ts'
 import { GENERATOR, modOrder, sha256Hex } from '../../../core/crypto/index.ts'
-import { digitsOf, proveShare, sealEnvelopes } from '../../../core/election/return-codes/index.ts'
+import { computeDigits, makeEnvelopes, proveShare } from '../../../core/election/return-codes/index.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 import {
   aDealtKey,
@@ -54,7 +54,7 @@ describe('the vector of return codes', () => {
     const plain = Object.keys(LETTER).map((line) =>
       plainDigits(times(plainPoint(lineText(sheet, line)), PRINTERS_SECRET)),
     )
-    assert.deepEqual(digitsOf(PRINTERS_SECRET, sheet), plain)
+    assert.deepEqual(computeDigits(PRINTERS_SECRET, sheet), plain)
     assert.deepEqual(plain, Object.values(LETTER))
   })
 
@@ -74,7 +74,7 @@ describe('the vector of return codes', () => {
 
   it("has this answer of a member, and this proof of the member's share", () => {
     const { asked, shares, uuid } = theVector()
-    const answer = sealEnvelopes(asked, 2, shares[1]!, seeded('answer'))
+    const answer = makeEnvelopes(asked, 2, shares[1]!, seeded('answer'))
     assert.equal(toHex(answer), toHex(aPlainAnswer(asked, 2, shares[1]!, seeded('answer'))))
     const proof = proveShare({ networkId: NETWORK_ID, uuid, index: 2 }, shares[1]!, seeded('proof'))
     assert.deepEqual([sha256Hex(answer), sha256Hex(proof)], [ANSWER_HASH, MEMBER_HASH])

@@ -1,7 +1,7 @@
 /** Collects the appearance and the files that the desk shows with an election's questions. */
 import { setTimeout as wait } from 'node:timers/promises'
 import { LruMap } from '../../../../core/base/index.ts'
-import { type Booklet, fileAmong, type Picture } from '../../../../core/election/files/index.ts'
+import { type Booklet, findFile, type Picture } from '../../../../core/election/files/index.ts'
 import { type Appearance, filesOf } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { documentName, fetchPublished } from '../../../office/reading/drafts/appearance/published.ts'
@@ -39,13 +39,13 @@ export async function draftAppearance(
   const split = splitAppearance(written, await filesForForm(written, path))
   if (!split.ok) return { files: [] }
   const { appearance, files } = split.value
-  return { appearance, files, logo: pictureIn(fileAmong(files, appearance?.organiser?.logo)) }
+  return { appearance, files, logo: pictureIn(findFile(files, appearance?.organiser?.logo)) }
 }
 
 /** Returns the look of a draft from the very bytes that will be sent. */
 export function plannedAppearance(draft: AccompaniedDraft): DeskAppearance {
   const { appearance } = companionOf({ ...draft, draft })
-  const logo = pictureIn(fileAmong(draft.files ?? [], appearance?.organiser?.logo))
+  const logo = pictureIn(findFile(draft.files ?? [], appearance?.organiser?.logo))
   return { appearance, logo, booklet: bookletIn(draft) }
 }
 

@@ -3,7 +3,7 @@
  * pages may embed it in a frame.
  */
 
-import { fileAmong } from '../../../../core/election/files/index.ts'
+import { findFile } from '../../../../core/election/files/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { TrialFile } from '../../../pages/index.ts'
@@ -115,7 +115,7 @@ export const trialFilePages: readonly DeskPage[] = (['logo', 'booklet', 'documen
     const { appearance = {}, files } = await draftAppearance(election, await election.draft.read())
     const { organiser, booklet, questions } = appearance
     const references = { logo: organiser?.logo, booklet, document: questions?.[question]?.document?.file }
-    const content = fileAmong(files, references[kind])
+    const content = findFile(files, references[kind])
     if (content === undefined) return { goTo: linkTo('draft', { election: election.uuid }) }
     return kind === 'document'
       ? documentDownload(content, question)

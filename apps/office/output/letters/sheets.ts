@@ -7,7 +7,7 @@ import * as z from 'zod'
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { fromHex, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, placeOnRoll, publicCredential } from '../../../../core/election/index.ts'
-import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
+import { computeDigits, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import {
   companionOf,
   type ElectionRecord,
@@ -154,7 +154,7 @@ export async function loadBack(
       papers.map(({ election: uuid, name, questions, own, roll }) => {
         const credential = publicCredential(credentialSecret(uuid, code))
         if (placeOnRoll(roll, credential) === undefined) return undefined
-        return digitsOf(secretOf(own, key), { networkId, uuid, name, questions, credential })
+        return computeDigits(secretOf(own, key), { networkId, uuid, name, questions, credential })
       }),
   }
 }

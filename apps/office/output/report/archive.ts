@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { fromUtf8, toHex } from '../../../../core/base/index.ts'
-import { fileAt, readFiles } from '../../../../core/election/audit/index.ts'
+import { loadFile, readFiles } from '../../../../core/election/audit/index.ts'
 import {
   type ByteSource,
   parseEvent,
@@ -46,12 +46,12 @@ export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
   }
   const dataOf = (hash: Uint8Array | undefined): Uint8Array => {
     const index = files.dataOf(hash ?? new Uint8Array(0))
-    return index === undefined ? new Uint8Array(0) : fileAt(source, files, index).content
+    return index === undefined ? new Uint8Array(0) : loadFile(source, files, index).content
   }
   const textOf = (hash: Uint8Array | undefined): string => fromUtf8(dataOf(hash)) ?? ''
   if (first === undefined || last === undefined) return facts
   const head = { height: eventCount - 1, hash: toHex(files.hash(last)) }
-  const event = parseEvent(fromUtf8(fileAt(source, files, first).content) ?? '')
+  const event = parseEvent(fromUtf8(loadFile(source, files, first).content) ?? '')
   const setup = parseSetup(event.ok && event.value.type === 'Setup' ? textOf(event.value.payload) : '')
   if (!setup.ok) return { ...facts, head }
   const election = parseAnyElection(textOf(setup.value.election))

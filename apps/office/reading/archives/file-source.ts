@@ -1,7 +1,7 @@
 /** Provides random access to files that might be too large to fit in memory. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { shell } from '../../../../core/base/index.ts'
-import { type ByteSource, readingAhead } from '../../../../core/election/audit/index.ts'
+import { type ByteSource, createReadAhead } from '../../../../core/election/audit/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
 
@@ -54,7 +54,7 @@ export function fileSource(
   length: number,
   aheadBytes: number = AHEAD_BYTES,
 ): ByteSource {
-  return readingAhead(length, (at, wanted) => readAt(path, file, at, wanted), aheadBytes)
+  return createReadAhead(length, (at, wanted) => readAt(path, file, at, wanted), aheadBytes)
 }
 
 /** Reads exactly `length` bytes; fails if the file became shorter. */

@@ -1,7 +1,11 @@
 /** Counts the rankings, grades or points in one or more files. */
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { untilTie, withoutWinners } from '../../../../client/verdict/index.ts'
-import { countBallots, decisiveTie, type NumbersBallot } from '../../../../core/election/counting/index.ts'
+import {
+  countBallots,
+  findDecisiveTie,
+  type NumbersBallot,
+} from '../../../../core/election/counting/index.ts'
 import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
@@ -68,7 +72,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
   const isDecided = lacks.length === 0
   const hasLot = settings.tieOrder === undefined && read.some((one) => one.hasLot)
-  const tie = isDecided && hasLot ? decisiveTie(plain, ballots) : undefined
+  const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : untilTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
   const { title } = files[0]!

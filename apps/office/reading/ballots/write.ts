@@ -2,7 +2,7 @@
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { csvLine } from '../../../../core/base/index.ts'
-import { type NumbersBallot, preferencesOf } from '../../../../core/election/counting/index.ts'
+import { listPreferences, type NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { type CountNote, formatNote, OWN_HEADING } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 
@@ -60,7 +60,7 @@ function countingPlaces(
   const ranked = [...ballot.keys()].filter((answer) => ballot[answer]! > 0 && !withdrawn.includes(answer))
   const rule = mistakesOf(method, mistakes)
   if (rule !== undefined && ranked.length > 0)
-    return preferencesOf(ballot, rule, withdrawn)?.map((answer) => [answer])
+    return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
   const places = [...new Set(ranked.map((answer) => ballot[answer]!))].sort((one, other) => one - other)
   return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
 }

@@ -2,8 +2,8 @@
 
 import { shell } from '../../../../core/base/index.ts'
 import {
-  ballotsPreferring,
   countEqualShares,
+  countPreferring,
   type SharesOutcome,
 } from '../../../../core/election/counting/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
@@ -109,8 +109,8 @@ function byEqualShares(
   const verdict = verdictOf(rule, shares.funded)
   if (!funding.endsWith('comparison')) return { verdict, shares }
   const byVotes = fundProjects({ tieOrder: projects, ...rule }, votes)
-  const forShares = ballotsPreferring(ballots, shares.funded, byVotes.funded)
-  const forVotes = ballotsPreferring(ballots, byVotes.funded, shares.funded)
+  const forShares = countPreferring(ballots, shares.funded, byVotes.funded)
+  const forVotes = countPreferring(ballots, byVotes.funded, shares.funded)
   const comparison = { forShares, forVotes }
   return forVotes > forShares ? { verdict: byVotes, comparison } : { verdict, shares, comparison }
 }

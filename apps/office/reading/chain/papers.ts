@@ -15,7 +15,7 @@ import { checkedJson } from '../../../../core/base/json/index.ts'
 import {
   MAX_SPARES,
   type PaperSeries,
-  seriesIn,
+  requireSeries,
   splitDescription,
 } from '../../../../core/election/rules/index.ts'
 import {
@@ -221,7 +221,7 @@ export async function loadPapers(file: string): Promise<ShownPapers | undefined>
   if (data === undefined) return undefined
   const series = ofFile(
     file,
-    checkedJson('election-invalid', () => seriesIn(data.series)),
+    checkedJson('election-invalid', () => requireSeries(data.series)),
   )
   const rolls = new Map(data.papers.map(({ election, roll }) => [election, roll]))
   if (series.kind !== 'papers') return undefined

@@ -5,7 +5,7 @@
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import { newerForms, type Provisions } from '../../../../core/election/rules/index.ts'
+import { findNewerForms, type Provisions } from '../../../../core/election/rules/index.ts'
 import { applies } from '../../../../core/ledger/index.ts'
 import type { DraftField } from './draft-field.ts'
 import { isYes, type WrittenProvisions } from './provisions.ts'
@@ -54,7 +54,8 @@ export function checkRulesFor(
   if (rules === undefined || applies('finerRules', version)) return
   if (rules.weightScale !== undefined) draft.at('weightScale').note('needs-upgrade', { version })
   for (const [i, rule] of rules.questions.entries())
-    for (const path of newerForms(rule)) draft.at('questions', i, ...path).note('needs-upgrade', { version })
+    for (const path of findNewerForms(rule))
+      draft.at('questions', i, ...path).note('needs-upgrade', { version })
 }
 
 /**

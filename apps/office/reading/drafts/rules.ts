@@ -12,7 +12,6 @@ import {
   BASE_ERRORS,
   baseError,
   baseOf,
-  currencyOf,
   type ElectionRules,
   MAX_CURRENCY_LENGTH,
   MAX_SEATS,
@@ -21,6 +20,7 @@ import {
   type MajorityBase,
   parseRules,
   type QuestionRule,
+  requireCurrency,
 } from '../../../../core/election/rules/index.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
@@ -277,7 +277,7 @@ function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number
   const max = MAX_CURRENCY_LENGTH
   return {
     amount,
-    currency: field.at('currency').read((at) => currencyOf(currency, at), 'currency-invalid', { max }),
+    currency: field.at('currency').read((at) => requireCurrency(currency, at), 'currency-invalid', { max }),
     costs,
     tooCostly,
     ...(minimumVotes !== undefined && {

@@ -12,11 +12,11 @@ import {
   type ByteSource,
   ballotCount,
   createExaminer,
+  createReadAhead,
   type ExaminedBallots,
   MAX_PROOFS_FILE_BYTES,
   type OpenAudit,
   openAudit,
-  readingAhead,
 } from '../../../../core/election/audit/index.ts'
 import type { RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
@@ -112,7 +112,7 @@ function recounted(proofs: Blob | undefined): RecountResult {
 }
 
 function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {
-  return readingAhead(blob.size, (at, length) => bytesOf(blob, at, at + length), aheadBytes)
+  return createReadAhead(blob.size, (at, length) => bytesOf(blob, at, at + length), aheadBytes)
 }
 
 function bytesOf(blob: Blob, from: number, to: number): Uint8Array {

@@ -19,7 +19,7 @@ import {
   precompute,
 } from '../../../../core/crypto/index.ts'
 import { groupOf, NEUTRAL } from '../../../../core/election/exchange/exchange.ts'
-import { signatureText } from '../../../../core/election/formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
 import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import { anyBallotJson } from '../../../../core/election/internal.ts'
 import { encryptNumbers } from '../../../../core/election/numbers/encrypt.ts'
@@ -244,7 +244,9 @@ describe('the notes of a merge: the entries of the servers', () => {
     const text = buildS0(belenios.fingerprint, toHex(NEUTRAL))
     const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
     const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }
-    const challenge = hashToScalar(signatureText(unsigned) + pointToHex(linearCombination([[GENERATOR, 7n]])))
+    const challenge = hashToScalar(
+      buildSignaturePrefix(unsigned) + pointToHex(linearCombination([[GENERATOR, 7n]])),
+    )
     const ballot = anyBallotJson({ ...unsigned, signature: { challenge, response: 7n } })
     const neutral: TestTicket = { handed: { election: belenios.uuid, credential: toHex(NEUTRAL), ballot } }
     const entries = [await town.entry('ada', [town.ticket(0)]), await town.entry('eve', [neutral])]

@@ -6,7 +6,7 @@ import {
   decodeBooklet,
   decodePicture,
   encodeBooklet,
-  fileAmong,
+  findFile,
 } from '../../../../core/election/files/index.ts'
 import {
   decodeCompanion,
@@ -118,7 +118,7 @@ function files(): readonly FuzzTarget[] {
   const draft = aCouncilDraft(aCouncil(1))
   const { questions } = draft
   const { appearance = {} } = ledger.companionOf({ ...draft, draft })
-  const booklet = fileAmong(draft.files!, appearance.booklet)!
+  const booklet = findFile(draft.files!, appearance.booklet)!
   return [
     ofText(
       { name: 'companion with an appearance', covers: [], samples: [draft.companion!] },

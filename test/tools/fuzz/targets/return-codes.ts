@@ -1,6 +1,6 @@
 /** What a device reads for return codes: the answers of members, and its own note of the ballot. */
 import { openingText, parseOpeningText } from '../../../../client/voting/opening-text.ts'
-import { proveShare, sealEnvelopes, verifyEnvelopes } from '../../../../core/election/return-codes/index.ts'
+import { makeEnvelopes, proveShare, verifyEnvelopes } from '../../../../core/election/return-codes/index.ts'
 import { decodeShareProof, encodeShareProof } from '../../../../core/election/return-codes/key.ts'
 import { anElection, aQuestion, seeded } from '../../../support/election/builders.ts'
 import { aDealtKey, anEnvelopeSubject, NETWORK_ID } from '../../../support/election/envelopes.ts'
@@ -28,7 +28,7 @@ export function returnCodes(): readonly FuzzTarget[] {
         name: 'envelopes of a member',
         covers: 'core/election/return-codes/envelopes.ts verifyEnvelopes',
         form: 'bytes',
-        samples: [sealEnvelopes(asked, 1, shares[0]!, random)],
+        samples: [makeEnvelopes(asked, 1, shares[0]!, random)],
       },
       (bytes) => verifyEnvelopes(asked, bytes),
     ),

@@ -15,7 +15,7 @@ import {
   pointToHex,
   randomScalar,
 } from '../../../../core/crypto/index.ts'
-import { signatureText } from '../../../../core/election/formats/ballot-json.ts'
+import { buildSignaturePrefix } from '../../../../core/election/formats/ballot-json.ts'
 import { buildS0 } from '../../../../core/election/homomorphic/proofs.ts'
 import type { AnyElection, Proof } from '../../../../core/election/index.ts'
 import { encodeNumbers } from '../../../../core/election/numbers/points.ts'
@@ -73,7 +73,7 @@ export async function ballotsWithPoints(
       const text = buildNumbersPrefix(publicKey, buildS0(fingerprint, toHex(credential)), choices)
       const answers = [{ choices, proof: prove(start + secret, text) }]
       const unsigned = { uuid, electionHash, credential, answers }
-      const ballot = { ...unsigned, signature: prove(secret, signatureText(unsigned)) }
+      const ballot = { ...unsigned, signature: prove(secret, buildSignaturePrefix(unsigned)) }
       ballots.push({ bytes: encodeTransaction({ kind: 'ballot', ballot }) })
     }
     // The connections to the daemons must stay alive meanwhile.

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { ofFile } from '../../../../apps/office/error.ts'
 import { prepareKnownBallots } from '../../../../apps/office/reading/ballots/known.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
-import { preferencesOf } from '../../../../core/election/counting/index.ts'
+import { listPreferences } from '../../../../core/election/counting/index.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { say } from '../steps.ts'
 
@@ -33,7 +33,7 @@ export function rankingsIn(path: string, count?: number): CityRankings {
   })
   for (const line of [...account, ...warnings]) say(line)
   const all = [
-    ...ballots.map((ballot) => preferencesOf(ballot, RULES.mistakes, read.withdrawn) ?? []),
+    ...ballots.map((ballot) => listPreferences(ballot, RULES.mistakes, read.withdrawn) ?? []),
     ...spoiled.map(() => []),
   ]
   const length = count ?? all.length

@@ -2,10 +2,10 @@ import { strict as assert } from 'node:assert'
 import {
   type CountingMethod,
   countBallots,
+  listPreferences,
   METHODS,
   MISTAKES,
   type NumbersBallot,
-  preferencesOf,
 } from '../../../../core/election/counting/index.ts'
 import { drawing, randomGrades, randomRankings, shuffled } from '../../../support/counting/random-ballots.ts'
 
@@ -118,7 +118,7 @@ describe('score voting', () => {
 describe('a ranking with a mistake', () => {
   const byEachRule = (ballot: NumbersBallot): readonly (string | undefined)[] =>
     MISTAKES.map((rule) =>
-      preferencesOf(ballot, rule)
+      listPreferences(ballot, rule)
         ?.map((answer) => 'ABCDE'[answer])
         .join(''),
     )

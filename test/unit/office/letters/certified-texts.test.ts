@@ -11,7 +11,7 @@ import {
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
 import { toHex } from '../../../../core/base/index.ts'
-import { digitsOf } from '../../../../core/election/return-codes/index.ts'
+import { computeDigits } from '../../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { ADA, publicIn } from '../../../support/client/voters-with-codes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
@@ -64,7 +64,7 @@ function compareLetter(text: string, save: (json: string) => string | Buffer): P
     const secret = secretOf((await returnSecretsIn(directory))[0]!)
     const { back, digitsFor } = (await loadBack(directory, (await loadElection(file)).sheets, true))!
     const certified = { networkId, uuid, name: record.draft.name, questions, credential }
-    assert.deepEqual(digitsFor(ADA), [digitsOf(secret, certified)])
+    assert.deepEqual(digitsFor(ADA), [computeDigits(secret, certified)])
     assert.deepEqual(back.papers, [{ name: text, questions: record.draft.questions, translations }])
   })
 }

@@ -2,10 +2,10 @@
 import { GENERATOR } from '../../../../core/crypto/index.ts'
 import { type Ballot, createElection } from '../../../../core/election/index.ts'
 import {
+  computeDigits,
   dealReturnKey,
-  digitsOf,
+  makeEnvelopes,
   proveShare,
-  sealEnvelopes,
 } from '../../../../core/election/return-codes/index.ts'
 import { aQuestion } from '../../../support/election/builders.ts'
 import { type ChallengeInputs, type ChallengeRow, sameRandom } from './inputs.ts'
@@ -19,7 +19,7 @@ export const RETURN_CODES: Readonly<Record<string, ChallengeRow>> = {
     const texts = { name: the.text('name'), questions: [question, question] }
     const sheet = { ...placeOf(the), ...texts, credential: the.bytes('credential') }
     const line = the.either('question', 0, 2) + the.either('line', 0, 1)
-    return digitsOf(the.scalar("printer's secret"), sheet)[line]
+    return computeDigits(the.scalar("printer's secret"), sheet)[line]
   },
   'the pad of a share': (the) => {
     const encryptionKeys = Array(4).fill(the.point('encryption key'))
@@ -41,7 +41,7 @@ export const RETURN_CODES: Readonly<Record<string, ChallengeRow>> = {
     }
     const asked = { networkId: the.bytes('network'), election, ballot }
     return challengeIn(
-      sealEnvelopes(asked, the.number('index'), the.scalar('share'), the.random('envelopes')),
+      makeEnvelopes(asked, the.number('index'), the.scalar('share'), the.random('envelopes')),
     )
   },
   'a member has its share': (the) =>

@@ -3,7 +3,7 @@ import { accentsOf, plainProse } from '../../../../../client/drawing/index.ts'
 import {
   type Booklet,
   decodeBooklet,
-  fileAmong,
+  findFile,
   type Profile,
 } from '../../../../../core/election/files/index.ts'
 import type { Appearance, QuestionAppearance } from '../../../../../core/election/rules/index.ts'
@@ -14,7 +14,7 @@ import { oneLine } from '../../../format/text.ts'
 /** Returns the booklet among the files of a draft that is not sent yet. */
 export function bookletIn(draft: AccompaniedDraft): Booklet | undefined {
   const { appearance = {} } = companionOf({ ...draft, draft })
-  const bytes = fileAmong(draft.files ?? [], appearance.booklet)
+  const bytes = findFile(draft.files ?? [], appearance.booklet)
   return bytes && orFail(decodeBooklet(bytes, appearance, draft.questions))
 }
 

@@ -7,7 +7,7 @@ import {
   encodeBooklet,
   type Profile,
   referenceTo,
-  statementIn,
+  requireStatement,
 } from '../../../../../core/election/files/index.ts'
 import {
   type Appearance,
@@ -104,7 +104,7 @@ function organiserOf(json: unknown, files: Files): ElectionOrganiser {
 function bookletOf(profiles: readonly (readonly Profile[])[], translations: Translations = {}): Uint8Array {
   for (const [language, texts] of Object.entries(translations))
     for (const [original, translated] of Object.entries(texts))
-      statementIn(translated, `translations.${language}, "${original.slice(0, 40)}"`)
+      requireStatement(translated, `translations.${language}, "${original.slice(0, 40)}"`)
   const booklet = encodeBooklet({ profiles, translations })
   return booklet.length <= MAX_BOOKLET_BYTES
     ? booklet
@@ -150,7 +150,7 @@ function profileOf(json: object, where: string, files: Files): Profile {
   const picture = path === undefined ? undefined : decodePicture(files.find('picture', path, where))
   if (picture?.ok === false) throwJsonError(where, picture.error.detail)
   return present({
-    statement: statement === '' ? undefined : statementIn(statement, `${where}, statement`),
+    statement: statement === '' ? undefined : requireStatement(statement, `${where}, statement`),
     picture: picture?.value,
   })
 }

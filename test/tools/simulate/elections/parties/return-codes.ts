@@ -110,7 +110,7 @@ function glanceAt(
 
 const printed = memoizeByKey(
   (sheet: codes.DigitsContext): Glance['letter'] => {
-    const digits = codes.digitsOf(RETURN_SECRET, sheet)
+    const digits = codes.computeDigits(RETURN_SECRET, sheet)
     return codes.linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
   },
   ({ networkId, uuid, name, credential }) => [toHex(networkId), uuid, name, toHex(credential)].join(),

@@ -56,6 +56,7 @@ export async function createEnrolmentKey(
       'only-letters',
       `election ${election} names a maker, so voters cannot log in; ask for a draft without "maker"`,
     )
+
   const { draft } = record
   const registrar = toHex(signingKey.publicKey)
   if (registrarSeatOf(record, signingKey.publicKey) < 0)
@@ -64,13 +65,16 @@ export async function createEnrolmentKey(
       `this key belongs to no registrar of election ${election}; ` +
         'voters would refuse the receipts of its enrolment server',
     )
+
   const until = wanted ?? draft.opensAt
   if (until <= Date.now())
     throw usageError('--until: the time is over; a server needs its key at least until the end of enrolment')
+
   const network = toHex(trust.networkId)
   const privateKey = systemRandom(PRIVATE_KEY_BYTES)
   const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
   const signature = toHex(sign(serverKeyBytes(network, election, key), signingKey.privateKey))
+
   const file: z.infer<typeof FILE> = {
     kind: 'psephos enrolment desk',
     network,
@@ -80,27 +84,28 @@ export async function createEnrolmentKey(
     privateKey: toHex(privateKey),
   }
   await writeNewFile(out, `${JSON.stringify(file, undefined, 2)}\n`, 0o600)
+
   const name = nameOf(genesis, 'registrar', signingKey.publicKey)
   return { registrar: name, until, electionName: draft.name }
 }
 
-interface KeyPlace {
+interface KeyScope {
   /** The network id in hexadecimal. */
   readonly network: string
   readonly election: string
 }
 
 /** Reads the key of an enrolment server for this election. */
-export async function readEnrolmentKey(path: string, place: KeyPlace): Promise<EnrolmentSigner> {
-  const hint = missing(`no key can be read at ${path}: make one with psephos enrolment key`)
-  return parseEnrolmentKey(await readKeyFile(path).catch(hint), path, place)
+export async function readEnrolmentKey(path: string, scope: KeyScope): Promise<EnrolmentSigner> {
+  const hint = rewordMissingKey(`no key can be read at ${path}: make one with psephos enrolment key`)
+  return parseEnrolmentKey(await readKeyFile(path).catch(hint), path, scope)
 }
 
 /**
  * Returns a handler for errors of {@link readKeyFile}. If the file is missing, the handler throws an error
  * with `message`. It rethrows other errors.
  */
-export function missing(message: string): (error: unknown) => never {
+export function rewordMissingKey(message: string): (error: unknown) => never {
   return (error) => {
     if ((error as { readonly code?: unknown }).code !== 'key-missing') throw error
     throw new OfficeError('key-missing', message, error)
@@ -111,18 +116,24 @@ export function missing(message: string): (error: unknown) => never {
 export function parseEnrolmentKey(
   bytes: Uint8Array,
   path: string,
-  { network, election }: KeyPlace,
+  { network, election }: KeyScope,
 ): EnrolmentSigner {
-  const read = FILE.safeParse(fromJson(bytes))
-  const wrong = (detail: string): OfficeError => new OfficeError('desk-key-invalid', `${path} ${detail}`)
-  if (!read.success) throw wrong('is no key of an enrolment server: make one with psephos enrolment key')
-  const { network: ofNetwork, election: ofElection, kind: _, privateKey: secret, ...key } = read.data
+  const parsed = FILE.safeParse(fromJson(bytes))
+  const invalidKeyError = (detail: string): OfficeError =>
+    new OfficeError('desk-key-invalid', `${path} ${detail}`)
+  if (!parsed.success)
+    throw invalidKeyError('is no key of an enrolment server: make one with psephos enrolment key')
+
+  const { network: ofNetwork, election: ofElection, kind: _, privateKey: secret, ...key } = parsed.data
   if (ofNetwork !== network || ofElection !== election)
-    throw wrong(`is for election ${ofElection}: make one for ${election} with psephos enrolment key`)
+    throw invalidKeyError(
+      `is for election ${ofElection}: make one for ${election} with psephos enrolment key`,
+    )
+
   const privateKey = fromHex(secret, PRIVATE_KEY_BYTES)!
   const isWhole =
     toHex(publicKeyOf(privateKey)) === key.publicKey &&
     isSigned(serverKeyBytes(network, election, key), key.signature, key.registrar)
-  if (!isWhole) throw wrong('was altered: make a new one with psephos enrolment key')
+  if (!isWhole) throw invalidKeyError('was altered: make a new one with psephos enrolment key')
   return { ...key, privateKey }
 }

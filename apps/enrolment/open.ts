@@ -18,8 +18,8 @@ import { knownPeers, type NetworkConnection, readTrust, withClient } from '../of
 import { unclearText } from '../office/reading/tables/table.ts'
 import { listAtScale } from '../office/reading/voters/scale.ts'
 import { readVoters } from '../office/reading/voters/voters-file.ts'
-import { missingColumn } from './entries/people.ts'
-import { missing, readEnrolmentKey } from './key.ts'
+import { findMissingColumn } from './entries/people.ts'
+import { readEnrolmentKey, rewordMissingKey } from './key.ts'
 import { FACTS_PAUSE_MS } from './limits.ts'
 import { importClientKey } from './log-in/authentication.ts'
 import type { SubmitterOptions } from './serving/ballot-submitter.ts'
@@ -36,9 +36,9 @@ export interface ServerFiles
 
 /** Reads all files named in the settings. If there are errors, throws the first one. */
 export async function readServerFiles(settings: EnrolmentSettings): Promise<ServerFiles> {
-  const read = await tryServerFiles(settings)
-  if ('faults' in read) throw read.faults[0]
-  return read
+  const files = await tryServerFiles(settings)
+  if ('faults' in files) throw files.faults[0]
+  return files
 }
 
 /** Reads all files named in the settings. Returns their contents, or all errors. */
@@ -47,23 +47,28 @@ export async function tryServerFiles(
 ): Promise<ServerFiles | { readonly faults: readonly unknown[] }> {
   const { provider, confirmation } = settings
   const faults: unknown[] = []
-  const part = <T>(reading: Promise<T>): Promise<T | undefined> =>
+  const attempt = <T>(reading: Promise<T>): Promise<T | undefined> =>
     reading.catch((error: unknown) => void faults.push(error))
-  const keyed = await part(readKeyed(settings))
-  const voters = await part(readPeople(settings))
-  const clientSecret = await part(readSecret(provider.secretFile))
+
+  const keyed = await attempt(readTrustAndKey(settings))
+  const voters = await attempt(readPeople(settings))
+  const clientSecret = await attempt(readSecret(provider.secretFile))
   if (provider.authentication === 'private_key_jwt' && clientSecret !== undefined)
-    await part(importClientKey(clientSecret))
-  const mailPassword = await part(readSecret(confirmation === 'post' ? undefined : confirmation.passwordFile))
+    await attempt(importClientKey(clientSecret))
+  const mailPassword = await attempt(
+    readSecret(confirmation === 'post' ? undefined : confirmation.passwordFile),
+  )
+
   if (keyed === undefined || voters === undefined || faults.length > 0) return { faults }
   return { ...keyed, voters, clientSecret, mailPassword }
 }
 
-async function readKeyed(
+async function readTrustAndKey(
   settings: EnrolmentSettings,
 ): Promise<Pick<ServerFiles, 'trust' | 'network' | 'key'>> {
   const trust = await readTrust(settings.genesis)
   const network = toHex(trust.networkId)
+
   const key = await readEnrolmentKey(settings.key, { network, election: settings.election })
   if (key.until < settings.closesAt)
     throw new OfficeError(
@@ -71,6 +76,7 @@ async function readKeyed(
       `${settings.key} is valid until ${new Date(key.until).toISOString()}, but enrolment ends later: ` +
         'make a new key with a later --until',
     )
+
   return { trust, network, key }
 }
 
@@ -81,12 +87,14 @@ export async function readPeople({
   confirmation,
 }: Pick<EnrolmentSettings, 'voters' | 'person' | 'confirmation'>): Promise<VoterList> {
   const list = await readVoters(file, { ...options, isInUse: true })
-  const missing = missingColumn(list, person)
+
+  const missing = findMissingColumn(list, person)
   if (missing !== undefined)
     throw new OfficeError(
       'column-missing',
       `${file} has no column "${missing}", which the setting person compares with the log-in`,
     )
+
   if (confirmation !== 'post' && list.layout.columns.email === undefined)
     throw new OfficeError(
       'column-missing',
@@ -98,7 +106,9 @@ export async function readPeople({
 async function readSecret(path: string | undefined): Promise<string | undefined> {
   if (path === undefined) return undefined
   const secret =
-    unicodeText(await readKeyFile(path).catch(missing(`no secret can be read at ${path}`)))?.text.trim() ?? ''
+    unicodeText(
+      await readKeyFile(path).catch(rewordMissingKey(`no secret can be read at ${path}`)),
+    )?.text.trim() ?? ''
   if (secret !== '') return secret
   throw new OfficeError('file-unreadable', `${path} has no secret in it`)
 }
@@ -119,25 +129,28 @@ export async function openEnrolmentServer(
       cells: unclear.length,
       first: unclearText(unclear[0]),
     })
+
   await makePrivateDirectory(settings.data)
-  const facts = await factsFor(settings, files, reporter, logger)
+  const facts = await fetchFacts(settings, files, reporter, logger)
   const registrar = registrarOf(facts, files.key)
   const options: EnrolmentOptions = {
     ...files,
     ...facts,
-    voters: votersFor(facts, files),
+    voters: scaleVoters(facts, files),
     settings,
     registrar,
   }
+
   const database = await openLevelDatabase(join(settings.data, 'entries'))
   const withNetwork: SubmitterOptions['withNetwork'] = (use) =>
     withConnection(settings, files, reporter, ({ client }) => use(client))
   const ask = async (): Promise<boolean> => {
-    const read = await withConnection(settings, files, reporter, ({ client }) =>
+    const election = await withConnection(settings, files, reporter, ({ client }) =>
       client.election(settings.election),
     )
-    return hasEndedWithoutResult(read.record)
+    return hasEndedWithoutResult(election.record)
   }
+
   return startEnrolmentServer(options, {
     cancellation: { ask },
     database,
@@ -157,7 +170,7 @@ export function withConnection<T>(
 }
 
 /** Returns the list with its weights in the scale of the election and its exchanges. */
-export function votersFor({ weightScale, exchanges }: ElectionFacts, { voters }: ServerFiles): VoterList {
+export function scaleVoters({ weightScale, exchanges }: ElectionFacts, { voters }: ServerFiles): VoterList {
   return listAtScale(voters, weightScale ?? (exchanges.length > 0 ? 1 : undefined))
 }
 
@@ -170,7 +183,7 @@ export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner)
   )
 }
 
-async function factsFor(
+async function fetchFacts(
   settings: EnrolmentSettings,
   files: ServerFiles,
   reporter: Pick<Reporter, 'signal'>,
@@ -179,16 +192,17 @@ async function factsFor(
   const { data, election } = settings
   const ask = (): Promise<ElectionFacts | undefined> =>
     withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
-  const kept = await loadFacts(data, election)
+
+  const saved = await loadFacts(data, election)
   for (let isTold = false; ; isTold = true) {
     const facts = await ask().catch((error: unknown) => {
       const isOver = isFailure(error, 'election-cancelled') || isFailure(error, 'election-abandoned')
-      if (kept === undefined || isOver) throw error
+      if (saved === undefined || isOver) throw error
       logger.warn('no node of the network answers; the server opens with what it knew before')
-      return kept
+      return saved
     })
     if (facts !== undefined) {
-      const noted = { ...facts, refusesMisread: refusesMisread(kept) }
+      const noted = { ...facts, refusesMisread: refusesMisread(saved) }
       await saveFacts(data, noted)
       return noted
     }

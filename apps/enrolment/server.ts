@@ -75,7 +75,7 @@ export async function startServer(
 ): Promise<RunningServer> {
   const { listen } = options
   const path = new URL(options.address).pathname
-  const tls = await keepCertificate(options, logger)
+  const tls = await watchCertificate(options, logger)
   const app = fastify({
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
@@ -86,8 +86,10 @@ export async function startServer(
       return server
     },
   })
+
   const closer = new ServerCloser(app.server, (responses) => responses.forEach(refuseStopping))
-  defineAddresses(app, enrolment, count, logger)
+  defineRoutes(app, enrolment, count, logger)
+
   try {
     await app.listen({ host: listen.host, port: listen.port })
   } catch (error) {
@@ -99,6 +101,7 @@ export async function startServer(
       error,
     )
   }
+
   return {
     port: (app.server.address() as AddressInfo).port,
     stop: async () => {
@@ -108,7 +111,7 @@ export async function startServer(
   }
 }
 
-function defineAddresses(
+function defineRoutes(
   app: FastifyInstance,
   enrolment: EnrolmentServer,
   count: DayCount,
@@ -119,14 +122,16 @@ function defineAddresses(
     count.add(code)
     if (STATUS[code] === 503) reply.headers(RETRY_LATER)
     reply.code(STATUS[code])
+
     // A person sees this text only if the browser cannot be redirected back to the voters' page.
     const isPerson = reply.request.headers.accept?.includes('text/html') === true
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
   }
+
   // Pages send their JSON in a form. Any other body is JSON itself, whatever its content type.
   app.removeAllContentTypeParsers()
-  app.addContentTypeParser('*', jsonParser())
+  app.addContentTypeParser('*', createJsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
   app.setNotFoundHandler((_request, reply) => reply.code(404).send({ error: 'there is no such address' }))
   app.setErrorHandler((error: Error & { readonly statusCode?: number }, _request, reply) => {
@@ -134,6 +139,7 @@ function defineAddresses(
     const { statusCode = 500 } = error
     if (statusCode < 500)
       return refuse(reply, new RejectedEntryError('malformed', 'the request is malformed or too long'))
+
     // Log only the first failure in a series, because a line for each request would show when people enrol.
     // Never log the error's message, because it could quote what a person sent.
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
@@ -141,6 +147,7 @@ function defineAddresses(
     count.failedAt = Date.now()
     return refuse(reply, new RejectedEntryError('busy', 'the server cannot store this now; try again later'))
   })
+
   app.options('*', (_request, reply) =>
     reply
       .headers({
@@ -151,6 +158,7 @@ function defineAddresses(
       .code(204)
       .send(),
   )
+
   app.get('/', (_request, reply) => {
     const { registrar, provider } = enrolment.notice
     const text =
@@ -159,6 +167,7 @@ function defineAddresses(
     return reply.type('text/plain; charset=utf-8').send(text)
   })
   app.get('/enrolment.json', (_request, reply) => reply.send(enrolment.notice))
+
   app.get('/log-in', async (request, reply) => {
     const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
     const returnTo = enrolment.returnAddress(String(to))
@@ -176,6 +185,7 @@ function defineAddresses(
       })
     return reply.redirect(address, 303)
   })
+
   app.get('/logged-in', async (request, reply) => {
     const { url } = request
     const { state } = request.query as Readonly<Record<string, unknown>>
@@ -186,6 +196,7 @@ function defineAddresses(
     if (refusal !== undefined) count.add(refusal)
     return reply.redirect(address, 303)
   })
+
   app.post('/token', async (request) => enrolment.token(request.body))
   app.post('/entries', async (request) => {
     const receipt = await enrolment.enter(request.body, hostOf(request))
@@ -209,7 +220,7 @@ function hostOf({ socket }: FastifyRequest): string {
 /**
  * Returns a parser for JSON request bodies. All bodies that are still being received share one memory limit.
  */
-function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
+function createJsonParser(): (request: FastifyRequest, body: Readable) => Promise<unknown> {
   const room = new MemoryQuota(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
   return (request, body) => {
     const held = { host: hostOf(request), end: () => void body.destroy() }
@@ -228,6 +239,7 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
   let bytes = Buffer.alloc(0)
   let length = 0
   let taken = 0
+
   try {
     for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       const end = length + part.length
@@ -240,11 +252,13 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
       }
       length += part.copy(bytes, length)
     }
+
     const json = isForm ? decodeForm(bytes.subarray(0, length)) : bytes.subarray(0, length)
     if (json === undefined || json.length > ENTRY_BYTES_MAX)
       throw new RejectedEntryError('malformed', 'the request is malformed or too long')
+
     const text = new TextDecoder().decode(json)
-    if (valuesIn(text) > ENTRY_VALUES_MAX)
+    if (countValues(text) > ENTRY_VALUES_MAX)
       throw new RejectedEntryError('malformed', 'the request has too many values')
     return JSON.parse(text)
   } catch (error) {
@@ -254,11 +268,11 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
   }
 }
 
-async function keepCertificate(
+async function watchCertificate(
   { address, certificate, certificateKey: key }: ServerOptions,
   logger: Logger,
 ): Promise<WatchedCertificate | undefined> {
-  const kept = await watchTlsCertificateFiles(
+  const watched = await watchTlsCertificateFiles(
     '.',
     { certificate, key, address },
     {
@@ -267,8 +281,9 @@ async function keepCertificate(
       renewed: (expires) => logger.info('the server has a new certificate', { expires }),
     },
   )
-  if (!kept.ok) throw new OfficeError('settings-invalid', kept.error.detail)
-  return kept.value
+
+  if (!watched.ok) throw new OfficeError('settings-invalid', watched.error.detail)
+  return watched.value
 }
 
 /** Creates a TLS server that picks up a renewed certificate without a restart. */
@@ -279,7 +294,7 @@ function serveTls(certificate: WatchedCertificate, handler: RequestListener): Se
 }
 
 /** Estimates the number of values in JSON by counting opening brackets and commas outside strings. */
-function valuesIn(json: string): number {
+function countValues(json: string): number {
   let count = 0
   let isInString = false
   for (let i = 0; i < json.length; i++) {

@@ -180,47 +180,55 @@ export async function readSettings(path: string, warn?: (line: string) => void):
 
 /** Parses the text of a settings file. Relative paths are resolved against the file's directory. */
 export function parseSettings(text: string, path: string, warn?: (line: string) => void): EnrolmentSettings {
-  const wrong = (reason: string, line?: number): OfficeError => {
+  const invalidSetting = (reason: string, line?: number): OfficeError => {
     const atLine = line === undefined ? '' : `:${line}`
     return new OfficeError('settings-invalid', `${path}${atLine}: ${reason}`)
   }
+
   if (text.length > SETTINGS_BYTES_MAX)
-    throw wrong(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
+    throw invalidSetting(`the file has ${text.length} characters, at most ${SETTINGS_BYTES_MAX}`)
   // An empty entry of `person` has no default. Leaving it out would weaken the check of identities.
   const { document, fault, slips } = parseYaml(text, { verbatim: 'person' })
-  if (fault !== undefined) throw wrong(fault.reason, fault.line)
+  if (fault !== undefined) throw invalidSetting(fault.reason, fault.line)
   for (const { line, reason } of slips) warn?.(oneLine(`${path}:${line}: ${reason}`))
-  const written = yamlValue(document, () => wrong('it has an alias (*name): repeat the value'))
+
+  const written = readYamlValue(document, () => invalidSetting('it has an alias (*name): repeat the value'))
   const parsed = ENROLMENT_SETTINGS.safeParse(written)
-  if (!parsed.success) throw wrong(parsed.error.issues.map((issue) => faultText(issue, written)).join('; '))
+  if (!parsed.success)
+    throw invalidSetting(parsed.error.issues.map((issue) => describeIssue(issue, written)).join('; '))
+
   const { opens, closes, timeZone, ...settings } = parsed.data
-  const timeOf = (name: string, value: string): number => {
+  const parseTime = (name: string, value: string): number => {
     // Refuse a relative time such as "+10m", because it would mean a different time after each restart.
-    if (value.startsWith('+')) throw wrong(`${name}: expected a date and a time, not "${value}"`)
+    if (value.startsWith('+')) throw invalidSetting(`${name}: expected a date and a time, not "${value}"`)
     const time = readTime(value, Date.now(), timeZone)
     if (time.ok) return time.value
-    throw wrong(`${name}: ${time.error.detail}`)
+    throw invalidSetting(`${name}: ${time.error.detail}`)
   }
-  const [opensAt, closesAt] = [timeOf('opens', opens), timeOf('closes', closes)]
-  if (closesAt <= opensAt) throw wrong('closes: must be later than opens')
+
+  const [opensAt, closesAt] = [parseTime('opens', opens), parseTime('closes', closes)]
+  if (closesAt <= opensAt) throw invalidSetting('closes: must be later than opens')
+
   const provider = { ...defaultsOf(settings.provider.kind), ...settings.provider }
   const { kind, secretFile, authentication, omit, acceptsSessions } = provider
   if (kind !== undefined && kind in ONLY_SESSIONS && acceptsSessions !== true)
-    throw wrong(
+    throw invalidSetting(
       `provider.kind: ${ONLY_SESSIONS[kind]}, so ${SESSIONS_RISK}. ` +
         'If all registrars accept that, set provider.acceptsSessions: true; otherwise use letters',
     )
   if (secretFile === undefined && (authentication !== undefined || omit?.includes('pkce')))
-    throw wrong('provider.secretFile: is missing, but this kind, authentication or omit needs it')
+    throw invalidSetting('provider.secretFile: is missing, but this kind, authentication or omit needs it')
+
   const { listen, address, certificate, certificateKey: key } = settings
   for (const [fieldPath, reason] of findPagesSettingErrors({ listen, address, certificate, key })) {
     const setting = fieldPath[0] === 'key' ? 'certificateKey' : fieldPath.join('.')
-    throw wrong(`${setting}: ${reason}`)
+    throw invalidSetting(`${setting}: ${reason}`)
   }
-  return placed({ ...settings, provider, opensAt, closesAt }, dirname(resolve(path)))
+
+  return resolvePaths({ ...settings, provider, opensAt, closesAt }, dirname(resolve(path)))
 }
 
-function yamlValue(document: Document, refused: () => OfficeError): unknown {
+function readYamlValue(document: Document, refused: () => OfficeError): unknown {
   try {
     return document.toJS({ maxAliasCount: 0 })
   } catch {
@@ -228,18 +236,19 @@ function yamlValue(document: Document, refused: () => OfficeError): unknown {
   }
 }
 
-function faultText(issue: z.core.$ZodIssue, written: unknown): string {
+function describeIssue(issue: z.core.$ZodIssue, written: unknown): string {
   const fieldPath = issue.path.join('.')
   if (issue.code === 'unrecognized_keys')
     return issue.keys.map((key) => `${[...issue.path, key].join('.')}: there is no such setting`).join('; ')
   if (issue.code === 'invalid_union' && fieldPath === 'confirmation') {
     const faults = issue.errors
       .at(-1)!
-      .map((one) => faultText({ ...one, path: [fieldPath, ...one.path] }, written))
+      .map((inner) => describeIssue({ ...inner, path: [fieldPath, ...inner.path] }, written))
     return [`${fieldPath}: expected post, or the settings of a mail server`, ...faults].join('; ')
   }
+
   const value = issue.path.reduce(
-    (at: unknown, step) => (at as Readonly<Record<PropertyKey, unknown>> | undefined)?.[step],
+    (parent: unknown, step) => (parent as Readonly<Record<PropertyKey, unknown>> | undefined)?.[step],
     written,
   )
   const isMissing = issue.code === 'invalid_type' && value === undefined
@@ -247,25 +256,25 @@ function faultText(issue: z.core.$ZodIssue, written: unknown): string {
   return `${fieldPath}: ${reason}`
 }
 
-function placed(settings: EnrolmentSettings, directory: string): EnrolmentSettings {
-  const at = (file: string): string => resolve(directory, file)
+function resolvePaths(settings: EnrolmentSettings, directory: string): EnrolmentSettings {
+  const toAbsolute = (file: string): string => resolve(directory, file)
   const { certificate, certificateKey, provider, voters, confirmation } = settings
   return {
     ...settings,
-    genesis: at(settings.genesis),
-    key: at(settings.key),
-    data: at(settings.data),
-    ...(certificate !== undefined && { certificate: at(certificate) }),
-    ...(certificateKey !== undefined && { certificateKey: at(certificateKey) }),
-    provider: { ...provider, ...(provider.secretFile && { secretFile: at(provider.secretFile) }) },
+    genesis: toAbsolute(settings.genesis),
+    key: toAbsolute(settings.key),
+    data: toAbsolute(settings.data),
+    ...(certificate !== undefined && { certificate: toAbsolute(certificate) }),
+    ...(certificateKey !== undefined && { certificateKey: toAbsolute(certificateKey) }),
+    provider: { ...provider, ...(provider.secretFile && { secretFile: toAbsolute(provider.secretFile) }) },
     voters: {
       ...voters,
-      file: at(voters.file),
-      ...(voters.mapping !== undefined && { mapping: at(voters.mapping) }),
+      file: toAbsolute(voters.file),
+      ...(voters.mapping !== undefined && { mapping: toAbsolute(voters.mapping) }),
     },
     confirmation:
       confirmation === 'post' || confirmation.passwordFile === undefined
         ? confirmation
-        : { ...confirmation, passwordFile: at(confirmation.passwordFile) },
+        : { ...confirmation, passwordFile: toAbsolute(confirmation.passwordFile) },
   }
 }

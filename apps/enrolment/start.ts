@@ -7,10 +7,10 @@ import type { VoterList } from '../office/index.ts'
 import { EntryCheck } from './entries/entry.ts'
 import { EntryStore } from './entries/entry-store.ts'
 import { VoterIndex } from './entries/people.ts'
-import { type EnrolmentTerms, exchangesOf, termsOf } from './entries/terms.ts'
+import { buildTerms, type EnrolmentTerms, indexExchanges } from './entries/terms.ts'
 import { STATE_LENGTH_MAX } from './limits.ts'
 import { ProviderKeyCache } from './log-in/key-cache.ts'
-import { impostureOf } from './log-in/kinds.ts'
+import { findImposture } from './log-in/kinds.ts'
 import { LogInStates } from './log-in/log-in-state.ts'
 import { OidcProvider } from './log-in/provider.ts'
 import { ProviderFailureLog } from './log-in/provider-failures.ts'
@@ -22,7 +22,7 @@ import { type AddresseeLookup, ConfirmationMailer } from './serving/confirmation
 import { DayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
 import { type MeteredServer, serveMetrics } from './serving/metrics.ts'
-import { messagesOf } from './serving/notice-text.ts'
+import { buildMailerOptions } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
 
 /** The data that an enrolment server needs to start. */
@@ -81,28 +81,38 @@ export async function startEnrolmentServer(
 ): Promise<RunningEnrolmentServer> {
   const { settings, key } = options
   const { address, provider: idp } = settings
-  const terms = termsOf(settings, options)
+  const terms = buildTerms(settings, options)
   const people = new VoterIndex(options.voters, terms.person, terms.assignsAddresses)
-  const book = await openBook(database, people, terms, logger)
-  const imposture = impostureOf(idp, Object.keys(terms.person))
+  const book = await openStore(database, people, terms, logger)
+
+  const imposture = findImposture(idp, Object.keys(terms.person))
   // The server cannot see whether the provider has locked the names, so it still starts.
   if (imposture !== undefined) logger.warn('users may choose their names', { reason: imposture })
+
   const provider = new OidcProvider({
     ...idp,
     claims: Object.keys(terms.person),
     clientSecret: options.clientSecret,
   })
   const keys = await ProviderKeyCache.start(book, provider, logger)
+
   const { electionName, registrar, mailPassword: password } = options
   const { contact, confirmation } = settings
   const { acceptsSessions } = terms
-  const messages = messagesOf(confirmation, { electionName, registrar, contact, password, acceptsSessions })
+  const messages = buildMailerOptions(confirmation, {
+    electionName,
+    registrar,
+    contact,
+    password,
+    acceptsSessions,
+  })
   const addressee: AddresseeLookup = async (id) => {
-    const kept = await book.get(id)
-    const index = kept && voterIndexOf(people, kept.entry)
+    const stored = await book.get(id)
+    const index = stored && voterIndexOf(people, stored.entry)
     return index === undefined ? undefined : { ...people.all[index]!, hasReplaced: book.hasReplaced(index) }
   }
-  const messenger = messages && new ConfirmationMailer(messages, book, addressee, logger)
+  const mailer = messages && new ConfirmationMailer(messages, book, addressee, logger)
+
   const count = new DayCount(logger, now)
   const faults = new ProviderFailureLog(count, logger, now)
   const stateLengthMax = idp.kind === 'digital-authentication-app' ? STATE_LENGTH_MAX : undefined
@@ -113,7 +123,9 @@ export async function startEnrolmentServer(
       election: terms.election,
       opensAt: terms.opensAt,
       closesAt: terms.closesAt,
-      desks: [address, ...settings.desks.map((one) => one.address)].map((one) => new URL(one).href),
+      desks: [address, ...settings.desks.map((server) => server.address)].map(
+        (server) => new URL(server).href,
+      ),
       registrar,
       provider: idp.name,
       ...(contact !== undefined && { contact }),
@@ -128,8 +140,9 @@ export async function startEnrolmentServer(
     faults,
     logInStates: new LogInStates(key.privateKey, now, settings.pages, stateLengthMax),
     now,
-    ...(messenger && { onEntry: (id) => messenger.add(id) }),
+    ...(mailer && { onEntry: (id) => mailer.add(id) }),
   })
+
   let submitter: BallotSubmitter | undefined
   const metered: MeteredServer = {
     terms,
@@ -138,11 +151,12 @@ export async function startEnrolmentServer(
     now,
     enrolled: () => book.enrolled,
     isProviderUp: () => keys.isUp && !faults.isRefused,
-    isMailUp: () => messenger?.isUp,
+    isMailUp: () => mailer?.isUp,
     exchanges: () => submitter?.states ?? {},
   }
+
   const stopAll = async (): Promise<void> => {
-    await Promise.all([messenger?.stop(), submitter?.stop()])
+    await Promise.all([mailer?.stop(), submitter?.stop()])
     keys.stop()
     count.stop()
     await book.close()
@@ -151,14 +165,19 @@ export async function startEnrolmentServer(
     await stopAll()
     throw error
   })
-  await messenger?.start()
-  const exchanges = [...exchangesOf(terms).keys()]
+
+  await mailer?.start()
+  const exchanges = [...indexExchanges(terms).keys()]
   if (casting !== undefined && exchanges.length > 0)
     submitter = new BallotSubmitter({ ...casting, exchanges }, book, logger)
+
   const watching = new AbortController()
   const watch =
     cancellation &&
-    untilCancelled(cancellation, watching.signal, logger).then((is) => is && enrolment.cancel())
+    untilCancelled(cancellation, watching.signal, logger).then(
+      (isCancelled) => isCancelled && enrolment.cancel(),
+    )
+
   logger.info('the enrolment server is open', { enrolled: book.enrolled, eligible: people.all.length })
   return {
     address,
@@ -176,7 +195,7 @@ export async function startEnrolmentServer(
 }
 
 /** Opens the stored entries, and logs how many no longer count because the list or a setting has changed. */
-async function openBook(
+async function openStore(
   database: Database,
   people: VoterIndex,
   terms: EnrolmentTerms,
@@ -190,6 +209,7 @@ async function openBook(
     if (people.isUnverified(parts.at(-1)!)) unverified++
     return voterIndexOf(people, entry)
   })
+
   const unlisted = strangers - unverified
   if (unlisted > 0)
     logger.warn('some enrolled people are no longer on the list of voters', { entries: unlisted })
@@ -206,6 +226,7 @@ async function openBook(
       reason:
         'provider.kind, acceptsSessions or signedUserinfo has changed; undo that, or have voters enrol again',
     })
+
   return book
 }
 

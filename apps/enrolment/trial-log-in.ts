@@ -6,9 +6,9 @@
 import { randomBytes } from 'node:crypto'
 import { type CodedError, listText, type Result, refuse } from '../../core/base/index.ts'
 import { ownVotes } from '../office/reading/voters/scale.ts'
-import { personOf } from './entries/entry.ts'
+import { findPerson } from './entries/entry.ts'
 import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/people.ts'
-import { termsOf } from './entries/terms.ts'
+import { buildTerms } from './entries/terms.ts'
 import { QUOTE_LENGTH_MAX } from './limits.ts'
 import { TRIAL_STATE } from './log-in/log-in-state.ts'
 import { OidcProvider, ProviderError } from './log-in/provider.ts'
@@ -40,53 +40,69 @@ export async function tryLogIn(
     claims: Object.keys(settings.person),
     clientSecret,
   })
+
   const redirect = new URL('logged-in', settings.address).href
   const random = (): string => randomBytes(32).toString('hex')
   const request = { redirect, nonce: random(), state: TRIAL_STATE + random(), verifier: random() }
+
   try {
     const pasted = (await visit(await provider.logInAddress(request), redirect)).trim()
     const back = new URL(/\?.*/.exec(pasted)?.[0] ?? '', redirect)
     if (back.searchParams.get('state') !== request.state || back.searchParams.has('redirect_uri'))
-      return failed(`this log-in does not end at that address; paste the one that begins with ${redirect}?`)
+      return failedTrial(
+        `this log-in does not end at that address; paste the one that begins with ${redirect}?`,
+      )
+
     const token = await provider.token(back, request)
     const [claims, userinfo] = unverifiedParts(token)
-    const person = await judge(token, request.nonce, new ProviderKeys(await provider.keys()), settings, files)
-    if (!person.ok) return { ...failed(`a server would refuse it: ${person.error.detail}`), claims, userinfo }
+    const person = await judgeLogIn(
+      token,
+      request.nonce,
+      new ProviderKeys(await provider.keys()),
+      settings,
+      files,
+    )
+    if (!person.ok)
+      return { ...failedTrial(`a server would refuse it: ${person.error.detail}`), claims, userinfo }
+
     const { name } = person.value
     const text = `it fits "${name}" (votes: ${ownVotes(person.value)}). This trial has enrolled no one`
     return { verdict: { about: 'log-in', result: 'ok', text }, claims, userinfo }
   } catch (error) {
     if (!(error instanceof ProviderError)) throw error
-    return failed(error.message + providerWords(error))
+    return failedTrial(error.message + quoteProvider(error))
   }
 }
 
-async function judge(
+async function judgeLogIn(
   token: string,
   nonce: string,
   keys: ProviderKeys,
   settings: EnrolmentSettings,
   files: Files,
 ): Promise<Result<IndexedVoter, CodedError<string>>> {
-  const terms = termsOf(settings, files)
+  const terms = buildTerms(settings, files)
   const logIn = await verifyToken(token, nonce, keys, terms)
   if (!logIn.ok) return logIn
+
   const problem = ageError(logIn.value.at, Date.now())
   if (problem !== undefined) return refuse('token-invalid', problem)
+
   const { claims } = logIn.value
   const missing = Object.keys(terms.person).filter((claim) => claims[claim] === undefined)
   if (missing.length > 0)
     return refuse('not-on-list', `the provider has not signed ${listText(missing)}, which person names`)
+
   const people = new VoterIndex(files.voters, terms.person, terms.assignsAddresses)
-  return personOf(people, claims, refusesMisread(await loadFacts(settings.data, settings.election)))
+  return findPerson(people, claims, refusesMisread(await loadFacts(settings.data, settings.election)))
 }
 
-function failed(text: string): TrialLogIn {
+function failedTrial(text: string): TrialLogIn {
   return { verdict: { about: 'log-in', result: 'problem', text } }
 }
 
 /** Quotes the provider's own error. A running server must not log it, but here it is about the registrar. */
-function providerWords({ cause }: ProviderError): string {
+function quoteProvider({ cause }: ProviderError): string {
   const { error, error_description: description } = (cause ?? {}) as IdentityClaims
   const words = [error, description].filter((text) => typeof text === 'string').join(': ')
   return words === '' ? '' : `. The provider says ${JSON.stringify(words.slice(0, QUOTE_LENGTH_MAX))}`

@@ -15,14 +15,14 @@ import { MailConnection } from '../office/output/mail/server.ts'
 import { addressIn } from '../office/reading/voters/addresses/mail-addresses.ts'
 import { cellWarnings } from '../office/reading/voters/warnings.ts'
 import { weightsWithoutExchange } from '../office/register/rolls/exchange/weights.ts'
-import { linesWithOtherDates, type UnmatchedPeople, VoterIndex } from './entries/people.ts'
-import { exchangesOf } from './entries/terms.ts'
+import { findUnusualDates, type UnmatchedPeople, VoterIndex } from './entries/people.ts'
+import { indexExchanges } from './entries/terms.ts'
 import { PROVIDER_TIMEOUT_MS, UNFINDABLE_MAX } from './limits.ts'
-import { impostureOf, obstacleOf, SESSIONS_RISK } from './log-in/kinds.ts'
+import { findImposture, findObstacle, SESSIONS_RISK } from './log-in/kinds.ts'
 import { OidcProvider } from './log-in/provider.ts'
-import { registrarOf, type ServerFiles, tryServerFiles, votersFor, withConnection } from './open.ts'
+import { registrarOf, type ServerFiles, scaleVoters, tryServerFiles, withConnection } from './open.ts'
 import { readFacts } from './serving/facts.ts'
-import { messagesOf } from './serving/notice-text.ts'
+import { buildMailerOptions } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
 
 /** The result of one check of the settings. A `warning` does not stop the enrolment server from working. */
@@ -41,20 +41,22 @@ export async function trySettings(
 ): Promise<readonly SettingsCheck[]> {
   const files = await tryServerFiles(settings)
   if ('faults' in files) return files.faults.map((fault) => ({ about: 'files', ...problem(fault) }))
+
   const trials: readonly (readonly [SettingsCheck['about'], () => Promise<readonly TrialResult[]>])[] = [
-    ['voters', async () => votersOutcome(settings, files)],
+    ['voters', async () => checkVoters(settings, files)],
     ['network', () => tryNetwork(settings, files, reporter)],
     ['provider', () => tryProvider(settings, files)],
     ['certificate', () => tryCertificate(settings)],
     ['mail', () => tryMail(settings, files)],
     ['desks', () => tryOtherServers(settings, files)],
   ]
-  const found = await Promise.all(
+
+  const results = await Promise.all(
     trials.map(async ([about, attempt]) =>
       (await attempt().catch((error: unknown) => [problem(error)])).map((outcome) => ({ about, ...outcome })),
     ),
   )
-  return found.flat()
+  return results.flat()
 }
 
 function fine(text: string): TrialResult {
@@ -69,12 +71,13 @@ function problem(error: unknown): TrialResult {
   return { result: 'problem', text: reasonOf(error) }
 }
 
-function votersOutcome(
+function checkVoters(
   { voters: { file }, person, confirmation }: EnrolmentSettings,
   { voters }: ServerFiles,
 ): readonly TrialResult[] {
   const groups = new VoterIndex(voters, person).unfindable()
-  const dates = linesWithOtherDates(voters, person)
+  const dates = findUnusualDates(voters, person)
+
   return [
     fine(`${file}: ${listSummary(voters).join('; ')}`),
     ...voters.layout.doubts.map(({ message }) =>
@@ -89,8 +92,10 @@ function votersOutcome(
               `the first in line ${dates[0]}; rewrite them, or no log-in fits`,
           ),
         ]),
-    ...(confirmation === 'post' ? [] : addressWarning(voters)),
-    ...groups.slice(0, UNFINDABLE_MAX).map((group) => warning(unfindableText(group, Object.values(person)))),
+    ...(confirmation === 'post' ? [] : checkAddresses(voters)),
+    ...groups
+      .slice(0, UNFINDABLE_MAX)
+      .map((group) => warning(describeUnfindable(group, Object.values(person)))),
     ...(groups.length > UNFINDABLE_MAX
       ? [warning(`${groups.length - UNFINDABLE_MAX} more such groups`)]
       : []),
@@ -98,7 +103,7 @@ function votersOutcome(
 }
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
-function addressWarning({ voters, lines }: VoterList): readonly TrialResult[] {
+function checkAddresses({ voters, lines }: VoterList): readonly TrialResult[] {
   const without = lines.filter((_, index) => addressIn(voters[index]!.email ?? '') === undefined)
   if (without.length === 0) return []
   return [
@@ -110,7 +115,7 @@ function addressWarning({ voters, lines }: VoterList): readonly TrialResult[] {
   ]
 }
 
-function unfindableText({ lines, names, reason }: UnmatchedPeople, columns: readonly string[]): string {
+function describeUnfindable({ lines, names, reason }: UnmatchedPeople, columns: readonly string[]): string {
   const who = `${listText(names.map((name) => `"${name}"`))} (line ${listText(lines.map(String))})`
   const what = listText(columns.map((column) => `"${column}"`))
   return reason === 'same'
@@ -129,6 +134,7 @@ async function tryNetwork(
   const facts = await withConnection(settings, files, reporter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
     return [warning('the trustees are still making the keys of the exchange; the server waits for them')]
+
   const { electionName, exchanges, opensAt } = facts
   const exchangesHide = exchanges.length === 1 ? 'exchange hides' : `${exchanges.length} exchanges hide`
   const hiding =
@@ -141,13 +147,14 @@ async function tryNetwork(
       ? []
       : [problem('enrolment ends after the election has opened: set an earlier closes')]),
     ...keyGapWarnings(settings.opensAt, opensAt).map(warning),
-    ...weightProblem(exchanges, votersFor(facts, files)),
+    ...checkWeights(exchanges, scaleVoters(facts, files)),
   ]
 }
 
-function weightProblem(exchanges: readonly string[], { voters }: VoterList): readonly TrialResult[] {
-  const weights = weightsWithoutExchange([...exchangesOf({ exchanges }).values()], voters)
+function checkWeights(exchanges: readonly string[], { voters }: VoterList): readonly TrialResult[] {
+  const weights = weightsWithoutExchange([...indexExchanges({ exchanges }).values()], voters)
   if (weights.length === 0) return []
+
   const people = voters.filter(({ weight }) => weights.includes(weight)).length
   const votersHave = people === 1 ? 'voter has a weight' : 'voters have weights'
   return [
@@ -165,27 +172,32 @@ async function tryProvider(
 ): Promise<readonly TrialResult[]> {
   const claims = Object.keys(person)
   const { issuer, clientId } = provider
-  const obstacle = obstacleOf(provider, claims)
+  const obstacle = findObstacle(provider, claims)
   if (obstacle !== undefined) return [problem(obstacle)]
-  const asked = new OidcProvider({ ...provider, claims, clientSecret })
-  const known = await asked.describe()
+
+  const oidcProvider = new OidcProvider({ ...provider, claims, clientSecret })
+  const description = await oidcProvider.describe()
   const redirect = new URL('logged-in', address).href
-  const refusals = await asked.trySecret(redirect).then(
+  const refusals = await oidcProvider.trySecret(redirect).then(
     () => [],
     (error: unknown) => [problem(error)],
   )
-  const imposture = impostureOf(provider, claims)
+
+  const imposture = findImposture(provider, claims)
   const needsVerified = claims.includes('email') && provider.assignsAddresses !== true
-  const unknown = claims.filter((claim) => known.claims !== undefined && !known.claims.includes(claim))
+  const unknown = claims.filter(
+    (claim) => description.claims !== undefined && !description.claims.includes(claim),
+  )
+
   return [
     fine(
-      `${issuer} answers (keys: ${known.keys}). ` +
+      `${issuer} answers (keys: ${description.keys}). ` +
         `It must know this server as "${clientId}", with the address ${redirect}`,
     ),
     ...refusals,
     ...(imposture === undefined ? [] : [warning(imposture)]),
     ...(provider.acceptsSessions === true ? [warning(`acceptsSessions is set, so ${SESSIONS_RISK}`)] : []),
-    ...(claims.includes('sub') && (known.isPairwise || provider.kind === 'digital-authentication-app')
+    ...(claims.includes('sub') && (description.isPairwise || provider.kind === 'digital-authentication-app')
       ? [warning('the provider can give each server another sub for a person; try --log-in at every server')]
       : []),
     ...(unknown.length === 0
@@ -196,7 +208,7 @@ async function tryProvider(
               'see with --log-in whether a person is found',
           ),
         ]),
-    ...(needsVerified && known.claims?.includes('email_verified') === false
+    ...(needsVerified && description.claims?.includes('email_verified') === false
       ? [
           warning(
             'the provider does not list the claim email_verified, without which no e-mail address ' +
@@ -204,7 +216,7 @@ async function tryProvider(
           ),
         ]
       : []),
-    ...(known.signs
+    ...(description.signs
       ? []
       : [problem('the provider signs only with a shared secret, which other registrars cannot check')]),
   ]
@@ -215,20 +227,24 @@ async function tryCertificate({
   certificateKey: key,
   address,
 }: EnrolmentSettings): Promise<readonly TrialResult[]> {
-  const read = await readAndCheckTlsCertificate('.', { certificate, key, address })
-  if (!read.ok) return [problem(read.error.detail)]
-  if (read.value === undefined) return []
-  return [fine(`the certificate is valid until ${new Date(read.value.expiresAt).toISOString().slice(0, 10)}`)]
+  const checked = await readAndCheckTlsCertificate('.', { certificate, key, address })
+  if (!checked.ok) return [problem(checked.error.detail)]
+  if (checked.value === undefined) return []
+  return [
+    fine(`the certificate is valid until ${new Date(checked.value.expiresAt).toISOString().slice(0, 10)}`),
+  ]
 }
 
 async function tryMail(
   { confirmation }: EnrolmentSettings,
   { mailPassword: password }: ServerFiles,
 ): Promise<readonly TrialResult[]> {
-  const messages = messagesOf(confirmation, { electionName: '', registrar: '', password })
+  const messages = buildMailerOptions(confirmation, { electionName: '', registrar: '', password })
   if (confirmation === 'post' || messages === undefined) return []
+
   const connection = await MailConnection.open(messages.server, messages.password)
   connection.close()
+
   const { host, user } = messages.server
   const signIn =
     user === '' ? 'The enrolment server does not sign in' : `The enrolment server signs in as ${user}`

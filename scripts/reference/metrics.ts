@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Registry } from 'prom-client'
 import { parse } from 'yaml'
-import { enrolmentGauges } from '../../apps/enrolment/serving/metrics.ts'
+import { registerGauges } from '../../apps/enrolment/serving/metrics.ts'
 import { Instruments } from '../../node/monitoring/metrics/instruments.ts'
 import { createMetrics, LIBP2P_METRICS } from '../../node/monitoring/metrics/metrics.ts'
 import { createWebMetrics } from '../../node/web/metrics.ts'
@@ -41,7 +41,7 @@ interface Alert {
 
 export async function metricsPage(): Promise<string> {
   const desk = new Instruments()
-  enrolmentGauges(desk)
+  registerGauges(desk)
   const others = Object.entries({ ...LIBP2P_METRICS, ...PROCESS_METRICS })
   return page(
     'Metrics and alerts',

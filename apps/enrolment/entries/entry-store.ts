@@ -108,14 +108,16 @@ export class EntryStore {
     database: Database,
     placeOf: (entry: Entry) => number | undefined,
   ): Promise<{ readonly book: EntryStore; readonly strangers: number }> {
-    const book = new EntryStore(database)
+    const store = new EntryStore(database)
     let strangers = 0
-    for await (const [id, kept] of book.entries()) {
-      const index = placeOf(kept.entry)
+
+    for await (const [id, stored] of store.entries()) {
+      const index = placeOf(stored.entry)
       if (index === undefined) strangers++
-      else book.#place(index, id, kept)
+      else store.#place(index, id, stored)
     }
-    return { book, strangers }
+
+    return { book: store, strangers }
   }
 
   /** The number of people with an entry that counts. */
@@ -146,8 +148,8 @@ export class EntryStore {
    * later.
    */
   has(index: number, nonce: string, at: number): boolean {
-    const known = this.#people.get(index)
-    return this.standing(index) === nonce && known!.isProven && known!.at >= at
+    const current = this.#people.get(index)
+    return this.standing(index) === nonce && current!.isProven && current!.at >= at
   }
 
   /** Stores an entry, or says why it is refused. */
@@ -170,7 +172,7 @@ export class EntryStore {
 
   /** Saves the state of the e-mail about an entry. */
   async note(id: string, notice: NoticeState): Promise<void> {
-    await this.#database.write([put(NOTICES, id, notice)])
+    await this.#database.write([encodePut(NOTICES, id, notice)])
   }
 
   /** Returns the state of each e-mail, keyed by entry id. */
@@ -189,7 +191,7 @@ export class EntryStore {
   }
 
   async keepKeys(keys: readonly JWK[]): Promise<void> {
-    await this.#database.write(keys.map((key) => put(KEYS, keyId(key), key)))
+    await this.#database.write(keys.map((key) => encodePut(KEYS, keyId(key), key)))
   }
 
   /** Waits for pending writes, and closes the database. */
@@ -202,12 +204,13 @@ export class EntryStore {
     this.#isWriting = true
     while (this.#waiting.length > 0) {
       const batch = this.#nextBatch()
-      const judged = batch.map((one) => {
-        const id = this.#idOf(one.entry)
-        const entry = this.#withHistory(one.entry)
-        return { ...one, entry, id, ...this.#judge(entry, id) }
+      const judged = batch.map((waiting) => {
+        const id = this.#idOf(waiting.entry)
+        const entry = this.#withHistory(waiting.entry)
+        return { ...waiting, entry, id, ...this.#judge(entry, id) }
       })
       const operations = judged.flatMap(({ changes }) => changes)
+
       try {
         if (operations.length > 0) await this.#database.write(operations)
         for (const { entry, id, result, changes, done } of judged) {
@@ -226,13 +229,15 @@ export class EntryStore {
   /** Takes the next batch from the queue. A batch has at most one entry for each person and each ticket. */
   #nextBatch(): readonly Waiting[] {
     const busy = new Set<number | string>()
-    const [batch, later]: [Waiting[], Waiting[]] = [[], []]
-    for (const one of this.#waiting) {
-      const marks = [one.entry.place, ...credentialsIn(one.entry.entry)]
-      if (marks.some((mark) => busy.has(mark))) later.push(one)
-      else batch.push(one)
+    const batch: Waiting[] = []
+    const later: Waiting[] = []
+    for (const waiting of this.#waiting) {
+      const marks = [waiting.entry.place, ...credentialsIn(waiting.entry.entry)]
+      if (marks.some((mark) => busy.has(mark))) later.push(waiting)
+      else batch.push(waiting)
       for (const mark of marks) busy.add(mark)
     }
+
     this.#waiting = later
     return batch
   }
@@ -251,13 +256,15 @@ export class EntryStore {
    */
   #withHistory(entry: CheckedEntry): CheckedEntry {
     const { place: index, nonce, at } = entry
-    const known = this.#people.get(index)
-    if (known === undefined) return { ...entry, hasReplaced: false }
-    const hasReplaced = known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce)
-    const isAgain = this.standing(index) === nonce && at <= known.at
-    const ended = at > known.at ? known.ids.map(nonceIn).filter((one) => one !== nonce) : []
-    const replaced = [...known.replaced, ...ended].slice(-REPLACED_NONCES_MAX)
-    return { ...entry, hasReplaced, replaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
+    const current = this.#people.get(index)
+    if (current === undefined) return { ...entry, hasReplaced: false }
+
+    const hasReplaced = current.hasReplaced || current.ids.some((id) => nonceIn(id) !== nonce)
+    const isAgain = this.standing(index) === nonce && at <= current.at
+    const ended = at > current.at ? current.ids.map(nonceIn).filter((other) => other !== nonce) : []
+
+    const replaced = [...current.replaced, ...ended].slice(-REPLACED_NONCES_MAX)
+    return { ...entry, hasReplaced, replaced, ...(isAgain && { arrivedAt: current.arrivedAt }) }
   }
 
   #judge(
@@ -271,38 +278,45 @@ export class EntryStore {
       result,
       changes: [],
     })
-    const known = this.#people.get(index)
+
+    const current = this.#people.get(index)
     const isAgain = this.standing(index) === nonce
     if (isAgain) {
-      const isBetter = isProven(entry) === known!.isProven ? at > known!.at : isProven(entry)
+      const isBetter = isProven(entry) === current!.isProven ? at > current!.at : isProven(entry)
       if (!isBetter) return refuse('same')
-    } else if (known !== undefined) {
-      if (at < known.at || known.replaced.includes(nonce)) return refuse('newer-entry')
+    } else if (current !== undefined) {
+      if (at < current.at || current.replaced.includes(nonce)) return refuse('newer-entry')
       // An entry that was cancelled becomes valid again only if it comes with a later log-in.
-      if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
+      if (at === current.at && current.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
     }
-    if (countingIn(entry).some((ticket) => this.#isTaken(ticket, index, nonce))) return refuse('ticket-taken')
-    const kept: StoredEntry = {
+
+    if (selectRollTickets(entry).some((ticket) => this.#isTaken(ticket, index, nonce)))
+      return refuse('ticket-taken')
+
+    const stored: StoredEntry = {
       entry,
       at,
       ...(arrivedAt !== undefined && { arrivedAt }),
       ...(hasReplaced && { hasReplaced }),
       ...(replaced.length > 0 && { replaced }),
     }
-    if (isAgain) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
-    if (known !== undefined && at <= known.arrivedAt) return refuse('log-in-early')
-    const isSecond = at === known?.at
-    if (isSecond && known!.ids.length > 1) return refuse('log-in-used')
-    const old = isSecond ? [] : (known?.ids ?? [])
-    const removed = old.flatMap((one) =>
-      [ENTRIES, NOTICES].map((bucket): BatchOperation => ({ type: 'remove', key: keyIn(bucket, one) })),
+
+    if (isAgain) return { result: 'same', changes: [encodePut(ENTRIES, id, stored)] }
+    if (current !== undefined && at <= current.arrivedAt) return refuse('log-in-early')
+
+    const isSecond = at === current?.at
+    if (isSecond && current!.ids.length > 1) return refuse('log-in-used')
+    const oldIds = isSecond ? [] : (current?.ids ?? [])
+    const removed = oldIds.flatMap((oldId) =>
+      [ENTRIES, NOTICES].map((bucket): BatchOperation => ({ type: 'remove', key: keyIn(bucket, oldId) })),
     )
+
     return {
       result: isSecond ? 'log-in-used' : 'new',
       changes: [
         ...removed,
-        put(ENTRIES, id, kept),
-        ...(isTold && !isSecond ? [put(NOTICES, id, 'waiting' satisfies NoticeState)] : []),
+        encodePut(ENTRIES, id, stored),
+        ...(isTold && !isSecond ? [encodePut(NOTICES, id, 'waiting' satisfies NoticeState)] : []),
       ],
     }
   }
@@ -323,27 +337,30 @@ export class EntryStore {
     id: string,
     { entry, at, arrivedAt = at, hasReplaced = false, replaced = [] }: StoredEntry,
   ): void {
-    const known = this.#people.get(index)
-    const isRival = known !== undefined && !known.ids.includes(id)
-    if (isRival && known.at > at) return
-    const isSecond = isRival && known.at === at
+    const current = this.#people.get(index)
+    const isRival = current !== undefined && !current.ids.includes(id)
+    if (isRival && current.at > at) return
+    const isSecond = isRival && current.at === at
+
     const credentials = credentialsIn(entry)
-    for (const one of isSecond ? [] : (known?.credentials ?? []))
-      if (this.#owners.get(one)?.place === index) this.#owners.delete(one)
+    for (const credential of isSecond ? [] : (current?.credentials ?? []))
+      if (this.#owners.get(credential)?.place === index) this.#owners.delete(credential)
+
     const provenFor = isProven(entry) ? nonceIn(id) : undefined
-    for (const one of credentials) {
-      const owner = this.#owners.get(one)
+    for (const credential of credentials) {
+      const owner = this.#owners.get(credential)
       if (owner === undefined || (owner.provenFor === undefined && provenFor !== undefined))
-        this.#owners.set(one, { place: index, provenFor })
+        this.#owners.set(credential, { place: index, provenFor })
     }
+
     this.#people.set(index, {
       at,
       arrivedAt,
       hasReplaced,
       replaced,
       isProven: provenFor !== undefined,
-      ids: isSecond ? [...known!.ids, id] : [id],
-      credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,
+      ids: isSecond ? [...current!.ids, id] : [id],
+      credentials: isSecond ? [...current!.credentials, ...credentials] : credentials,
     })
   }
 }
@@ -362,23 +379,23 @@ function nonceIn(id: string): string {
 }
 
 /** Returns the tickets that are meant for a roll. Only these tickets are stored with a proof or a ballot. */
-function countingIn({ tickets }: Entry): readonly HandedTicket[] {
+function selectRollTickets({ tickets }: Entry): readonly HandedTicket[] {
   return tickets.filter(({ proof, ballot }) => (proof ?? ballot) !== undefined)
 }
 
 function isProven(entry: Entry): boolean {
-  return countingIn(entry).every(({ proof }) => proof !== undefined)
+  return selectRollTickets(entry).every(({ proof }) => proof !== undefined)
 }
 
 function credentialsIn(entry: Entry): readonly string[] {
-  return countingIn(entry).map(({ credential }) => credential)
+  return selectRollTickets(entry).map(({ credential }) => credential)
 }
 
 function keyIn(bucket: number, id: string): Uint8Array {
   return concat(Uint8Array.of(bucket), fromHex(id)!)
 }
 
-function put(bucket: number, id: string, value: unknown): BatchOperation {
+function encodePut(bucket: number, id: string, value: unknown): BatchOperation {
   return { type: 'put', key: keyIn(bucket, id), value: utf8(JSON.stringify(value)) }
 }
 

@@ -17,7 +17,7 @@ import { groupOf, listBallotFaults, parseAnyBallot } from '../../../core/electio
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
-import { type EnrolmentTerms, exchangesOf, type KnownExchange } from './terms.ts'
+import { type EnrolmentTerms, indexExchanges, type KnownExchange } from './terms.ts'
 
 export type EntryRejection = CodedError<DeskRefusalCode>
 
@@ -59,9 +59,10 @@ const ENTRY: z.ZodType<Entry> = z.object({
 
 /** Reads an entry from JSON, and drops unknown fields. */
 export function readEntry(value: unknown): Result<Entry, EntryRejection> {
-  const read = ENTRY.safeParse(value)
-  if (read.success) return ok(read.data)
-  const [issue] = read.error.issues
+  const parsed = ENTRY.safeParse(value)
+  if (parsed.success) return ok(parsed.data)
+
+  const [issue] = parsed.error.issues
   return refuse(
     'malformed',
     `this is no entry: ${issue?.path.join('.') || 'the body'} is missing or malformed`,
@@ -69,19 +70,21 @@ export function readEntry(value: unknown): Result<Entry, EntryRejection> {
 }
 
 /** Returns the one person on the list who fits the verified claims of a log-in. */
-export function personOf(
+export function findPerson(
   people: VoterIndex,
   claims: IdentityClaims,
   refusesMisread = false,
 ): Result<IndexedVoter, EntryRejection> {
   if (people.isUnverified(claims))
     return refuse('not-on-list', 'the provider does not say that it has verified the e-mail address')
+
   const person = people.find(claims)
   if (person === undefined) return refuse('not-on-list', 'nobody on the list of voters fits this log-in')
   if (person === 'several')
     return refuse('several-on-list', 'several people on the list of voters fit this log-in')
   if (refusesMisread && people.isMisread(claims, person))
     return refuse('not-on-list', 'this log-in fits no single voter as the cells of the list are shown')
+
   return ok(person)
 }
 
@@ -98,7 +101,7 @@ export class EntryCheck {
     this.terms = terms
     this.people = people
     this.#keys = keys
-    this.#exchanges = exchangesOf(terms)
+    this.#exchanges = indexExchanges(terms)
   }
 
   /** Verifies the log-in of an entry, and finds the person. */
@@ -109,17 +112,20 @@ export class EntryCheck {
     )
     if (entry.network !== terms.network || !isKnown)
       return refuse('other-election', 'the entry is for another network, election or exchange')
+
     const tickets = entry.tickets.map(({ election, credential }) => ({
       election,
       credential: fromHex(credential, CREDENTIAL_BYTES)!,
     }))
     const nonce = logInNonce(fromHex(terms.network, 32)!, tickets, fromHex(entry.salt, SALT_BYTES)!)
+
     const logIn = await verifyToken(entry.token, nonce, this.#keys, terms)
     if (!logIn.ok) return logIn
     const { claims, at, issuedAt, client } = logIn.value
     if (at * 1000 < terms.opensAt || at * 1000 > terms.closesAt)
       return refuse('not-open', 'the person logged in before enrolment began or after it ended')
-    const person = personOf(this.people, claims, this.#refusesMisread)
+
+    const person = findPerson(this.people, claims, this.#refusesMisread)
     if (!person.ok) return person
     const isMisread = this.people.isMisread(claims, person.value)
     return ok({ entry, nonce, person: person.value, at, issuedAt, client, ...(isMisread && { isMisread }) })
@@ -136,28 +142,31 @@ export class EntryCheck {
    * (`entry-store.ts`, `conflicts.ts`).
    */
   tickets({ entry, nonce, person }: IdentifiedEntry): Result<readonly HandedTicket[], EntryRejection> {
-    const own = entry.tickets.flatMap((ticket) => {
+    const matching = entry.tickets.flatMap((ticket) => {
       const exchange = this.#exchanges.get(ticket.election)
       return exchange === undefined || exchange.weight === person.weight ? [{ ticket, exchange }] : []
     })
-    if (own.length === 0)
+
+    if (matching.length === 0)
       return refuse('ticket-invalid', 'there is no ticket for the number of votes that the list has')
-    if (new Set(own.map(({ exchange }) => exchange?.isReserve)).size < own.length)
+    if (new Set(matching.map(({ exchange }) => exchange?.isReserve)).size < matching.length)
       return refuse('ticket-invalid', 'a voter has one ticket, and one in reserve')
     // The first ticket and the reserve ticket must belong to the same group of voters. Otherwise the person
     // would get two credentials if one group's first exchange and another group's reserve exchange took
     // place.
-    if (new Set(own.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
+    if (new Set(matching.map(({ exchange }) => `${exchange?.group}/${exchange?.groups}`)).size > 1)
       return refuse('ticket-invalid', 'the ticket in reserve belongs to another group than the first one')
-    for (const { ticket, exchange } of own) {
+
+    for (const { ticket, exchange } of matching) {
       const problem =
-        (exchange === undefined ? proofProblem(ticket, nonce) : ballotProblem(ticket, exchange)) ??
-        rollProblem(ticket)
+        (exchange === undefined ? checkProof(ticket, nonce) : checkBallot(ticket, exchange)) ??
+        checkRollLine(ticket)
       if (problem !== undefined) return refuse('ticket-invalid', problem)
     }
-    const tickets = own.map(({ ticket }) => ticket)
+
+    const tickets = matching.map(({ ticket }) => ticket)
     if (this.#exchanges.size === 0) return ok(tickets.map(({ ballot: _, ...ticket }) => ticket))
-    const isProven = tickets.every((ticket) => proofProblem(ticket, nonce) === undefined)
+    const isProven = tickets.every((ticket) => checkProof(ticket, nonce) === undefined)
     return ok(isProven ? tickets : tickets.map(({ proof: _, ...ticket }) => ticket))
   }
 }
@@ -166,13 +175,14 @@ export class EntryCheck {
  * Checks that the ticket is valid on a roll, because the network refuses the whole roll if one line is
  * invalid.
  */
-function rollProblem({ credential }: HandedTicket): string | undefined {
+function checkRollLine({ credential }: HandedTicket): string | undefined {
   const roll = parsePublicCredentials(JSON.stringify([credential]))
   return roll.ok ? undefined : `no roll can have this ticket (${roll.error.detail})`
 }
 
-function proofProblem({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {
+function checkProof({ election, credential, proof }: HandedTicket, nonce: string): string | undefined {
   if (proof === undefined) return 'the ticket has no proof'
+
   const enrolment = {
     name: nonce,
     credential: fromHex(credential, CREDENTIAL_BYTES)!,
@@ -182,15 +192,17 @@ function proofProblem({ election, credential, proof }: HandedTicket, nonce: stri
   return verified.ok ? undefined : verified.error.detail
 }
 
-function ballotProblem(
+function checkBallot(
   { credential, ballot: json }: HandedTicket,
   { belenios, groups, group }: KnownExchange,
 ): string | undefined {
   if (json === undefined) return 'the ticket has no ballot'
-  const own = fromHex(credential, CREDENTIAL_BYTES)!
-  if (groupOf(own, groups) !== group) return 'the ticket belongs to another exchange'
+
+  const credentialBytes = fromHex(credential, CREDENTIAL_BYTES)!
+  if (groupOf(credentialBytes, groups) !== group) return 'the ticket belongs to another exchange'
   const ballot = parseAnyBallot(json)
   if (!ballot.ok) return ballot.error.detail
-  if (!equalBytes(ballot.value.credential, own)) return 'the ballot belongs to another ticket'
+  if (!equalBytes(ballot.value.credential, credentialBytes)) return 'the ballot belongs to another ticket'
+
   return listBallotFaults(belenios, [ballot.value])[0]?.[0]?.detail
 }

@@ -53,7 +53,7 @@ export class VoterIndex {
   readonly #empty: IndexedVoter[] = []
 
   /**
-   * `list` must have the columns that `rule` names; check this with {@link missingColumn}. Set
+   * `list` must have the columns that `rule` names; check this with {@link findMissingColumn}. Set
    * `assignsAddresses` if people cannot choose their own e-mail addresses at the identity provider.
    */
   constructor(list: VoterList, rule: PersonRule, assignsAddresses = false) {
@@ -62,22 +62,27 @@ export class VoterIndex {
     this.headings = list.otherColumns
     this.#lines = list.lines
     this.#claims = Object.keys(rule)
-    this.#dateOf = dateWriter(birthDatesIn(list, rule))
+    this.#dateOf = createDateWriter(birthDatesIn(list, rule))
+
     const cells = Object.entries(rule).map(
-      ([claim, column]) => namePartReader(list, claim, column) ?? readerOf(list, column) ?? (() => ''),
+      ([claim, column]) =>
+        createNamePartReader(list, claim, column) ?? createCellReader(list, column) ?? (() => ''),
     )
     this.#cells = cells
+
     for (const voter of this.all) {
       const key = this.#keyOf(cells.map((cellOf) => cellOf(voter, voter.place)))
       const alike = key === undefined ? this.#empty : (this.#found.get(key) ?? [])
       alike.push(voter)
       if (key !== undefined) this.#found.set(key, alike)
     }
+
     if (this.all.every(({ earlier }) => earlier === undefined)) return
     for (const voter of this.all) {
       const key = this.#keyOf(cells.map((cellOf) => cellOf(voter.earlier ?? voter, voter.place)))
       if (key !== undefined) this.#earlier.set(key, this.#earlier.has(key) ? undefined : voter)
     }
+
     for (const [key, voter] of this.#earlier) {
       const shown = this.#found.get(key)
       if (voter === undefined || shown === undefined || shown.includes(voter)) continue
@@ -90,8 +95,9 @@ export class VoterIndex {
   /** Returns the person who matches all claims. */
   find(claims: IdentityClaims): IndexedVoter | 'several' | undefined {
     if (this.isUnverified(claims)) return undefined
-    const key = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
+    const key = this.#keyOf(this.#claims.map((claim) => readClaim(claims, claim)))
     if (key === undefined) return undefined
+
     const [person, another] = this.#found.get(key) ?? []
     return this.#earlier.get(key) ?? (another === undefined ? person : 'several')
   }
@@ -102,7 +108,8 @@ export class VoterIndex {
    */
   isMisread(claims: IdentityClaims, person: IndexedVoter): boolean {
     if (this.#earlier.size === 0) return false
-    const claimed = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
+
+    const claimed = this.#keyOf(this.#claims.map((claim) => readClaim(claims, claim)))
     const shown = this.#keyOf(this.#cells.map((cellOf) => cellOf(person, person.place)))
     const bare = (key = ''): string => key.replace(/[.,]00?$|[^\p{L}\p{N}\n]/gmu, '')
     return bare(claimed) !== bare(shown) || this.#found.get(shown ?? '')?.length !== 1
@@ -120,14 +127,18 @@ export class VoterIndex {
 
   /** Returns the people who can never be matched to a log-in. */
   unfindable(): readonly UnmatchedPeople[] {
-    const tell = (voters: readonly IndexedVoter[], reason: UnmatchedPeople['reason']): UnmatchedPeople => ({
+    const describe = (
+      voters: readonly IndexedVoter[],
+      reason: UnmatchedPeople['reason'],
+    ): UnmatchedPeople => ({
       lines: voters.map(({ place: index }) => this.#lines[index]!),
       names: voters.map(({ name }) => name),
       reason,
     })
+
     return [
-      ...[...this.#found.values()].filter(({ length }) => length > 1).map((group) => tell(group, 'same')),
-      ...(this.#empty.length > 0 ? [tell(this.#empty, 'empty')] : []),
+      ...[...this.#found.values()].filter(({ length }) => length > 1).map((group) => describe(group, 'same')),
+      ...(this.#empty.length > 0 ? [describe(this.#empty, 'empty')] : []),
     ]
   }
 
@@ -144,44 +155,53 @@ export class VoterIndex {
 }
 
 /** Returns the first column that `rule` names but the list lacks. */
-export function missingColumn(list: VoterList, rule: PersonRule): string | undefined {
-  return Object.values(rule).find((column) => readerOf(list, column) === undefined)
+export function findMissingColumn(list: VoterList, rule: PersonRule): string | undefined {
+  return Object.values(rule).find((column) => createCellReader(list, column) === undefined)
 }
 
 /** Returns the lines of the list whose birth date cannot be compared with the claim `birthdate`. */
-export function linesWithOtherDates(list: VoterList, rule: PersonRule): readonly number[] {
+export function findUnusualDates(list: VoterList, rule: PersonRule): readonly number[] {
   const dates = birthDatesIn(list, rule)
   return dates
-    .map(dateWriter(dates))
+    .map(createDateWriter(dates))
     .flatMap((date, index) => (date === '' || isClaimDate(date) ? [] : [list.lines[index]!]))
 }
 
 function birthDatesIn(list: VoterList, { birthdate }: PersonRule): readonly string[] {
-  const cellOf = birthdate === undefined ? undefined : readerOf(list, birthdate)
+  const cellOf = birthdate === undefined ? undefined : createCellReader(list, birthdate)
   return cellOf === undefined ? [] : list.voters.map(cellOf)
 }
 
 /** Reads a first or last name from its own column, if the claim has only that part of a name. */
-function namePartReader({ layout, lines }: VoterList, claim: string, column: string): Reader | undefined {
+function createNamePartReader(
+  { layout, lines }: VoterList,
+  claim: string,
+  column: string,
+): Reader | undefined {
   const { columns, heading, sheet } = layout
   if (columns.name.length < 2 || !['given_name', 'family_name'].includes(claim)) return undefined
-  const at = columns.name.find((i) => headingKey(heading?.cells[i] ?? '') === headingKey(column))
-  if (at === undefined) return undefined
-  const parts = new Map(sheet.rows.map(({ number, cells }) => [number, cells[at]]))
+
+  const columnIndex = columns.name.find((i) => headingKey(heading?.cells[i] ?? '') === headingKey(column))
+  if (columnIndex === undefined) return undefined
+
+  const parts = new Map(sheet.rows.map(({ number, cells }) => [number, cells[columnIndex]]))
   return (_, index) => parts.get(lines[index]!) ?? ''
 }
 
-function readerOf({ layout, otherColumns }: VoterList, column: string): Reader | undefined {
+function createCellReader({ layout, otherColumns }: VoterList, column: string): Reader | undefined {
   const key = headingKey(column)
   const cells = layout.heading?.cells ?? []
   const isKnown = (kind: 'id' | 'email'): boolean => {
-    const at = layout.columns[kind]
-    return at !== undefined && (column === kind || headingKey(cells[at] ?? '') === key)
+    const columnIndex = layout.columns[kind]
+    return columnIndex !== undefined && (column === kind || headingKey(cells[columnIndex] ?? '') === key)
   }
+
   if (isKnown('id')) return ({ id }) => id ?? ''
   if (isKnown('email')) return ({ email }) => email ?? ''
-  const at = otherColumns.findIndex((heading) => headingKey(heading) === key)
-  if (at >= 0) return ({ others }) => others?.[at] ?? ''
+
+  const columnIndex = otherColumns.findIndex((heading) => headingKey(heading) === key)
+  if (columnIndex >= 0) return ({ others }) => others?.[columnIndex] ?? ''
+
   const isName = column === 'name' || layout.columns.name.some((i) => headingKey(cells[i] ?? '') === key)
   return isName ? ({ name }) => name : undefined
 }
@@ -198,10 +218,11 @@ const NAME_CLAIMS: ReadonlySet<string> = new Set(['name', 'given_name', 'middle_
  */
 const FOLDED = /[\p{Cf}\u212a\u212b\u2126]/u
 
-function claimText(claims: IdentityClaims, claim: string): string {
+function readClaim(claims: IdentityClaims, claim: string): string {
   const value = claims[claim]
   const single: unknown = Array.isArray(value) && value.length === 1 ? value[0] : value
   const text = typeof single === 'string' || typeof single === 'number' ? String(single) : ''
+
   const isLookAlike = !NAME_CLAIMS.has(claim) && FOLDED.test(text)
   return text.length > CLAIM_LENGTH_MAX || isLookAlike ? '' : text
 }
@@ -215,10 +236,11 @@ const MONTHS = 12
  * texts stay, because 02/05/1990 has two meanings. Dates with dots also stay if the list has more like
  * 5.13.1990 than like 13.5.1990, because it then puts the month first.
  */
-function dateWriter(dates: readonly string[]): (date: string) => string {
+function createDateWriter(dates: readonly string[]): (date: string) => string {
   const dotted = dates.map((date) => DOTTED.exec(cleanName(date)))
   const daysAt = (index: number): number => dotted.filter((parts) => Number(parts?.[index]) > MONTHS).length
   const isDayFirst = daysAt(1) >= daysAt(2)
+
   return (date) => {
     const text = cleanName(date)
     const parts =

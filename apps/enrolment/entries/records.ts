@@ -21,12 +21,12 @@ import type { EnrolmentSettings } from '../settings.ts'
 import { voterIndexOf } from '../start.ts'
 import { EntryStore, type NoticeState } from './entry-store.ts'
 import { type IndexedVoter, VoterIndex } from './people.ts'
-import { termsOf } from './terms.ts'
+import { buildTerms } from './terms.ts'
 
 /** Calls `use` with an enrolment server's list of voters and its stored entries. */
 export async function withRecords<T>(
   settings: EnrolmentSettings,
-  use: (people: VoterIndex, book: EntryStore) => Promise<T>,
+  use: (people: VoterIndex, store: EntryStore) => Promise<T>,
 ): Promise<T> {
   const people = new VoterIndex(
     await readPeople(settings),
@@ -34,19 +34,22 @@ export async function withRecords<T>(
     settings.provider.assignsAddresses,
   )
   const copy = join(settings.data, `copy-${randomUUID()}`)
-  const [from, staging] = [join(settings.data, 'entries'), `${copy}-files`]
+  const from = join(settings.data, 'entries')
+  const staging = `${copy}-files`
+
   try {
     await copyLevelDatabase({ from, staging, to: copy }).catch((error: unknown) => {
       if (!(error instanceof StorageError && error.code === 'missing')) throw error
-      throw noEntries(settings.data, error)
+      throw noEntriesError(settings.data, error)
     })
-    const { book } = await EntryStore.open(await openLevelDatabase(copy), (entry) =>
+
+    const { book: store } = await EntryStore.open(await openLevelDatabase(copy), (entry) =>
       voterIndexOf(people, entry),
     )
     try {
-      return await use(people, book)
+      return await use(people, store)
     } finally {
-      await book.close()
+      await store.close()
     }
   } finally {
     await rm(copy, { recursive: true, force: true })
@@ -80,26 +83,29 @@ export async function readStatus(
   settings: EnrolmentSettings,
   { missing, letters, unconfirmed }: StatusOptions,
 ): Promise<EnrolmentCounts> {
-  return withRecords(settings, async (people, book) => {
-    const isEnrolled = ({ place: index }: IndexedVoter): boolean => book.standing(index) !== undefined
+  return withRecords(settings, async (people, store) => {
+    const isEnrolled = ({ place: index }: IndexedVoter): boolean => store.standing(index) !== undefined
     const write = (path: string, listed: readonly IndexedVoter[]): Promise<void> =>
       writePeople(path, people, listed, {
-        replaced: ({ place: index }) => (book.hasReplaced(index) ? 'yes' : ''),
+        replaced: ({ place: index }) => (store.hasReplaced(index) ? 'yes' : ''),
       })
+
     if (missing !== undefined)
       await writePeople(
         missing,
         people,
-        people.all.filter((one) => !isEnrolled(one)),
+        people.all.filter((person) => !isEnrolled(person)),
       )
     if (letters !== undefined) await write(letters, people.all.filter(isEnrolled))
-    const untold = await peopleWith('refused', people, book)
-    const waiting = await peopleWith('waiting', people, book)
+
+    const untold = await findByNotice('refused', people, store)
+    const waiting = await findByNotice('waiting', people, store)
     if (unconfirmed !== undefined) await write(unconfirmed, [...untold, ...waiting])
+
     return {
       eligible: people.all.length,
-      enrolled: book.enrolled,
-      cancelled: book.cancelled,
+      enrolled: store.enrolled,
+      cancelled: store.cancelled,
       exchanges: await readCastStates(settings.data),
       untold: untold.length,
       waiting: waiting.length,
@@ -108,16 +114,17 @@ export async function readStatus(
 }
 
 /** Returns the people on the list whose confirmation e-mail is in this state. */
-async function peopleWith(
+async function findByNotice(
   state: NoticeState,
   people: VoterIndex,
-  book: EntryStore,
+  store: EntryStore,
 ): Promise<readonly IndexedVoter[]> {
   const indexes = new Set<number | undefined>()
-  for (const [id, notice] of await book.notices()) {
-    const kept = notice === state ? await book.get(id) : undefined
-    if (kept !== undefined) indexes.add(voterIndexOf(people, kept.entry))
+  for (const [id, notice] of await store.notices()) {
+    const stored = notice === state ? await store.get(id) : undefined
+    if (stored !== undefined) indexes.add(voterIndexOf(people, stored.entry))
   }
+
   return people.all.filter(({ place: index }) => indexes.has(index))
 }
 
@@ -133,6 +140,7 @@ async function writePeople(
     const cells = headings.map((_, i) => others[i] ?? '')
     return [name, id, email, ...cells, ...Object.values(more).map((cellOf) => cellOf(person))]
   })
+
   await writeTable(path, ['name', 'number', 'email', ...headings, ...Object.keys(more)], rows, 0o600)
 }
 
@@ -143,16 +151,18 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
   const network = toHex((await readTrust(genesis)).networkId)
   const key = await readEnrolmentKey(settings.key, { network, election })
   const facts = await loadFacts(data, election)
-  if (facts === undefined) throw noEntries(data)
+
+  if (facts === undefined) throw noEntriesError(data)
   const { electionName, exchanges } = facts
-  const terms = termsOf(settings, { network, exchanges })
+  const terms = buildTerms(settings, { network, exchanges })
   const registrars = facts.registrars.map(([publicKey]) => publicKey)
   const names = Object.fromEntries(facts.registrars)
+
   // Read the clock before copying the database, so that the file contains every entry stored up to
   // `exportedAt`.
   const exportedAt = Date.now()
   const head = { terms, electionName, registrar: registrarOf(facts, key), registrars, names, exportedAt }
-  return withRecords(settings, (_people, book) => writeEvidence(out, head, book, key))
+  return withRecords(settings, (_people, store) => writeEvidence(out, head, store, key))
 }
 
 /** Deletes all entries of an enrolment server, which must be stopped. Returns false if the user declines. */
@@ -161,22 +171,25 @@ export async function forgetEntries(
   user: { agrees(facts: string, question: string): Promise<boolean> },
 ): Promise<boolean> {
   const entries = join(data, 'entries')
-  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
+  if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntriesError(data)
+
   const database = await openLevelDatabase(entries).catch((error: unknown) => {
     if (!(error instanceof StorageError && error.code === 'locked')) throw error
     throw new OfficeError('desk-running', 'the enrolment server is running; stop it first')
   })
   await database.close()
+
   const isWanted = await user.agrees(
     `This deletes all entries in ${data}: who enrolled, with which ticket, ` +
       'and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.',
     'Delete the entries for good?',
   )
+
   if (isWanted) await rm(data, { recursive: true })
   return isWanted
 }
 
-function noEntries(data: string, cause?: unknown): OfficeError {
+function noEntriesError(data: string, cause?: unknown): OfficeError {
   return new OfficeError(
     'no-entries',
     `there are no entries in ${data}; start the server with psephos enrolment run`,

@@ -41,24 +41,25 @@ export interface KnownExchange extends ExchangeTerms {
 }
 
 /** Parses the exchanges in the terms, and maps each exchange's id to the exchange. */
-export function exchangesOf({
+export function indexExchanges({
   exchanges,
 }: Pick<EnrolmentTerms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
   return new Map(
     exchanges.map((json) => {
-      const known = parseExchange(json)
-      assert(known !== undefined, 'terms have exchanges that were read before')
-      return [known.belenios.uuid, known] as const
+      const exchange = parseExchange(json)
+      assert(exchange !== undefined, 'terms have exchanges that were read before')
+      return [exchange.belenios.uuid, exchange] as const
     }),
   )
 }
 
 /** Parses an exchange from Belenios JSON. Returns undefined if the JSON does not describe an exchange. */
 export function parseExchange(json: string): KnownExchange | undefined {
-  const read = parseAnyElection(json)
-  if (!read.ok) return undefined
-  const stated = exchangeIn(read.value.questions)
-  return stated && { ...stated, belenios: read.value }
+  const parsed = parseAnyElection(json)
+  if (!parsed.ok) return undefined
+
+  const stated = exchangeIn(parsed.value.questions)
+  return stated && { ...stated, belenios: parsed.value }
 }
 
 /**
@@ -66,7 +67,9 @@ export function parseExchange(json: string): KnownExchange | undefined {
  * for one of them. Includes exchanges that were abandoned after their key ceremony, because entries contain
  * tickets for those too.
  */
-export function preparedExchanges(exchanges: readonly CertifiedExchange[]): readonly string[] | undefined {
+export function listPreparedExchanges(
+  exchanges: readonly CertifiedExchange[],
+): readonly string[] | undefined {
   const prepared: string[] = []
   for (const { read } of exchanges) {
     const { record, ceremony } = read
@@ -76,13 +79,14 @@ export function preparedExchanges(exchanges: readonly CertifiedExchange[]): read
     if (election !== undefined) prepared.push(election.json)
     else if (!hasEndedWithoutResult(record)) return undefined
   }
+
   return prepared
 }
 
 /**
  * Serialises the terms in a canonical form, so that the terms of several enrolment servers can be compared.
  */
-export function termsText(terms: EnrolmentTerms): string {
+export function encodeTerms(terms: EnrolmentTerms): string {
   const { person, audiences, acr, exchanges } = terms
   return JSON.stringify({
     network: terms.network,
@@ -102,7 +106,7 @@ export function termsText(terms: EnrolmentTerms): string {
 }
 
 /** Extracts the terms from an enrolment server's settings. */
-export function termsOf(
+export function buildTerms(
   { election, opensAt, closesAt, person, provider, desks: servers }: EnrolmentSettings,
   {
     network,

@@ -2,7 +2,7 @@
 import type { JWK } from 'jose'
 import { groupBy, isoTime } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { termsText } from '../entries/terms.ts'
+import { encodeTerms } from '../entries/terms.ts'
 import { FILE_KEYS_MAX, FILE_NOTES_MAX } from '../limits.ts'
 import { keyId, ProviderKeys } from '../log-in/token.ts'
 import type { EvidenceHead } from './file.ts'
@@ -23,59 +23,64 @@ const KEY_FIELDS = ['kty', 'n', 'e', 'crv', 'x', 'y'] as const
  * Returns the files whose terms are shared by more than half of all files. Returns no files if there is no
  * such majority.
  */
-export function agreeingFiles<T extends { readonly head: EvidenceHead }>(files: readonly T[]): readonly T[] {
-  const texts = files.map(({ head }) => termsText(head.terms))
+export function selectAgreeingFiles<T extends { readonly head: EvidenceHead }>(
+  files: readonly T[],
+): readonly T[] {
+  const texts = files.map(({ head }) => encodeTerms(head.terms))
   const majority = texts.find((text) => 2 * texts.filter((other) => other === text).length > texts.length)
   return files.filter((_, i) => texts[i] === majority)
 }
 
 /** Creates the error to throw when no set of terms is shared by a majority of the evidence files. */
-export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
+export function termsDifferError(heads: readonly EvidenceHead[]): OfficeError {
   const first = heads[0]!
-  const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
+  const other = heads.find(({ terms }) => encodeTerms(terms) !== encodeTerms(first.terms))!
   return new OfficeError(
     'terms-differ',
-    `the servers do not have the same settings: ${differenceText(first, other)}. ` +
+    `the servers do not have the same settings: ${describeDifference(first, other)}. ` +
       'Ask the registrars which is right; ' +
       'at least one server must be corrected and export again',
   )
 }
 
 /** Returns the note about a file whose terms differ from the majority's. */
-export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadMismatch {
-  const difference = differenceText(usual, head)
+export function describeOtherTerms(usual: EvidenceHead, head: EvidenceHead): HeadMismatch {
+  const difference = describeDifference(usual, head)
   const detail = `it has other settings than most servers, so its file does not count: ${difference}`
   return { code: 'other-terms', desk: head.registrar, people: [], detail }
 }
 
-function differenceText(one: EvidenceHead, other: EvidenceHead): string {
-  const fieldsOf = ({ terms }: EvidenceHead): Record<string, unknown> => JSON.parse(termsText(terms))
-  const [a, b] = [fieldsOf(one), fieldsOf(other)]
+function describeDifference(head: EvidenceHead, other: EvidenceHead): string {
+  const fieldsOf = ({ terms }: EvidenceHead): Record<string, unknown> => JSON.parse(encodeTerms(terms))
+  const [a, b] = [fieldsOf(head), fieldsOf(other)]
   const name = Object.keys(a).find((key) => JSON.stringify(a[key]) !== JSON.stringify(b[key])) ?? ''
-  const shown = (value: unknown): string =>
+
+  const formatValue = (value: unknown): string =>
     typeof value === 'number' ? isoTime(Math.max(0, value)) : quoted(JSON.stringify(value))
-  return `${name} is ${shown(a[name])} at ${one.registrar}, and ${shown(b[name])} at ${other.registrar}`
+  return `${name} is ${formatValue(a[name])} at ${head.registrar}, and ${formatValue(b[name])} at ${other.registrar}`
 }
 
 /** Returns the identity provider's keys that more than half of the enrolment servers have seen. */
-export function commonKeys(heads: readonly EvidenceHead[]): {
+export function findCommonKeys(heads: readonly EvidenceHead[]): {
   readonly keys: readonly JWK[]
   readonly faults: readonly HeadMismatch[]
 } {
-  const own = heads.map(
+  const keysByFile = heads.map(
     ({ providerKeys }) => new ProviderKeys(providerKeys.slice(0, FILE_KEYS_MAX).filter(isWellFormed)).all,
   )
-  const copies = groupBy(own.flat(), keyId)
+  const copies = groupBy(keysByFile.flat(), keyId)
   const isCommon = (same: readonly JWK[]): boolean => 2 * same.length > heads.length
-  const noteOn = ({ kid = 'without a name' }: JWK): string =>
+
+  const describeKey = ({ kid = 'without a name' }: JWK): string =>
     `it has a key of the identity provider that most servers have never seen (${quoted(kid)}), ` +
     'so log-ins signed with it do not count'
+
   return {
-    keys: [...copies.values()].filter(isCommon).map(bareKey),
+    keys: [...copies.values()].filter(isCommon).map(stripKey),
     faults: heads.flatMap(({ registrar }, i) => {
-      const others = own[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
-      const details = others.slice(0, FILE_NOTES_MAX).map(noteOn)
-      if (others.length > details.length) details.push(`it has ${others.length} such keys in all`)
+      const rareKeys = keysByFile[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
+      const details = rareKeys.slice(0, FILE_NOTES_MAX).map(describeKey)
+      if (rareKeys.length > details.length) details.push(`it has ${rareKeys.length} such keys in all`)
       return details.map(
         (detail): HeadMismatch => ({ code: 'other-keys', desk: registrar, people: [], detail }),
       )
@@ -91,11 +96,11 @@ function isWellFormed(key: JWK): boolean {
  * Strips a provider's key down to its public-key fields, plus its `kid` if all copies agree on it. Otherwise
  * a single server could change the key's `kid` or `use`, and no log-in could then be verified with that key.
  */
-function bareKey(copies: readonly JWK[]): JWK {
+function stripKey(copies: readonly JWK[]): JWK {
   const key = copies[0]!
-  const kept: readonly string[] = [
+  const fields: readonly string[] = [
     ...KEY_FIELDS,
     ...(copies.every(({ kid }) => kid === key.kid) ? ['kid'] : []),
   ]
-  return Object.fromEntries(Object.entries(key).filter(([name]) => kept.includes(name)))
+  return Object.fromEntries(Object.entries(key).filter(([name]) => fields.includes(name)))
 }

@@ -21,25 +21,27 @@ export function exportTime({ exportedAt }: EvidenceHead, receivedAt: number): nu
 }
 
 /**
- * Whether `one` was exported before `other`. A file without an export time comes from an older release, so it
+ * Whether `head` was exported before `other`. A file without an export time comes from an older release, so it
  * counts as the older of the two.
  */
-export function isOlder(one: EvidenceHead, other: EvidenceHead): boolean {
-  return (one.exportedAt ?? -1) < (other.exportedAt ?? -1)
+export function isOlder(head: EvidenceHead, other: EvidenceHead): boolean {
+  return (head.exportedAt ?? -1) < (other.exportedAt ?? -1)
 }
 
 /**
  * Returns warnings about evidence files that are missing, were exported too early, or have no export time.
  * `heads` covers all files, including those whose terms differ from `terms`.
  */
-export function completenessWarnings(
+export function checkCompleteness(
   heads: readonly EvidenceHead[],
   terms: EnrolmentTerms,
   now: number,
 ): readonly string[] {
-  const namesOf = (some: readonly EvidenceHead[]): string => listText(some.map(({ registrar }) => registrar))
+  const namesOf = (listed: readonly EvidenceHead[]): string =>
+    listText(listed.map(({ registrar }) => registrar))
   const warnings: string[] = []
-  const absent = absentRegistrars(heads)
+
+  const absent = findAbsentRegistrars(heads)
   const advice =
     'An entry that only one server has would count: get all files before you publish or sign the roll.'
   if (absent.length > 0)
@@ -50,6 +52,7 @@ export function completenessWarnings(
     warnings.push(
       `The election has ${terms.audiences.length} enrolment servers, but a file is missing. ${advice}`,
     )
+
   const end = finalFrom(terms)
   const early = heads.filter((head) => exportTime(head, now) < end)
   if (early.length > 0)
@@ -59,6 +62,7 @@ export function completenessWarnings(
         'Before you publish or sign it, get files ' +
         `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
     )
+
   const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
   if (undated.length > 0)
     warnings.push(
@@ -66,6 +70,7 @@ export function completenessWarnings(
         `${namesOf(undated)}. ` +
         'They count. Get each from its own registrar, and ask whether it is the last one.',
     )
+
   return warnings
 }
 
@@ -73,17 +78,20 @@ export function completenessWarnings(
  * Returns the names of the registrars whose evidence file is missing. A file is expected from every registrar
  * whose key is listed in any file, so one enrolment server cannot hide the existence of another.
  */
-function absentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
+function findAbsentRegistrars(heads: readonly EvidenceHead[]): readonly string[] {
   const keys = new Set(heads.flatMap(({ registrars = [] }) => registrars))
   for (const { key } of heads) keys.delete(key.registrar)
+
   // The warning names only the first few registrars. Sort by how many files list each key, so that keys
   // invented by one server come last.
   const lists = heads.map(({ registrars }) => new Set(registrars))
-  const times = (key: string): number => lists.filter((list) => list.has(key)).length
+  const countMentions = (key: string): number => lists.filter((list) => list.has(key)).length
   return [...keys]
-    .sort((a, b) => times(b) - times(a))
+    .sort((a, b) => countMentions(b) - countMentions(a))
     .map((key) => {
-      const said = new Set(heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'))
-      return quoted(said.size === 1 ? [...said][0]! : `the registrar with the key ${key}`)
+      const statedNames = new Set(
+        heads.map(({ names }) => names?.[key]).filter((name) => typeof name === 'string'),
+      )
+      return quoted(statedNames.size === 1 ? [...statedNames][0]! : `the registrar with the key ${key}`)
     })
 }

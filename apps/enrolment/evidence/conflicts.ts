@@ -97,29 +97,39 @@ interface PersonStatus {
 
 /** Decides which entries count, and names the people with conflicts. */
 export function resolveConflicts(entries: readonly VerifiedEntry[], servers: number): PersonStatus {
-  const ofPeople = [...grouped(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
+  const entriesByPerson = [...groupByKeys(entries, ({ person }) => [person.place])].sort(([a], [b]) => a - b)
   const conflicts: { readonly code: Conflict; readonly name: string }[] = []
   const chosen: VerifiedEntry[] = []
   const common: VerifiedEntry[] = []
-  for (const [, own] of ofPeople) {
-    const held = [...grouped(own, ({ nonce }) => [nonce]).values()].map((copies) => joined(copies, servers))
+
+  for (const [, personEntries] of entriesByPerson) {
+    const held = [...groupByKeys(personEntries, ({ nonce }) => [nonce]).values()].map((copies) =>
+      mergeCopies(copies, servers),
+    )
     common.push(...held.filter(({ isCommon }) => isCommon))
-    const { entry, conflict } = choose(held)
-    const { name } = own[0]!.person
+
+    const { entry, conflict } = chooseEntry(held)
+    const { name } = personEntries[0]!.person
     if (conflict !== undefined) conflicts.push({ code: conflict, name })
     if (entry === undefined) continue
+
     // One usable copy is enough, so an enrolment server gains nothing by corrupting its own copy.
-    const usable = own.filter(({ nonce, problem }) => nonce === entry.nonce && problem === undefined)
-    if (usable.length > 0) chosen.push({ ...joined(usable, servers), files: entry.files })
+    const usable = personEntries.filter(
+      ({ nonce, problem }) => nonce === entry.nonce && problem === undefined,
+    )
+    if (usable.length > 0) chosen.push({ ...mergeCopies(usable, servers), files: entry.files })
     else conflicts.push({ code: 'entries-unusable', name })
   }
-  const losers = sharedKeys(chosen, entries, servers)
+
+  const losers = findSharedKeys(chosen, entries, servers)
   for (const { person } of losers.keys()) conflicts.push({ code: 'ticket-shared', name: person.name })
+
   const faults = (Object.keys(DETAILS) as Conflict[]).flatMap((code) => {
-    const people = conflicts.filter((one) => one.code === code).map(({ name }) => name)
+    const people = conflicts.filter((conflict) => conflict.code === code).map(({ name }) => name)
     return people.length === 0 ? [] : [{ code, people, detail: DETAILS[code] }]
   })
-  const standing = chosen.filter((one) => !losers.has(one))
+
+  const standing = chosen.filter((entry) => !losers.has(entry))
   return { standing, common, faults: [...losers.values(), ...faults] }
 }
 
@@ -133,22 +143,23 @@ export function resolveConflicts(entries: readonly VerifiedEntry[], servers: num
  * claim to every one of its tickets. Otherwise the same key could come out of two exchanges, which would
  * reveal the key's owner.
  */
-export function sharedKeys(
+export function findSharedKeys(
   holders: readonly VerifiedEntry[],
   entries: readonly VerifiedEntry[],
   servers: number,
 ): ReadonlyMap<VerifiedEntry, EntryConflict> {
   const owners = new Map<string, readonly IndexedVoter[]>()
-  for (const [ticket, copies] of grouped(entries, ({ listed }) => new Set(listed)))
+  for (const [ticket, copies] of groupByKeys(entries, ({ listed }) => new Set(listed)))
     if (copies.some(({ person }) => person !== copies[0]!.person))
-      owners.set(ticket, ownersOf(ticket, copies, servers))
+      owners.set(ticket, findOwners(ticket, copies, servers))
+
   const shared = new Map<VerifiedEntry, EntryConflict>()
   for (const holder of holders) {
-    const other = holder.listed
+    const owner = holder.listed
       .flatMap((ticket) => owners.get(ticket) ?? [])
       .find((person) => person !== holder.person)
-    if (other === undefined) continue
-    shared.set(holder, { code: 'key-shared', detail: KEY_SHARED, people: [holder.person.name, other.name] })
+    if (owner === undefined) continue
+    shared.set(holder, { code: 'key-shared', detail: KEY_SHARED, people: [holder.person.name, owner.name] })
   }
   return shared
 }
@@ -164,23 +175,26 @@ export function sharedKeys(
  *
  * Claims with the same nonce never tie: the person who comes first in the list of voters wins.
  */
-function ownersOf(
+function findOwners(
   ticket: string,
   copies: readonly VerifiedEntry[],
   servers: number,
 ): readonly IndexedVoter[] {
-  const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
+  const proofs = copies.filter((entry) => entry.isProven && listRollCredentials(entry).includes(ticket))
   const proven = new Set(proofs.map(({ nonce }) => nonce))
+
   const compare = (a: Held, b: Held): number =>
     Number(proven.has(b.nonce)) - Number(proven.has(a.nonce)) ||
     a.issuedAt - b.issuedAt ||
     Number(b.isCommon) - Number(a.isCommon)
-  const claims = [...grouped(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
-    .map((same) => joined(same, servers))
+
+  const claims = [...groupByKeys(copies, ({ person, nonce }) => [`${person.place} ${nonce}`]).values()]
+    .map((same) => mergeCopies(same, servers))
     .sort((a, b) => compare(a, b) || a.person.place - b.person.place)
+
   const best = claims[0]!
   const tied = claims.find(
-    (one) => one.person !== best.person && one.nonce !== best.nonce && compare(one, best) === 0,
+    (claim) => claim.person !== best.person && claim.nonce !== best.nonce && compare(claim, best) === 0,
   )
   return tied === undefined ? [best.person] : [best.person, tied.person]
 }
@@ -189,18 +203,20 @@ function ownersOf(
  * Merges the copies of an entry. The merged log-in time is the latest time t for which most enrolment servers
  * hold a copy with a log-in at t or later. A single server therefore cannot change the time.
  */
-function joined(copies: readonly VerifiedEntry[], servers: number): Held {
+function mergeCopies(copies: readonly VerifiedEntry[], servers: number): Held {
   const latestFirst = copies.toSorted((a, b) => b.at - a.at)
-  const isProven = copies.some((one) => one.isProven)
+  const isProven = copies.some((copy) => copy.isProven)
   const { issuedAt, client } = copies.toSorted(
     (a, b) => a.issuedAt - b.issuedAt || (a.client < b.client ? -1 : 1),
   )[0]!
+
   const files = new Set<number>()
   let reached: VerifiedEntry | undefined
   for (const copy of latestFirst) {
     for (const file of copy.files) files.add(file)
     if (2 * files.size > servers) reached ??= copy
   }
+
   const isCommon = reached !== undefined
   const entry = reached ?? latestFirst[0]!
   // Most entries have one copy. Sharing its set of files saves memory.
@@ -208,8 +224,9 @@ function joined(copies: readonly VerifiedEntry[], servers: number): Held {
 }
 
 /** Chooses which of one person's entries counts, and reports any conflict. */
-function choose(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
+function chooseEntry(held: readonly Held[]): { readonly entry?: Held; readonly conflict?: Conflict } {
   if (held.length === 1) return { entry: held[0]! }
+
   const [latest, next] = held.filter(({ isCommon }) => isCommon).sort((a, b) => b.at - a.at)
   if (latest === undefined) {
     // Choose none of the entries. Any of them could come from a cheating enrolment server, which could then
@@ -217,22 +234,26 @@ function choose(held: readonly Held[]): { readonly entry?: Held; readonly confli
     const isOneLogIn = held.every(({ at }) => at === held[0]!.at)
     return { conflict: isOneLogIn ? 'log-in-used' : 'entries-disputed' }
   }
+
   if (next?.at === latest.at) return { conflict: 'log-in-used' }
-  const isContested = held.some((one) => one !== latest && one.at >= latest.at)
+  const isContested = held.some((entry) => entry !== latest && entry.at >= latest.at)
   return { entry: latest, conflict: isContested ? 'entries-outvoted' : 'entries-replaced' }
 }
 
-function countingIn({ tickets }: VerifiedEntry): readonly string[] {
+function listRollCredentials({ tickets }: VerifiedEntry): readonly string[] {
   return tickets.map(({ credential }) => credential)
 }
 
 /** Groups items by their keys. An item with several keys is put into several groups. */
-function grouped<T, K>(all: readonly T[], keysOf: (one: T) => Iterable<K>): ReadonlyMap<K, readonly T[]> {
+function groupByKeys<T, K>(
+  items: readonly T[],
+  keysOf: (one: T) => Iterable<K>,
+): ReadonlyMap<K, readonly T[]> {
   const groups = new Map<K, T[]>()
-  for (const one of all)
-    for (const key of keysOf(one)) {
+  for (const item of items)
+    for (const key of keysOf(item)) {
       const group = groups.get(key) ?? []
-      group.push(one)
+      group.push(item)
       groups.set(key, group)
     }
   return groups

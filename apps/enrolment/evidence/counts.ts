@@ -31,7 +31,7 @@ export interface SelectionCount {
  * consists of the files in use. Each later selection swaps or omits the file of one or two enrolment servers,
  * but keeps at least two files. The `fitting` callback drops the entries that do not fit on the rolls.
  */
-export function* countsOf(
+export function* countSelections(
   valid: readonly VerifiedEntry[],
   sources: readonly EvidenceSource[],
   fitting: (entries: readonly VerifiedEntry[]) => readonly VerifiedEntry[],
@@ -39,35 +39,42 @@ export function* countsOf(
   const numbers = [...sources.keys()]
   const counting = numbers.filter((file) => sources[file]!.isCounting)
   const changes = numbers.map((file) => ({ registrar: sources[file]!.registrar, file }))
-  const changed = (
+
+  const applyChange = (
     files: readonly number[],
     { registrar, file }: (typeof changes)[number],
   ): readonly number[] => {
-    const others = files.filter((one) => sources[one]!.registrar !== registrar)
+    const others = files.filter((other) => sources[other]!.registrar !== registrar)
     return counting.includes(file) ? others : [...others, file]
   }
-  const once = changes.map((change) => changed(counting, change))
+
+  const once = changes.map((change) => applyChange(counting, change))
   const twice = changes.flatMap((first, i) =>
     changes
       .slice(i + 1)
       .filter(({ registrar }) => registrar !== first.registrar)
-      .map((second) => changed(once[i]!, second)),
+      .map((second) => applyChange(once[i]!, second)),
   )
+
   for (const files of [counting, ...once, ...twice]) {
     if (files !== counting && files.length < 2) continue
-    const { standing } = resolveConflicts(heldIn(valid, files), files.length)
+
+    const { standing } = resolveConflicts(selectHeld(valid, files), files.length)
     const hasEarlyFile = files.some((file) => sources[file]!.isEarly && !counting.includes(file))
-    yield { entries: fitting(standing), held: () => heldIn(valid, files), hasEarlyFile }
+    yield { entries: fitting(standing), held: () => selectHeld(valid, files), hasEarlyFile }
   }
 }
 
 /** Returns the entries found in `files`, as if there were no other evidence files. */
-export function heldIn(valid: readonly VerifiedEntry[], files: readonly number[]): readonly VerifiedEntry[] {
+export function selectHeld(
+  valid: readonly VerifiedEntry[],
+  files: readonly number[],
+): readonly VerifiedEntry[] {
   // Entries in the same files share one set, because a set takes more memory than the rest of the copy.
   const sets = new Map<string, Set<number>>()
   return valid.flatMap((entry) => {
-    const own = files.filter((file) => entry.files.has(file))
-    if (!sets.has(own.join())) sets.set(own.join(), new Set(own))
-    return own.length === 0 ? [] : { ...entry, files: sets.get(own.join())! }
+    const holders = files.filter((file) => entry.files.has(file))
+    if (!sets.has(holders.join())) sets.set(holders.join(), new Set(holders))
+    return holders.length === 0 ? [] : { ...entry, files: sets.get(holders.join())! }
   })
 }

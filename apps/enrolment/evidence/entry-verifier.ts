@@ -24,7 +24,7 @@ export class EntryVerifier {
 
   /** The entries whose log-ins have been verified, from all files read so far. */
   get valid(): readonly VerifiedEntry[] {
-    return [...this.#known.values()].filter((one) => typeof one !== 'string')
+    return [...this.#known.values()].filter((validation) => typeof validation !== 'string')
   }
 
   /**
@@ -41,10 +41,12 @@ export class EntryVerifier {
     return async (value) => {
       const entry = readEntry(value)
       if (!entry.ok) return entry.error.detail
+
       const named = this.#check.people.find(unverifiedClaims(entry.value.token))
       const person = named === 'several' ? undefined : named
       const count = (counts.get(person) ?? 0) + 1
       counts.set(person, count)
+
       if (person === undefined && count > STRANGERS_MAX) return STRANGERS
       if (person !== undefined && count > PERSON_ENTRIES_MAX) return TOO_MANY
       return this.#judge(entry.value, person)
@@ -69,10 +71,11 @@ export class EntryVerifier {
     const tickets = this.#check.tickets(identified)
     const { entry, ...logIn } = identified
     const listed = entry.tickets.map(({ credential }) => credential)
-    const found = { ...logIn, files: new Set<number>(), listed }
-    if (!tickets.ok) return { ...found, isProven: false, tickets: [], problem: tickets.error.detail }
+
+    const verified = { ...logIn, files: new Set<number>(), listed }
+    if (!tickets.ok) return { ...verified, isProven: false, tickets: [], problem: tickets.error.detail }
     return {
-      ...found,
+      ...verified,
       isProven: tickets.value.every(({ proof }) => proof !== undefined),
       tickets: tickets.value.map(({ election, credential }) => ({ election, credential })),
     }

@@ -74,7 +74,7 @@ const END = 'psephos/enrolment-evidence/1'
 export async function writeEvidence(
   path: string,
   head: Omit<EvidenceHead, 'kind' | 'version' | 'key' | 'providerKeys'>,
-  book: EntryStore,
+  store: EntryStore,
   { privateKey, ...key }: EnrolmentSigner,
 ): Promise<number> {
   const first: EvidenceHead = {
@@ -82,37 +82,40 @@ export async function writeEvidence(
     version: 1,
     ...head,
     key,
-    providerKeys: await book.keys(),
+    providerKeys: await store.keys(),
   }
+
   const hash = createHash('sha256')
   let entries = 0
-  const line = (value: unknown): string => {
+  const encodeLine = (value: unknown): string => {
     // Escape U+2028 and U+2029: Node.js 24 reads them as line ends, and a voter can put them into an entry.
     const json = JSON.stringify(value).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')
     const text = `${json}\n`
     hash.update(text)
     return text
   }
+
   await writeNewFileOf(
     path,
     (async function* () {
-      yield line(first)
-      for await (const [, { replaced: _, ...kept }] of book.entries()) {
+      yield encodeLine(first)
+      for await (const [, { replaced: _, ...stored }] of store.entries()) {
         entries++
-        yield line(kept)
+        yield encodeLine(stored)
       }
       const signature = toHex(sign(utf8(`${END}|${hash.digest('hex')}`), privateKey))
       yield `${JSON.stringify({ entries, signature })}\n`
     })(),
     0o600,
   )
+
   return entries
 }
 
 /** Reads the first line of a file. */
 export async function readHead(path: string): Promise<EvidenceHead> {
-  for await (const text of linesOf(path)) return parseHead(path, text)
-  throw invalid(path, 'is empty')
+  for await (const text of readLines(path)) return parseHead(path, text)
+  throw invalidFileError(path, 'is empty')
 }
 
 /**
@@ -122,41 +125,43 @@ export async function readHead(path: string): Promise<EvidenceHead> {
 export async function* readEntries(path: string): AsyncGenerator<StoredEntry> {
   const hash = createHash('sha256')
   let head: EvidenceHead | undefined
-  let waiting: string | undefined
+  let previousLine: string | undefined
   let entries = 0
   let malformed = 0
-  for await (const text of linesOf(path)) {
+
+  for await (const text of readLines(path)) {
     if (head === undefined) head = parseHead(path, text)
-    if (waiting !== undefined) {
+    if (previousLine !== undefined) {
       // The last line is the signature, so a line is known to be an entry only when another line follows.
       if (entries > 0) {
-        const kept = keptIn(path, waiting)
-        if (!readEntry(kept.entry).ok && ++malformed > MALFORMED_LINES_MAX)
-          throw invalid(path, `has more than ${MALFORMED_LINES_MAX} lines that are no entries`)
-        yield kept
+        const stored = parseStoredEntry(path, previousLine)
+        if (!readEntry(stored.entry).ok && ++malformed > MALFORMED_LINES_MAX)
+          throw invalidFileError(path, `has more than ${MALFORMED_LINES_MAX} lines that are no entries`)
+        yield stored
       }
-      hash.update(`${waiting}\n`)
+      hash.update(`${previousLine}\n`)
       entries++
     }
-    waiting = text
+    previousLine = text
   }
-  const tail = TAIL.safeParse(waiting === undefined ? undefined : jsonOf(path, waiting))
+
+  const tail = TAIL.safeParse(previousLine === undefined ? undefined : parseJson(path, previousLine))
   const signed = utf8(`${END}|${hash.digest('hex')}`)
   if (
     head === undefined ||
     tail.data?.entries !== entries - 1 ||
     !isSigned(signed, tail.data.signature, head.key.publicKey)
   )
-    throw invalid(path, 'is incomplete or was altered; ask for it again')
+    throw invalidFileError(path, 'is incomplete or was altered; ask for it again')
 }
 
 /** Returns the first 160 bits of the file's signed hash, in hexadecimal. Does not verify the signature. */
-export async function fingerprintOf(path: string): Promise<string> {
+export async function computeFingerprint(path: string): Promise<string> {
   const hash = createHash('sha256')
-  let waiting = ''
-  for await (const text of linesOf(path)) {
-    hash.update(waiting)
-    waiting = `${text}\n`
+  let previousLine = ''
+  for await (const text of readLines(path)) {
+    hash.update(previousLine)
+    previousLine = `${text}\n`
   }
   return hash.digest('hex').slice(0, 40)
 }
@@ -166,29 +171,31 @@ export async function fingerprintOf(path: string): Promise<string> {
  * key.
  */
 export function parseHead(path: string, text: string): EvidenceHead {
-  const read = HEAD.safeParse(jsonOf(path, text))
-  if (!read.success)
-    throw invalid(path, 'is no evidence of an enrolment server; psephos enrolment export writes it')
-  const { key, terms } = read.data
+  const parsed = HEAD.safeParse(parseJson(path, text))
+  if (!parsed.success)
+    throw invalidFileError(path, 'is no evidence of an enrolment server; psephos enrolment export writes it')
+
+  const { key, terms } = parsed.data
   if (!isSigned(serverKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
-    throw invalid(path, 'is from a server whose key no registrar has signed')
+    throw invalidFileError(path, 'is from a server whose key no registrar has signed')
   if (terms.exchanges.some((json) => parseExchange(json) === undefined))
-    throw invalid(path, 'has an exchange that cannot be read')
-  return read.data
+    throw invalidFileError(path, 'has an exchange that cannot be read')
+
+  return parsed.data
 }
 
 /**
  * Yields a file's non-empty lines. Anyone can add empty lines without breaking the signature, so skipping
  * them must be cheap.
  */
-async function* linesOf(path: string): AsyncGenerator<string> {
+async function* readLines(path: string): AsyncGenerator<string> {
   let line = ''
   try {
     for await (const chunk of createReadStream(path, 'utf8') as AsyncIterable<string>)
       for (const [i, part] of chunk.split(/[\r\n]+/).entries()) {
         if (i > 0 && line !== '') yield line
         line = i > 0 ? part : line + part
-        if (line.length > EVIDENCE_LINE_MAX) throw invalid(path, 'has a line that is too long')
+        if (line.length > EVIDENCE_LINE_MAX) throw invalidFileError(path, 'has a line that is too long')
       }
   } catch (error) {
     throw isFailure(error) ? error : unreadable(path, error)
@@ -196,20 +203,21 @@ async function* linesOf(path: string): AsyncGenerator<string> {
   if (line !== '') yield line
 }
 
-function keptIn(path: string, text: string): StoredEntry {
-  const kept = jsonOf(path, text)
-  if (typeof kept !== 'object' || kept === null) throw invalid(path, 'has a line that is no entry')
-  return kept as StoredEntry
+function parseStoredEntry(path: string, text: string): StoredEntry {
+  const stored = parseJson(path, text)
+  if (typeof stored !== 'object' || stored === null)
+    throw invalidFileError(path, 'has a line that is no entry')
+  return stored as StoredEntry
 }
 
-function jsonOf(path: string, text: string): unknown {
+function parseJson(path: string, text: string): unknown {
   try {
     return JSON.parse(text)
   } catch (error) {
-    throw invalid(path, `has a line that is no JSON (${reasonOf(error)})`)
+    throw invalidFileError(path, `has a line that is no JSON (${reasonOf(error)})`)
   }
 }
 
-function invalid(path: string, detail: string): OfficeError {
+function invalidFileError(path: string, detail: string): OfficeError {
   return new OfficeError('evidence-invalid', `${path} ${detail}`)
 }

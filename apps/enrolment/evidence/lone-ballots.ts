@@ -32,7 +32,7 @@ const idOf = ({ person, nonce }: VerifiedEntry): string => `${person.place}/${no
  * copies in the first `servers` evidence files are considered. The result follows the order of the list of
  * voters.
  */
-export function loneAmong(
+export function findLoneEntries(
   entries: readonly VerifiedEntry[],
   copies: readonly VerifiedEntry[],
   servers: number,
@@ -40,33 +40,38 @@ export function loneAmong(
   const held = new Map(entries.map((entry) => [idOf(entry), { entry, holders: new Set<number>() }]))
   for (const copy of copies.filter(({ problem }) => problem === undefined))
     for (const file of copy.files) if (file < servers) held.get(idOf(copy))?.holders.add(file)
+
   return [...held.values()]
     .filter(({ holders }) => 2 * holders.size <= servers)
     .map(({ entry }) => entry)
     .sort((a, b) => a.person.place - b.person.place)
 }
 
-/** Returns the tickets of `entries` with their verified ballots. `judge` must already have read the files. */
-export async function ballotsOf(
+/** Returns the tickets of `entries` with their verified ballots. `verifier` must already have read the files. */
+export async function collectBallots(
   entries: readonly VerifiedEntry[],
   paths: readonly string[],
-  judge: EntryVerifier,
+  verifier: EntryVerifier,
 ): Promise<readonly HandedTicket[]> {
   const wanted = new Map(entries.map((entry) => [idOf(entry), entry]))
   const ballots: HandedTicket[] = []
+
   for (const [file, path] of paths.entries()) {
     if (![...wanted.values()].some(({ files }) => files.has(file))) continue
-    const verdictOn = judge.forFile()
-    for await (const kept of readEntries(path)) {
-      const found = await verdictOn(kept.entry)
-      const entry = readEntry(kept.entry)
-      if (typeof found === 'string' || !entry.ok || found.problem !== undefined) continue
-      if (!wanted.delete(idOf(found))) continue
+
+    const verifyEntry = verifier.forFile()
+    for await (const stored of readEntries(path)) {
+      const verified = await verifyEntry(stored.entry)
+      const entry = readEntry(stored.entry)
+      if (typeof verified === 'string' || !entry.ok || verified.problem !== undefined) continue
+      if (!wanted.delete(idOf(verified))) continue
+
       for (const { election, credential, ballot } of entry.value.tickets)
-        if (found.tickets.some((one) => one.election === election))
+        if (verified.tickets.some((ticket) => ticket.election === election))
           ballots.push({ election, credential, ballot: ballot! })
     }
   }
+
   return ballots.sort((a, b) => (a.credential < b.credential ? -1 : 1))
 }
 
@@ -83,7 +88,8 @@ export async function writeLoneBallots(directory: string, ballots: readonly Hand
 export async function readLoneBallots(directory: string): Promise<readonly HandedTicket[]> {
   const path = fileIn(directory)
   if (!(await pathExists(path))) return []
-  const read = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
-  if (read.success) return read.data
+
+  const parsed = FILE.safeParse(fromJson(await readInput(path, LONE_BALLOTS_BYTES_MAX)))
+  if (parsed.success) return parsed.data
   throw new OfficeError('evidence-invalid', `${path} is damaged; copy it again`)
 }

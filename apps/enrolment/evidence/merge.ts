@@ -23,17 +23,23 @@ import { fromHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { VoterList } from '../../office/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
-import { type IndexedVoter, missingColumn, VoterIndex } from '../entries/people.ts'
-import { type EnrolmentTerms, exchangesOf, termsText } from '../entries/terms.ts'
+import { findMissingColumn, type IndexedVoter, VoterIndex } from '../entries/people.ts'
+import { type EnrolmentTerms, encodeTerms, indexExchanges } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
 import { SESSIONS_RISK } from '../log-in/kinds.ts'
 import { ProviderKeys } from '../log-in/token.ts'
-import { agreeingFiles, commonKeys, type HeadMismatch, otherTerms, termsDiffer } from './agreement.ts'
+import {
+  describeOtherTerms,
+  findCommonKeys,
+  type HeadMismatch,
+  selectAgreeingFiles,
+  termsDifferError,
+} from './agreement.ts'
 import { type EntryConflict, resolveConflicts, type VerifiedEntry } from './conflicts.ts'
-import { countsOf, type EvidenceSource, heldIn, type SelectionCount } from './counts.ts'
+import { countSelections, type EvidenceSource, type SelectionCount, selectHeld } from './counts.ts'
 import { EntryVerifier } from './entry-verifier.ts'
 import { type EvidenceHead, readEntries, readHead } from './file.ts'
-import { ballotsOf, loneAmong } from './lone-ballots.ts'
+import { collectBallots, findLoneEntries } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
@@ -100,7 +106,7 @@ export interface MergedChoices {
   readonly common: readonly VerifiedEntry[]
   /** All entries with a verified log-in, from every file. */
   readonly verified: readonly VerifiedEntry[]
-  /** Yields the entries that would count with each selection of files. See {@link countsOf}. */
+  /** Yields the entries that would count with each selection of files. See {@link countSelections}. */
   counts(): Iterable<SelectionCount>
   /**
    * Returns the entries whose ballots are held by at most half of the enrolment servers. Considers the
@@ -115,7 +121,7 @@ const FILES_DIFFER = 'it has signed files with different entries after the end, 
 
 /**
  * Merges the files in `paths`. `otherPaths` lists additional signed files, which are not merged but are
- * passed to {@link countsOf}.
+ * passed to {@link countSelections}.
  */
 export async function mergeChoices(
   paths: readonly string[],
@@ -123,71 +129,56 @@ export async function mergeChoices(
   voters: VoterList,
   { onEntry, ...known }: MergeSteps,
 ): Promise<MergedChoices> {
-  const { files, given, faults: differing } = await countingFiles(paths, known)
+  const { files, given, faults: differing } = await selectCountingFiles(paths, known)
   const heads = files.map(({ head }) => head)
   const { terms } = heads[0]!
-  const { keys, faults: unknownKeys } = commonKeys(heads)
-  const missing = missingColumn(voters, terms.person)
+  const { keys, faults: unknownKeys } = findCommonKeys(heads)
+
+  const missing = findMissingColumn(voters, terms.person)
   if (missing !== undefined)
     throw new OfficeError(
       'column-missing',
       `the list of voters has no column "${quoted(missing)}", which the servers compare with log-ins`,
     )
+
   const people = new VoterIndex(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
-  const judge = new EntryVerifier(new EntryCheck(terms, people, provider))
-  const faults: MergeWarning[] = [...weaknessOf(terms), ...differing, ...unknownKeys]
+  const verifier = new EntryVerifier(new EntryCheck(terms, people, provider))
+
+  const faults: MergeWarning[] = [...warnOfSessions(terms), ...differing, ...unknownKeys]
   let done = 0
-  for (const [file, { path }] of files.entries()) {
-    const refused = new Map<string, number>()
-    const replaced = new Set<IndexedVoter>()
-    const verdictOn = judge.forFile()
-    for await (const kept of readEntries(path)) {
-      const found = await verdictOn(kept.entry)
-      const problem = typeof found === 'string' ? found : found.problem
-      if (problem !== undefined) countReason(refused, quoted(problem))
-      if (typeof found !== 'string') found.files.add(file)
-      if (typeof found !== 'string' && kept.hasReplaced === true) replaced.add(found.person)
-      onEntry?.(++done)
-    }
-    faults.push(...replacedAt(heads[file]!.registrar, replaced))
-    for (const [reason, count] of [...refused].sort(([a], [b]) => (a < b ? -1 : 1))) {
-      const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
-      faults.push({
-        code: 'entries-invalid',
-        desk: heads[file]!.registrar,
-        people: [],
-        detail: `${entriesDo} not count: ${reason}`,
-      })
-    }
-  }
+  for (const [file, { path, head }] of files.entries())
+    faults.push(...(await verifyFile(verifier, { path, head }, file, () => onEntry?.(++done))))
+
   const sources = heads.map((head) => sourceOf(head, true))
   const sourcePaths = files.map(({ path }) => path)
   for (const path of otherPaths) {
     const head = await readHead(path)
-    if (termsText(head.terms) !== termsText(terms)) continue
-    const verdictOn = judge.forFile()
-    for await (const kept of readEntries(path)) {
-      const found = await verdictOn(kept.entry)
-      if (typeof found !== 'string') found.files.add(sources.length)
+    if (encodeTerms(head.terms) !== encodeTerms(terms)) continue
+    const verifyEntry = verifier.forFile()
+    for await (const stored of readEntries(path)) {
+      const verified = await verifyEntry(stored.entry)
+      if (typeof verified !== 'string') verified.files.add(sources.length)
     }
     sources.push(sourceOf(head, false))
     sourcePaths.push(path)
   }
-  const { valid } = judge
-  const held = heldIn(valid, [...files.keys()])
+
+  const { valid } = verifier
+  const held = selectHeld(valid, [...files.keys()])
   const { standing, common, faults: conflicts } = resolveConflicts(held, files.length)
   const { kept, dropped } = capGroups(standing, terms)
   for (const conflict of conflicts) faults.push(conflict)
-  faults.push(...withoutRoom(dropped), ...misreadAmong(valid))
-  for (const [file, { registrar }] of heads.entries()) faults.push(...missingIn(file, registrar, kept))
+  faults.push(...warnOfFullGroups(dropped), ...warnOfMisread(valid))
+  for (const [file, { registrar }] of heads.entries()) faults.push(...warnOfMissing(file, registrar, kept))
+
   const merged = {
     terms,
-    electionName: commonName(heads),
+    electionName: findCommonName(heads),
     desks: heads.map(({ registrar }) => registrar),
     given,
     people,
-    rolls: rollsOf(terms, kept),
+    rolls: buildRolls(terms, kept),
     enrolled: kept.length,
     faults,
   }
@@ -195,14 +186,49 @@ export async function mergeChoices(
     merged,
     common,
     verified: valid,
-    counts: () => countsOf(valid, sources, (all) => capGroups(all, terms).kept),
+    counts: () => countSelections(valid, sources, (entries) => capGroups(entries, terms).kept),
     lone: (accepted) =>
-      terms.exchanges.length === 0 ? [] : loneAmong([...kept, ...accepted], valid, files.length),
-    ballots: (entries) => ballotsOf(entries, sourcePaths, judge),
+      terms.exchanges.length === 0 ? [] : findLoneEntries([...kept, ...accepted], valid, files.length),
+    ballots: (entries) => collectBallots(entries, sourcePaths, verifier),
   }
 }
 
-function weaknessOf({ acceptsSessions }: EnrolmentTerms): readonly MergeWarning[] {
+/** Verifies the entries of the counting file with the index `file`, and returns the warnings about them. */
+async function verifyFile(
+  verifier: EntryVerifier,
+  { path, head }: File,
+  file: number,
+  onEntry: () => void,
+): Promise<readonly MergeWarning[]> {
+  const refused = new Map<string, number>()
+  const replaced = new Set<IndexedVoter>()
+  const verifyEntry = verifier.forFile()
+  for await (const stored of readEntries(path)) {
+    const verified = await verifyEntry(stored.entry)
+    const problem = typeof verified === 'string' ? verified : verified.problem
+    if (problem !== undefined) countReason(refused, quoted(problem))
+    if (typeof verified !== 'string') {
+      verified.files.add(file)
+      if (stored.hasReplaced === true) replaced.add(verified.person)
+    }
+    onEntry()
+  }
+
+  const refusals = [...refused]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([reason, count]): MergeWarning => {
+      const entriesDo = count === 1 ? 'one entry does' : `${count} entries do`
+      return {
+        code: 'entries-invalid',
+        desk: head.registrar,
+        people: [],
+        detail: `${entriesDo} not count: ${reason}`,
+      }
+    })
+  return [...warnOfReplaced(head.registrar, replaced), ...refusals]
+}
+
+function warnOfSessions({ acceptsSessions }: EnrolmentTerms): readonly MergeWarning[] {
   const detail = `the servers have set acceptsSessions, so ${SESSIONS_RISK}`
   return acceptsSessions === true ? [{ code: 'sessions-accepted', detail, people: [] }] : []
 }
@@ -213,34 +239,40 @@ function sourceOf(head: EvidenceHead, isCounting: boolean): EvidenceSource {
 }
 
 /** Returns the files whose terms match the majority's, and a note about each of the other files. */
-async function countingFiles(
+async function selectCountingFiles(
   paths: readonly string[],
   { registrars, registrarName }: MergeSteps,
 ): Promise<Pick<MergedEvidence, 'given' | 'faults'> & { readonly files: readonly File[] }> {
-  const read = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
-  refuseDoubles(read)
-  refuseStrangers(read, registrars)
-  const { counting, leftOut } = await chooseFiles(read)
+  const loaded = await Promise.all(paths.map(async (path) => ({ path, head: await readHead(path) })))
+  refuseDoubles(loaded)
+  refuseStrangers(loaded, registrars)
+
+  const { counting, leftOut } = await chooseFiles(loaded)
   if (counting.length === 0)
     throw new OfficeError('evidence-twice', `no server is left, because for each one ${FILES_DIFFER}`)
-  const all = [...counting, ...leftOut]
-  const named = (files: readonly File[]): readonly EvidenceHead[] =>
+
+  const chosen = [...counting, ...leftOut]
+  const nameHeads = (files: readonly File[]): readonly EvidenceHead[] =>
     withAgreedNames(files.map(({ head }) => head)).map((head) => ({
       ...head,
       registrar: registrarName?.(head.key.registrar) ?? head.registrar,
     }))
-  const agreeing = agreeingFiles(counting)
-  if (agreeing.length === 0) throw termsDiffer(named(counting))
-  const heads = named(agreeing)
-  const given = named(all)
+
+  const agreeing = selectAgreeingFiles(counting)
+  if (agreeing.length === 0) throw termsDifferError(nameHeads(counting))
+
+  const heads = nameHeads(agreeing)
+  const given = nameHeads(chosen)
+
   const faults: MergeWarning[] = []
   for (const [i, head] of given.entries()) {
-    if (agreeing.includes(all[i]!)) continue
+    if (agreeing.includes(chosen[i]!)) continue
     // Verify the file's signature. Otherwise a forged first line could exclude an honest server.
-    await verifyEvidence(all[i]!.path)
-    if (i < counting.length) faults.push(otherTerms(heads[0]!, head))
+    await verifyEvidence(chosen[i]!.path)
+    if (i < counting.length) faults.push(describeOtherTerms(heads[0]!, head))
     else faults.push({ code: 'files-differ', desk: head.registrar, people: [], detail: FILES_DIFFER })
   }
+
   return { files: agreeing.map(({ path }, i) => ({ path, head: heads[i]! })), given, faults }
 }
 
@@ -254,15 +286,15 @@ export async function verifyEvidence(path: string): Promise<void> {
 }
 
 function countReason(counts: Map<string, number>, reason: string): void {
-  const kept = counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons'
-  counts.set(kept, (counts.get(kept) ?? 0) + 1)
+  const counted = counts.has(reason) || counts.size < FILE_NOTES_MAX ? reason : 'other reasons'
+  counts.set(counted, (counts.get(counted) ?? 0) + 1)
 }
 
 /** Returns the election name that appears in the most files. */
-function commonName(heads: readonly EvidenceHead[]): string {
+function findCommonName(heads: readonly EvidenceHead[]): string {
   const names = heads.map(({ electionName }) => electionName)
-  const times = (name: string): number => names.filter((other) => other === name).length
-  return quoted(names.toSorted((one, other) => times(other) - times(one))[0]!)
+  const countUses = (name: string): number => names.filter((other) => other === name).length
+  return quoted(names.toSorted((first, other) => countUses(other) - countUses(first))[0]!)
 }
 
 /**
@@ -270,13 +302,15 @@ function commonName(heads: readonly EvidenceHead[]): string {
  * for different elections or networks.
  */
 function refuseDoubles(files: readonly File[]): void {
-  const isDouble = (one: EvidenceHead, other: EvidenceHead): boolean =>
-    one.key.registrar === other.key.registrar &&
-    ((one.exportedAt ?? other.exportedAt) === undefined ||
-      one.terms.election !== other.terms.election ||
-      one.terms.network !== other.terms.network)
+  const isDouble = (first: EvidenceHead, other: EvidenceHead): boolean =>
+    first.key.registrar === other.key.registrar &&
+    ((first.exportedAt ?? other.exportedAt) === undefined ||
+      first.terms.election !== other.terms.election ||
+      first.terms.network !== other.terms.network)
+
   const double = files.find((file, i) => files.slice(0, i).some(({ head }) => isDouble(head, file.head)))
   if (double === undefined) return
+
   const { path, head } = double
   throw new OfficeError(
     'evidence-twice',
@@ -294,8 +328,9 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
   for (const { path, head } of files) {
     const lacks = (keys: readonly string[] | undefined): boolean =>
       keys?.includes(head.key.registrar) === false
-    const witness = certified === undefined ? files.find((one) => lacks(one.head.registrars)) : undefined
+    const witness = certified === undefined ? files.find((file) => lacks(file.head.registrars)) : undefined
     if (witness === undefined && !lacks(certified)) continue
+
     throw new OfficeError(
       'evidence-invalid',
       `${path} is from a server of the key ${head.key.registrar}, ` +
@@ -310,16 +345,18 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
  * each server gets its own list. In a shared list, a cheating server could add many false names to hide the
  * names that an honest server reports.
  */
-function replacedAt(registrar: string, replaced: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
+function warnOfReplaced(registrar: string, replaced: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
   if (replaced.size === 0) return []
+
   const people = [...replaced].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail = 'it has had entries with different keys in their names. Ask them whether they enrolled again'
   return [{ code: 'entries-replaced', desk: registrar, people, detail }]
 }
 
-function misreadAmong(entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
+function warnOfMisread(entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
   const misread = new Set(entries.filter(({ isMisread }) => isMisread).map(({ person }) => person))
   if (misread.size === 0) return []
+
   const people = [...misread].sort((a, b) => a.place - b.place).map(({ name }) => name)
   const detail =
     'a log-in fits them only as release 0.5 read the workbook, such as 00042 for M00042. It counts. ' +
@@ -327,21 +364,23 @@ function misreadAmong(entries: readonly VerifiedEntry[]): readonly MergeWarning[
   return [{ code: 'log-in-misread', detail, people }]
 }
 
-function withoutRoom(dropped: readonly VerifiedEntry[]): readonly MergeWarning[] {
+function warnOfFullGroups(dropped: readonly VerifiedEntry[]): readonly MergeWarning[] {
   if (dropped.length === 0) return []
+
   const detail =
     'their group of the exchange is full, so they are not on the roll. ' +
     'A server may have filled it on purpose. Tell the other registrars, and send these people letters'
   return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
-function missingIn(
+function warnOfMissing(
   file: number,
   registrar: string,
   entries: readonly VerifiedEntry[],
 ): readonly MergeWarning[] {
   const missing = entries.filter(({ files }) => !files.has(file))
   if (missing.length === 0) return []
+
   return [
     {
       code: 'entries-missing',
@@ -355,13 +394,14 @@ function missingIn(
   ]
 }
 
-function rollsOf(
+function buildRolls(
   { election, exchanges }: EnrolmentTerms,
   entries: readonly VerifiedEntry[],
 ): ReadonlyMap<string, readonly Enrollee[]> {
   const rolls = new Map<string, Enrollee[]>()
   if (exchanges.length === 0) rolls.set(election, [])
-  for (const uuid of exchangesOf({ exchanges }).keys()) rolls.set(uuid, [])
+  for (const uuid of indexExchanges({ exchanges }).keys()) rolls.set(uuid, [])
+
   for (const { person, tickets } of entries)
     for (const ticket of tickets)
       rolls.get(ticket.election)!.push({ person, credential: fromHex(ticket.credential, 32)! })

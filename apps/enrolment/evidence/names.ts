@@ -23,7 +23,7 @@ export function quoted(text: string): string {
  * majority, or two enrolment servers have the same name, the key is added to the name.
  */
 export function withAgreedNames(heads: readonly EvidenceHead[]): readonly EvidenceHead[] {
-  const agreed = heads.map((head) => agreedName(head, heads))
+  const agreed = heads.map((head) => findAgreedName(head, heads))
   const names = heads.map(({ registrar }, i) => quoted(agreed[i] ?? registrar))
   return heads.map((head, i) => {
     const name = names[i]!
@@ -33,9 +33,11 @@ export function withAgreedNames(heads: readonly EvidenceHead[]): readonly Eviden
   })
 }
 
-function agreedName(own: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
-  const said = heads
-    .map((head) => (head === own ? own.registrar : head.names?.[own.key.registrar]))
+function findAgreedName(subject: EvidenceHead, heads: readonly EvidenceHead[]): string | undefined {
+  const statedNames = heads
+    .map((head) => (head === subject ? subject.registrar : head.names?.[subject.key.registrar]))
     .filter((name) => name !== undefined)
-  return said.find((name) => 2 * said.filter((other) => other === name).length > said.length)
+  return statedNames.find(
+    (name) => 2 * statedNames.filter((other) => other === name).length > statedNames.length,
+  )
 }

@@ -10,7 +10,7 @@
 import { groupBy } from '../../../core/base/index.ts'
 import type { ExchangeTerms } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
-import { type EnrolmentTerms, exchangesOf } from '../entries/terms.ts'
+import { type EnrolmentTerms, indexExchanges } from '../entries/terms.ts'
 import type { VerifiedEntry } from './conflicts.ts'
 
 /**
@@ -35,15 +35,17 @@ export function capGroups(
   entries: readonly VerifiedEntry[],
   terms: Pick<EnrolmentTerms, 'exchanges'>,
 ): CappedEntries {
-  const exchanges = exchangesOf(terms)
+  const exchanges = indexExchanges(terms)
   const groups = groupBy(exchanges, ([, { weight, group }]) => `${weight}/${group}`)
+
   const dropped = new Set<VerifiedEntry>()
   for (const group of groups.values()) {
     const uuids = group.map(([uuid]) => uuid)
-    const own = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
+    const members = entries.filter(({ tickets }) => tickets.some(({ election }) => uuids.includes(election)))
     const max = Math.min(...uuids.map((uuid) => maxTickets(exchanges.get(uuid)!)))
-    if (own.length > max) for (const entry of byTurns(own).slice(max)) dropped.add(entry)
+    if (members.length > max) for (const entry of orderByTurns(members).slice(max)) dropped.add(entry)
   }
+
   return {
     kept: entries.filter((entry) => !dropped.has(entry)),
     dropped: entries.filter((entry) => dropped.has(entry)),
@@ -55,7 +57,7 @@ export function capGroups(
  * first. Entries are dropped from the end of this order, so the server with the most entries loses entries
  * first.
  */
-function byTurns(entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] {
+function orderByTurns(entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] {
   const seen = new Map<string, number>()
   return entries
     .toSorted((a, b) => a.issuedAt - b.issuedAt || a.person.place - b.person.place)

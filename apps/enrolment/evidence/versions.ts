@@ -8,9 +8,9 @@
  */
 import { createHash } from 'node:crypto'
 import { readEntry } from '../entries/entry.ts'
-import { termsText } from '../entries/terms.ts'
+import { encodeTerms } from '../entries/terms.ts'
 import { finalFrom } from './completeness.ts'
-import { type EvidenceHead, fingerprintOf, readEntries } from './file.ts'
+import { computeFingerprint, type EvidenceHead, readEntries } from './file.ts'
 
 export interface EvidenceFile {
   readonly path: string
@@ -37,21 +37,22 @@ export async function chooseFiles<T extends EvidenceFile>(files: readonly T[]): 
   const counting: T[] = []
   const leftOut: T[] = []
   for (const key of [...new Set(files.map(({ head }) => head.key.registrar))].sort()) {
-    const own = files.filter(({ head }) => head.key.registrar === key)
-    if (own.length === 1) counting.push(own[0]!)
-    else if (await contradict(own)) leftOut.push(await newest(own))
-    else counting.push(await newest(own))
+    const versions = files.filter(({ head }) => head.key.registrar === key)
+    if (versions.length === 1) counting.push(versions[0]!)
+    else if (await areContradictory(versions)) leftOut.push(await chooseNewest(versions))
+    else counting.push(await chooseNewest(versions))
   }
   return { counting, leftOut }
 }
 
-async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
+async function chooseNewest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
   const time = Math.max(...files.map(({ head }) => head.exportedAt ?? -1))
   if (time < 0) return files.at(-1)!
+
   const tied = files.filter(({ head }) => head.exportedAt === time)
   const final = tied.filter(({ head }) => isFinal(head))
   const latest = final.length > 0 ? final : tied
-  const fingerprints = await Promise.all(latest.map(({ path }) => fingerprintOf(path)))
+  const fingerprints = await Promise.all(latest.map(({ path }) => computeFingerprint(path)))
   return latest[fingerprints.indexOf(fingerprints.toSorted()[0]!)]!
 }
 
@@ -60,25 +61,26 @@ async function newest<T extends EvidenceFile>(files: readonly T[]): Promise<T> {
  * cheating, because an honest server can export again after its settings are corrected or the identity
  * provider adds keys.
  */
-async function contradict(files: readonly EvidenceFile[]): Promise<boolean> {
+async function areContradictory(files: readonly EvidenceFile[]): Promise<boolean> {
   const byTerms = new Map<string, Set<string>>()
   for (const { path, head } of files) {
     // Hashing also verifies the file's signature, so a forged file cannot exclude or replace an honest one.
-    const entries = await entriesHash(path)
-    const terms = termsText(head.terms)
+    const entries = await hashEntries(path)
+    const terms = encodeTerms(head.terms)
     if (isFinal(head)) byTerms.set(terms, (byTerms.get(terms) ?? new Set<string>()).add(entries))
   }
   return [...byTerms.values()].some(({ size }) => size > 1)
 }
 
 /** Hashes the entries of a file, ignoring their metadata, such as the arrival time. */
-async function entriesHash(path: string): Promise<string> {
+async function hashEntries(path: string): Promise<string> {
   const hashes = new Set<string>()
-  for await (const kept of readEntries(path)) {
-    const entry = readEntry(kept.entry)
+  for await (const stored of readEntries(path)) {
+    const entry = readEntry(stored.entry)
     if (entry.ok) hashes.add(createHash('sha256').update(JSON.stringify(entry.value)).digest('base64'))
   }
-  const all = createHash('sha256')
-  for (const hash of [...hashes].sort()) all.update(hash)
-  return all.digest('hex')
+
+  const digest = createHash('sha256')
+  for (const hash of [...hashes].sort()) digest.update(hash)
+  return digest.digest('hex')
 }

@@ -14,7 +14,7 @@ export interface AuthenticationSettings {
 }
 
 /** Returns the function that authenticates a request. For `private_key_jwt`, the secret is a key in PEM. */
-export function authenticationOf(
+export function createAuthentication(
   { authentication, keyId }: AuthenticationSettings,
   secret: string | undefined,
 ): oidc.ClientAuth {
@@ -24,10 +24,12 @@ export function authenticationOf(
       const key = await importClientKey(secret)
       return oidc.PrivateKeyJwt({ key, ...(keyId !== undefined && { kid: keyId }) })(...request)
     }
+
   return (server, client, body, headers) => {
     const methods = authentication ? [authentication] : server.token_endpoint_auth_methods_supported
     if (methods?.includes('client_secret_basic') === false)
       return oidc.ClientSecretPost(secret)(server, client, body, headers)
+
     // The library also escapes "-", ".", "_" and "~", which some providers do not decode.
     const pair = [client.client_id, secret].map((text) => encodeURIComponent(text).replaceAll('%20', '+'))
     headers.set('authorization', `Basic ${btoa(pair.join(':'))}`)

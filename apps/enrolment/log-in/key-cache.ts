@@ -11,16 +11,16 @@ import { ProviderKeys } from './token.ts'
 
 export class ProviderKeyCache {
   readonly keys: ProviderKeys
-  readonly #book: EntryStore
+  readonly #store: EntryStore
   readonly #provider: OidcProvider
   readonly #logger: Logger
   readonly #timer: NodeJS.Timeout
   #reading: Promise<void> | undefined
   #isDown = false
 
-  private constructor(keys: ProviderKeys, book: EntryStore, provider: OidcProvider, logger: Logger) {
+  private constructor(keys: ProviderKeys, store: EntryStore, provider: OidcProvider, logger: Logger) {
     this.keys = keys
-    this.#book = book
+    this.#store = store
     this.#provider = provider
     this.#logger = logger
     this.#timer = setInterval(() => void this.read().catch(() => {}), KEYS_INTERVAL_MS)
@@ -28,10 +28,10 @@ export class ProviderKeyCache {
   }
 
   /** Starts with the stored keys. Works even if the provider is unreachable. */
-  static async start(book: EntryStore, provider: OidcProvider, logger: Logger): Promise<ProviderKeyCache> {
-    const watch = new ProviderKeyCache(new ProviderKeys(await book.keys()), book, provider, logger)
-    await watch.read().catch(() => {})
-    return watch
+  static async start(store: EntryStore, provider: OidcProvider, logger: Logger): Promise<ProviderKeyCache> {
+    const cache = new ProviderKeyCache(new ProviderKeys(await store.keys()), store, provider, logger)
+    await cache.read().catch(() => {})
+    return cache
   }
 
   /** Whether the provider answered the last request. */
@@ -54,11 +54,12 @@ export class ProviderKeyCache {
 
   async #readNow(): Promise<void> {
     try {
-      const found = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
+      const newKeys = new ProviderKeys(await this.#provider.keys()).all.filter((key) => this.keys.isNew(key))
       // Store new keys before using them, or the evidence could contain an entry without the key that
       // verifies it.
-      if (found.length > 0) await this.#book.keepKeys(found)
-      for (const key of found) this.keys.add(key)
+      if (newKeys.length > 0) await this.#store.keepKeys(newKeys)
+      for (const key of newKeys) this.keys.add(key)
+
       if (this.#isDown) this.#logger.info('the identity provider answers again')
       this.#isDown = false
     } catch (error) {

@@ -87,13 +87,15 @@ const NAMES = ['name', 'given_name', 'family_name']
 const UNIQUE = ['sub', 'email', 'preferred_username']
 
 /** Returns how an account can pass as another voter with these claims, or undefined if no way is known. */
-export function impostureOf(
+export function findImposture(
   { kind, issuer, assignsNames }: KnownProvider,
   claims: readonly string[],
 ): string | undefined {
   const isKeycloak = kind === undefined ? /\/realms\/[^/]+\/?$/.test(issuer) : kind === 'keycloak'
-  const names = (some: readonly string[]): boolean => claims.some((claim) => some.includes(claim))
-  if (!isKeycloak || assignsNames === true || !names(NAMES) || names(UNIQUE)) return undefined
+  const usesAny = (candidates: readonly string[]): boolean =>
+    claims.some((claim) => candidates.includes(claim))
+  if (!isKeycloak || assignsNames === true || !usesAny(NAMES) || usesAny(UNIQUE)) return undefined
+
   return (
     'by default, users of Keycloak can change their own names, and so enrol as another voter; name sub or ' +
     'email under person, or let only administrators edit firstName and lastName (Realm settings, ' +
@@ -102,10 +104,11 @@ export function impostureOf(
 }
 
 /** Returns why this provider and these claims do not fit together, or undefined if no reason is known. */
-export function obstacleOf({ kind, issuer }: KnownProvider, claims: readonly string[]): string | undefined {
+export function findObstacle({ kind, issuer }: KnownProvider, claims: readonly string[]): string | undefined {
   const needed = HOSTS.find(([host]) => host.test(new URL(issuer).hostname))?.[1] ?? kind
   if (needed !== kind)
     return `this provider needs its own settings; set provider.kind: ${needed} at all servers`
+
   if (kind === 'entra' && claims.includes('sub'))
     return 'Entra ID gives each server another sub for the same person; name oid under person instead'
   if (kind === 'digital-authentication-app' && claims.some((claim) => claim !== 'sub'))

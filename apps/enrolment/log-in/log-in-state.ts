@@ -23,7 +23,7 @@ export interface LogInState {
 }
 
 /** An encrypted log-in state, as it is sent to the provider. */
-export interface SealedLogInState {
+export interface EncryptedLogInState {
   readonly state: string
   /** PKCE's code verifier (RFC 7636). Only this enrolment server can compute it from `state`. */
   readonly verifier: string
@@ -63,12 +63,12 @@ export class LogInStates {
     this.#pkce = derive('verifier')
     this.#now = now
     this.#lengthMax = lengthMax
-    this.#pages = new Map(pages.map((page) => new URL(page).href).map((page) => [hashOf(page), page]))
+    this.#pages = new Map(pages.map((page) => new URL(page).href).map((page) => [hashAddress(page), page]))
   }
 
-  seal({ nonce, returnTo, isByReference = false }: LogInState): SealedLogInState {
-    const stateWith = (place: string | Hashes): string =>
-      this.#encrypt(JSON.stringify([this.#now(), nonce, place, isByReference]))
+  encrypt({ nonce, returnTo, isByReference = false }: LogInState): EncryptedLogInState {
+    const stateWith = (target: string | Hashes): string =>
+      this.#encryptText(JSON.stringify([this.#now(), nonce, target, isByReference]))
     const whole = stateWith(returnTo)
     const state = whole.length <= this.#lengthMax ? whole : stateWith(this.#remember(returnTo))
     return { state, verifier: this.#verifierOf(state) }
@@ -78,20 +78,22 @@ export class LogInStates {
    * Decrypts a log-in state. Returns undefined if this enrolment server did not make the state, or if the
    * state is too old or its return address is forgotten.
    */
-  open(state: string): (LogInState & SealedLogInState) | undefined {
+  open(state: string): (LogInState & EncryptedLogInState) | undefined {
     const bytes = Buffer.from(state, 'base64url')
     if (bytes.length <= IV_BYTES + TAG_BYTES) return undefined
+
     try {
-      const opened = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
-      opened.setAuthTag(bytes.subarray(-TAG_BYTES))
-      const plain = Buffer.concat([opened.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), opened.final()])
-      const [at, nonce, place, isByReference = false] = fromJson(plain) as [
+      const decipher = createDecipheriv('aes-256-gcm', this.#key, bytes.subarray(0, IV_BYTES))
+      decipher.setAuthTag(bytes.subarray(-TAG_BYTES))
+      const plain = Buffer.concat([decipher.update(bytes.subarray(IV_BYTES, -TAG_BYTES)), decipher.final()])
+
+      const [at, nonce, target, isByReference = false] = fromJson(plain) as [
         number,
         string,
         string | Hashes,
         boolean?,
       ]
-      const returnTo = typeof place === 'string' ? place : this.#recall(place)
+      const returnTo = typeof target === 'string' ? target : this.#recall(target)
       if (returnTo === undefined || this.#now() - at > LOG_IN_MS) return undefined
       return { nonce, returnTo, isByReference, state, verifier: this.#verifierOf(state) }
     } catch {
@@ -99,15 +101,15 @@ export class LogInStates {
     }
   }
 
-  #encrypt(text: string): string {
+  #encryptText(text: string): string {
     const iv = randomBytes(IV_BYTES)
     const cipher = createCipheriv('aes-256-gcm', this.#key, iv)
     return Buffer.concat([iv, cipher.update(text), cipher.final(), cipher.getAuthTag()]).toString('base64url')
   }
 
   #remember(returnTo: string): Hashes {
-    this.#longReturns.set(hashOf(returnTo), returnTo)
-    return [hashOf(returnTo), hashOf(returnTo.split('?')[0]!)]
+    this.#longReturns.set(hashAddress(returnTo), returnTo)
+    return [hashAddress(returnTo), hashAddress(returnTo.split('?')[0]!)]
   }
 
   #recall([address, page]: Hashes): string | undefined {
@@ -119,6 +121,6 @@ export class LogInStates {
   }
 }
 
-function hashOf(address: string): string {
+function hashAddress(address: string): string {
   return createHash('sha256').update(address).digest().toString('base64url', 0, HASH_BYTES)
 }

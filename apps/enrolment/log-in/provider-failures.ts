@@ -79,20 +79,21 @@ const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
 ]
 
 /** Returns the failure behind the error of a request. */
-export function providerFailureOf(error: unknown): ProviderFailure {
+export function classifyFailure(error: unknown): ProviderFailure {
   if (!(error instanceof Error)) return 'wrong-answer'
   const { code } = error as NodeJS.ErrnoException
   const name = typeof code === 'string' ? code : error.name
-  return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? providerFailureOf(error.cause)
+  return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? classifyFailure(error.cause)
 }
 
 /** Returns the failures for which an entry with this token, straight from the provider, will be refused. */
-export function tokenFailures(
+export function findTokenFailures(
   token: string,
   { terms, people }: EntryCheck,
   now: number,
 ): readonly ProviderFailure[] {
   if (token.length > TOKEN_LENGTH_MAX) return ['wrong-answer']
+
   const [idToken = {}, person = idToken] = unverifiedParts(token)
   const faults: ProviderFailure[] = []
   if (!token.split(TOKEN_SEPARATOR).every(hasPublicSignature)) faults.push('signature')
@@ -102,6 +103,7 @@ export function tokenFailures(
   else if (ageError(at.value, now) !== undefined) faults.push('clock')
   if (Object.keys(terms.person).some((claim) => person[claim] === undefined)) faults.push('claim-missing')
   else if (people.isUnverified(person)) faults.push('email-unverified')
+
   return faults
 }
 

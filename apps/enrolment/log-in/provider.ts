@@ -14,9 +14,9 @@ import {
   PROVIDER_TIMEOUT_MS,
   QUOTE_LENGTH_MAX,
 } from '../limits.ts'
-import { authenticationOf } from './authentication.ts'
+import { createAuthentication } from './authentication.ts'
 import type { RequestSettings } from './kinds.ts'
-import { ADVICE, type ProviderFailure, providerFailureOf } from './provider-failures.ts'
+import { ADVICE, classifyFailure, type ProviderFailure } from './provider-failures.ts'
 import { hasPublicSignature, isUserinfoOf, TOKEN_SEPARATOR, unverifiedClaims } from './token.ts'
 
 export interface ProviderSettings extends RequestSettings {
@@ -67,8 +67,10 @@ export class OidcProvider {
     const { scopes, claims, acr, omit = [], signedUserinfo = false } = this.#settings
     const { prompt = omit.includes('max_age') ? 'login' : undefined } = this.#settings
     const acrValues = acr.length > 0 ? acr.join(' ') : this.#settings.acrValues
+
     const configuration = await this.#discover()
     const { claims_parameter_supported: takesClaims } = configuration.serverMetadata()
+
     const time = { auth_time: { essential: true } }
     const person = {
       // Ask for `email_verified`, because an unverified email address would let a person enrol as somebody
@@ -79,6 +81,7 @@ export class OidcProvider {
     const wanted = signedUserinfo
       ? { id_token: time, userinfo: person }
       : { id_token: { ...time, ...person } }
+
     const url = oidc.buildAuthorizationUrl(configuration, {
       redirect_uri: redirect,
       scope: [...new Set(['openid', ...scopes])].join(' '),
@@ -110,26 +113,29 @@ export class OidcProvider {
         expectedState: state,
         idTokenExpected: true,
       })
+
       const idToken = answer.id_token!
       if (this.#settings.signedUserinfo !== true) return idToken
       return idToken + TOKEN_SEPARATOR + (await this.#userinfo(idToken, answer.access_token))
     } catch (error) {
-      throw tokenError(error)
+      throw explainTokenError(error)
     }
   }
 
   /** Fetches the userinfo answer with its signature, which the library's own function would drop. */
   async #userinfo(idToken: string, accessToken: string): Promise<string> {
     const configuration = await this.#discover()
-    const { userinfo_endpoint: place } = configuration.serverMetadata()
+    const { userinfo_endpoint: endpoint } = configuration.serverMetadata()
     const unusable = new ProviderError('provider-down', 'voters cannot log in', undefined, 'userinfo')
-    if (place === undefined) throw unusable
+    if (endpoint === undefined) throw unusable
+
     const headers = new Headers({ accept: 'application/jwt' })
     const answer = await oidc
-      .fetchProtectedResource(configuration, accessToken, new URL(place), 'GET', undefined, headers)
+      .fetchProtectedResource(configuration, accessToken, new URL(endpoint), 'GET', undefined, headers)
       .catch((error: unknown) => {
         throw error instanceof oidc.WWWAuthenticateChallengeError ? unusable : error
       })
+
     const text = (await answer.text()).trim()
     const isOwn = isUserinfoOf(unverifiedClaims(idToken), unverifiedClaims(text), this.#settings.clientId)
     if (isOwn && hasPublicSignature(text) && /^[\w-]+\.[\w-]+\.[\w-]+$/.test(text)) return text
@@ -149,7 +155,7 @@ export class OidcProvider {
         ...(this.#usesPkce && { code_verifier: oidc.randomPKCECodeVerifier() }),
       })
     } catch (error) {
-      const failure = tokenError(error)
+      const failure = explainTokenError(error)
       // A working provider may answer such a code with any error, even with status 500.
       const isAboutCode = [undefined, 'request-refused', 'wrong-answer'].includes(failure.fault)
       if (!isAboutCode) throw failure
@@ -162,21 +168,22 @@ export class OidcProvider {
 
   /** Reads the provider's public keys. */
   async keys(): Promise<readonly JWK[]> {
-    const { jwks_uri: place } = (await this.#discover()).serverMetadata()
+    const { jwks_uri: endpoint } = (await this.#discover()).serverMetadata()
     try {
-      if (place === undefined) throw new Error('the provider names no keys')
-      const answer = await fetchThroughProxy(place, {
+      if (endpoint === undefined) throw new Error('the provider names no keys')
+      const answer = await fetchThroughProxy(endpoint, {
         redirect: 'error',
         headers: { accept: 'application/json' },
         signal: AbortSignal.timeout(PROVIDER_TIMEOUT_MS),
       })
       const text = answer.ok ? await answer.text() : ''
       if (text === '' || text.length > PROVIDER_KEYS_BYTES_MAX) throw new Error(`status ${answer.status}`)
+
       const { keys } = JSON.parse(text) as { readonly keys?: unknown }
       if (!Array.isArray(keys)) throw new Error('the list of keys has another form')
       return keys.slice(0, PROVIDER_KEYS_MAX) as readonly JWK[]
     } catch (error) {
-      throw down(error)
+      throw toProviderDown(error)
     }
   }
 
@@ -190,12 +197,12 @@ export class OidcProvider {
     readonly isPairwise: boolean
     readonly keys: number
   }> {
-    const known = (await this.#discover()).serverMetadata()
-    const { claims_supported: claims, id_token_signing_alg_values_supported: signs } = known
+    const metadata = (await this.#discover()).serverMetadata()
+    const { claims_supported: claims, id_token_signing_alg_values_supported: signs } = metadata
     return {
       ...(claims !== undefined && { claims }),
       signs: signs?.some((name) => !/^HS|^none$/.test(name)) !== false,
-      isPairwise: known.subject_types_supported?.includes('public') === false,
+      isPairwise: metadata.subject_types_supported?.includes('public') === false,
       keys: (await this.keys()).length,
     }
   }
@@ -203,16 +210,18 @@ export class OidcProvider {
   /** Reads the provider's OpenID configuration, and caches it. A failure is cached only for a short time. */
   #discover(): Promise<oidc.Configuration> {
     if (this.#configuration !== undefined) return this.#configuration
+
     const { issuer, clientId, clientSecret } = this.#settings
     const server = new URL(issuer)
     // Given the issuer alone, the library would compare issuers itself, but not those of Microsoft.
     // If the setting is the configuration's address by mistake, the error below names the right issuer.
-    const place = new URL(
+    const endpoint = new URL(
       `${server.href.replace(/\/(\.well-known\/.*)?$/, '')}/.well-known/openid-configuration`,
     )
-    const authentication = authenticationOf(this.#settings, clientSecret)
-    const found = oidc
-      .discovery(place, clientId, { [oidc.clockTolerance]: 120 }, authentication, {
+
+    const authentication = createAuthentication(this.#settings, clientSecret)
+    const discovery = oidc
+      .discovery(endpoint, clientId, { [oidc.clockTolerance]: 120 }, authentication, {
         [oidc.customFetch]: (address, init) => fetchThroughProxy(address, init as RequestInit),
         timeout: PROVIDER_TIMEOUT_MS / 1000,
         ...(isThisMachine(server.hostname) && { execute: [oidc.allowInsecureRequests] }),
@@ -227,20 +236,21 @@ export class OidcProvider {
         setTimeout(() => {
           this.#configuration = undefined
         }, PROVIDER_PAUSE_MS).unref()
-        throw down(error)
+        throw toProviderDown(error)
       })
-    this.#configuration = found
-    return found
+
+    this.#configuration = discovery
+    return discovery
   }
 }
 
-function down(cause: unknown): ProviderError {
+function toProviderDown(cause: unknown): ProviderError {
   if (cause instanceof ProviderError) return cause
   return new ProviderError(
     'provider-down',
     'the identity provider does not answer',
     cause,
-    providerFailureOf(cause),
+    classifyFailure(cause),
   )
 }
 
@@ -250,21 +260,25 @@ function isClientRefused(error: unknown): boolean {
 }
 
 /** Explains why a code could not be traded for a token. */
-function tokenError(error: unknown): ProviderError {
+function explainTokenError(error: unknown): ProviderError {
   // A new log-in would not help, so the voter is told that the provider is down.
   if (isClientRefused(error))
     return new ProviderError('provider-down', 'voters cannot log in', error, 'client-refused')
+
   if (error instanceof oidc.AuthorizationResponseError) {
-    if (error.error === 'temporarily_unavailable' || error.error === 'server_error') return down(error)
+    if (error.error === 'temporarily_unavailable' || error.error === 'server_error')
+      return toProviderDown(error)
     const fault = /^(invalid|unauthorized|unsupported)_/.test(error.error) ? 'request-refused' : undefined
     return new ProviderError('not-logged-in', 'the log-in was not finished', error, fault)
   }
+
   if (error instanceof oidc.ResponseBodyError)
     return error.error === 'invalid_grant'
       ? new ProviderError('not-logged-in', 'the log-in took too long, or was used before', error)
       : new ProviderError('token-invalid', 'the provider gives no token', error, 'request-refused')
+
   const code = error instanceof oidc.ClientError ? error.code : undefined
   return code !== undefined && /JWT|CLAIM|ATTRIBUTE|INVALID_RESPONSE/.test(code)
-    ? new ProviderError('token-invalid', 'the provider sent a wrong token', error, providerFailureOf(error))
-    : down(error)
+    ? new ProviderError('token-invalid', 'the provider sent a wrong token', error, classifyFailure(error))
+    : toProviderDown(error)
 }

@@ -26,6 +26,7 @@ export class TokenReferences {
       if (until >= this.#now() && this.#tokens.size < REFERENCES_MAX) break
       this.#tokens.delete(reference)
     }
+
     const reference = randomBytes(32).toString('hex')
     this.#tokens.set(reference, { token, until: this.#now() + REFERENCE_MS })
     return reference
@@ -33,8 +34,8 @@ export class TokenReferences {
 
   /** Returns a token and forgets it. Undefined if the reference is unknown, used or too old. */
   take(reference: string): string | undefined {
-    const kept = this.#tokens.get(reference)
+    const stored = this.#tokens.get(reference)
     this.#tokens.delete(reference)
-    return kept !== undefined && kept.until >= this.#now() ? kept.token : undefined
+    return stored !== undefined && stored.until >= this.#now() ? stored.token : undefined
   }
 }

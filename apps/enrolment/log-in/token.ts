@@ -108,19 +108,21 @@ export class ProviderKeys {
    */
   mayKnow(token: string): boolean {
     return token.split(TOKEN_SEPARATOR, 2).every((part) => {
-      const kid = headerOf(part)?.kid
+      const kid = readHeader(part)?.kid
       return this.all.some((key) => kid === undefined || key.kid === undefined || key.kid === kid)
     })
   }
 
   /** Returns the claims of a signed token; undefined if none of the keys has signed it. */
   async verify(token: string): Promise<IdentityClaims | undefined> {
-    const header = headerOf(token)
+    const header = readHeader(token)
     if (header === undefined || !ALGORITHMS.includes(header.alg)) return undefined
+
     let tries = 0
     for (const [id, key] of this.#keys) {
       if (header.kid !== undefined && key.kid !== undefined && key.kid !== header.kid) continue
       if (++tries > this.#triesMax) break
+
       const imported = `${id} ${header.alg}`
       if (!this.#imported.has(imported)) this.#imported.set(imported, importJWK(key, header.alg))
       try {
@@ -162,7 +164,7 @@ export function unverifiedClaims(token: string): IdentityClaims {
 
 /** Whether a token's header names a kind of signature that other registrars can verify. */
 export function hasPublicSignature(token: string): boolean {
-  return ALGORITHMS.includes(headerOf(token)?.alg ?? '')
+  return ALGORITHMS.includes(readHeader(token)?.alg ?? '')
 }
 
 /** Whether the way of logging in is one of those that the rule accepts. */
@@ -170,7 +172,7 @@ export function isStrongEnough(claims: IdentityClaims, { acr }: Pick<TokenRule, 
   return acr.length === 0 || acr.includes(String(claims.acr))
 }
 
-function headerOf(token: string): { readonly alg: string; readonly kid?: string } | undefined {
+function readHeader(token: string): { readonly alg: string; readonly kid?: string } | undefined {
   if (token.length > TOKEN_LENGTH_MAX) return undefined
   try {
     const { alg, kid } = decodeProtectedHeader(token)
@@ -188,25 +190,31 @@ export async function verifyToken(
   rule: TokenRule,
 ): Promise<Result<VerifiedLogIn, CodedError<'token-invalid'>>> {
   const { issuer, audiences, signedUserinfo = false } = rule
-  if (token.length > TOKEN_LENGTH_MAX) return wrong(`the token has more than ${TOKEN_LENGTH_MAX} characters`)
+  if (token.length > TOKEN_LENGTH_MAX)
+    return refuseToken(`the token has more than ${TOKEN_LENGTH_MAX} characters`)
+
   const [idToken = '', ...answers] = token.split(TOKEN_SEPARATOR, 3)
   const claims = await keys.verify(idToken)
-  if (claims === undefined) return wrong('the provider has not signed this token')
-  if (!isAddress(claims.iss, issuer)) return wrong('the token is from another provider')
-  const meant = [claims.aud].flat()
-  const client = meant.length === 1 ? meant[0] : claims.azp
-  if (typeof client !== 'string' || !meant.includes(client) || !audiences.includes(client))
-    return wrong('the token is for another service than these servers')
-  if (claims.nonce !== nonce) return wrong('the log-in was not made for these tickets')
-  if (!isStrongEnough(claims, rule)) return wrong('this way of logging in is not strong enough')
+  if (claims === undefined) return refuseToken('the provider has not signed this token')
+  if (!isAddress(claims.iss, issuer)) return refuseToken('the token is from another provider')
+
+  const audience = [claims.aud].flat()
+  const client = audience.length === 1 ? audience[0] : claims.azp
+  if (typeof client !== 'string' || !audience.includes(client) || !audiences.includes(client))
+    return refuseToken('the token is for another service than these servers')
+
+  if (claims.nonce !== nonce) return refuseToken('the log-in was not made for these tickets')
+  if (!isStrongEnough(claims, rule)) return refuseToken('this way of logging in is not strong enough')
   const at = logInTime(claims, rule)
   if (!at.ok) return at
+
   if (answers.length !== (signedUserinfo ? 1 : 0))
-    return wrong('the token does not fit the setting provider.signedUserinfo')
+    return refuseToken('the token does not fit the setting provider.signedUserinfo')
   const person = signedUserinfo ? await keys.verify(answers[0]!) : claims
-  if (person === undefined) return wrong('the provider has not signed this userinfo answer')
+  if (person === undefined) return refuseToken('the provider has not signed this userinfo answer')
   if (signedUserinfo && !isUserinfoOf(claims, person, client))
-    return wrong('the userinfo answer does not belong to this log-in')
+    return refuseToken('the userinfo answer does not belong to this log-in')
+
   return ok({ claims: person, at: at.value, issuedAt: Number(claims.iat), client })
 }
 
@@ -230,11 +238,13 @@ export function logInTime(
   { backdatesTokens, acceptsSessions }: Pick<TokenRule, 'backdatesTokens' | 'acceptsSessions'>,
 ): Result<number, CodedError<'token-invalid'>> {
   if (!Number.isSafeInteger(iat) || !(acceptsSessions || Number.isSafeInteger(authenticated)))
-    return wrong('the token does not say when the person logged in')
-  const made = Number(iat) + (backdatesTokens ? BACKDATED_S : 0)
-  const at = acceptsSessions ? made : Number(authenticated)
-  if (made - at > FRESH_S) return wrong('the person had logged in long before; a new log-in is needed')
-  return made - at < -CLOCK_SKEW_S ? wrong('the token is dated before the log-in') : ok(at)
+    return refuseToken('the token does not say when the person logged in')
+
+  const issuedAt = Number(iat) + (backdatesTokens ? BACKDATED_S : 0)
+  const at = acceptsSessions ? issuedAt : Number(authenticated)
+  if (issuedAt - at > FRESH_S)
+    return refuseToken('the person had logged in long before; a new log-in is needed')
+  return issuedAt - at < -CLOCK_SKEW_S ? refuseToken('the token is dated before the log-in') : ok(at)
 }
 
 /** Says why a log-in at `at` (in seconds) cannot count at `now` (in milliseconds); undefined if it can. */
@@ -244,7 +254,7 @@ export function ageError(at: number, now: number): string | undefined {
   return age > ENTRY_AGE_S ? 'the log-in is too old; a new one is needed' : undefined
 }
 
-function wrong(detail: string): Result<never, CodedError<'token-invalid'>> {
+function refuseToken(detail: string): Result<never, CodedError<'token-invalid'>> {
   return refuse('token-invalid', detail)
 }
 

@@ -8,13 +8,13 @@
  */
 import { fromHex } from '../../../core/base/index.ts'
 import type { IndexedVoter } from '../entries/people.ts'
-import { exchangesOf } from '../entries/terms.ts'
-import { sharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
+import { indexExchanges } from '../entries/terms.ts'
+import { findSharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
 import type { SelectionCount } from '../evidence/counts.ts'
 import type { Enrollee, MergedChoices, MergedEvidence, MergeWarning } from '../evidence/merge.ts'
 
 /** The people on an accepted roll. */
-interface Named {
+interface NamedRoll {
   /** One entry for each key of the roll. */
   readonly entries: readonly VerifiedEntry[]
   /**
@@ -40,21 +40,24 @@ export function withAcceptedRolls(
   hashOf: (roll: readonly Enrollee[]) => string,
 ): MergedEvidence & { readonly acceptedEntries: readonly VerifiedEntry[] } {
   if (accepted.size === 0) return { ...merged, acceptedEntries: [] }
+
   const { terms, desks: servers } = merged
-  const exchanges = exchangesOf(terms)
-  const all = [...counts()]
-  const own = all[0]!.entries
-  const nonces = new Map(own.map(({ person, nonce }) => [person, nonce]))
+  const exchanges = indexExchanges(terms)
+  const selections = [...counts()]
+  const ownEntries = selections[0]!.entries
+  const nonces = new Map(ownEntries.map(({ person, nonce }) => [person, nonce]))
+
   /**
    * Whether one of `entries` uses a key that belongs to another person. Such an entry counts only because
    * this selection of files leaves out the real owner's entry.
    */
   const hasTakenKey = (entries: readonly VerifiedEntry[], { held }: SelectionCount): boolean => {
     const others = entries.filter(({ person, nonce }) => nonces.get(person) !== nonce)
-    return others.length > 0 && sharedKeys(others, [...common, ...held()], servers.length).size > 0
+    return others.length > 0 && findSharedKeys(others, [...common, ...held()], servers.length).size > 0
   }
+
   const rolls = new Map(merged.rolls)
-  const named = new Map<string, Named>()
+  const named = new Map<string, NamedRoll>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
   /** Removes the people who are on another group's accepted roll, as the signers of this roll did. */
   const withoutOtherGroups = (
@@ -64,38 +67,41 @@ export function withAcceptedRolls(
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
   }
-  const find = (election: string, hash: string): Named | undefined => {
-    const matching = all.flatMap((count) => {
+  const identifyRoll = (election: string, hash: string): NamedRoll | undefined => {
+    const matching = selections.flatMap((count) => {
       const whole = count.entries.filter((entry) => keyIn(election, entry) !== undefined)
       const lists = [whole, withoutOtherGroups(election, whole)]
-      const entries = lists.find((list) => hashOf(rollOf(election, list)) === hash)
+      const entries = lists.find((list) => hashOf(buildRoll(election, list)) === hash)
       return entries === undefined || hasTakenKey(entries, count) ? [] : [{ ...count, entries }]
     })
-    return namedRoll(election, own, servers.length, matching)
+    return findKeyOwners(election, ownEntries, servers.length, matching)
   }
+
   // Repeat until no further roll is identified. To work out who is on one group's roll, we may first need to
   // know who is on another group's roll.
   for (let before = -1; named.size > before; ) {
     before = named.size
     for (const [election, hash] of accepted) {
-      const found = named.get(election) ?? find(election, hash)
-      if (found !== undefined) named.set(election, found)
+      const roll = named.get(election) ?? identifyRoll(election, hash)
+      if (roll !== undefined) named.set(election, roll)
     }
   }
+
   const leftOut = new Set<IndexedVoter>()
   for (const [election, whole] of merged.rolls) {
-    const entries = named.get(election)?.entries ?? withoutOtherGroups(election, own)
-    const roll = rollOf(election, entries)
-    const on = new Set(roll.map(({ person }) => person))
-    if (!accepted.has(election)) for (const { person } of whole) if (!on.has(person)) leftOut.add(person)
+    const entries = named.get(election)?.entries ?? withoutOtherGroups(election, ownEntries)
+    const roll = buildRoll(election, entries)
+    const onRoll = new Set(roll.map(({ person }) => person))
+    if (!accepted.has(election)) for (const { person } of whole) if (!onRoll.has(person)) leftOut.add(person)
     rolls.set(election, roll)
   }
+
   const acceptedEntries = [...named.values()].flatMap(({ entries }) => entries)
-  const shared = sharedKeys(acceptedEntries, verified, servers.length)
+  const shared = findSharedKeys(acceptedEntries, verified, servers.length)
   const faults = [
     ...withoutRepeats([...shared.values(), ...merged.faults]),
-    ...faultOf('other-group', leftOut),
-    ...faultOf('ticket-shared', new Set([...named.values()].flatMap(withoutKey))),
+    ...buildWarning('other-group', leftOut),
+    ...buildWarning('ticket-shared', new Set([...named.values()].flatMap(findKeyless))),
   ]
   return { ...merged, rolls, faults, acceptedEntries }
 }
@@ -104,33 +110,36 @@ function withoutRepeats(faults: readonly MergeWarning[]): readonly MergeWarning[
   return [...new Map(faults.map((fault) => [JSON.stringify(fault), fault])).values()]
 }
 
-function withoutKey({ entries, claimants }: Named): readonly IndexedVoter[] {
+function findKeyless({ entries, claimants }: NamedRoll): readonly IndexedVoter[] {
   const owners = new Set(entries.map(({ person }) => person))
   return [...claimants].filter((person) => !owners.has(person))
 }
 
-function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<IndexedVoter>): readonly MergeWarning[] {
+function buildWarning(
+  code: keyof typeof DETAILS,
+  listed: ReadonlySet<IndexedVoter>,
+): readonly MergeWarning[] {
   const people = [...listed].sort((a, b) => a.place - b.place).map(({ name }) => name)
   return people.length === 0 ? [] : [{ code, detail: DETAILS[code], people }]
 }
 
 /**
  * Finds the owner of each key on an accepted roll. Returns undefined if no selection of evidence files
- * reproduces the roll. `own` holds the entries from the evidence files that are being merged, and `servers`
+ * reproduces the roll. `merged` holds the entries from the evidence files that are being merged, and `servers`
  * is the number of those files. `matching` holds the selections that reproduce the roll.
  *
  * If two people have logged in with the same nonce, two selections can give the same roll but name different
- * owners for a key. In that case, an entry in `own` wins if most enrolment servers hold it. Otherwise the
+ * owners for a key. In that case, an entry in `merged` wins if most enrolment servers hold it. Otherwise the
  * earlier log-in wins, as in `conflicts.ts`.
  */
-function namedRoll(
+function findKeyOwners(
   election: string,
-  own: readonly VerifiedEntry[],
+  merged: readonly VerifiedEntry[],
   servers: number,
   matching: readonly SelectionCount[],
-): Named | undefined {
+): NamedRoll | undefined {
   const keyOf = (entry: VerifiedEntry): string | undefined => keyIn(election, entry)
-  const ownEntries = new Map(own.map((entry) => [entry.person, entry]))
+  const ownEntries = new Map(merged.map((entry) => [entry.person, entry]))
   const isCommon = ({ files }: VerifiedEntry): boolean => 2 * files.size > servers
   // Even an honest server's file can contain a key that the voter later replaced, if the file was exported
   // before enrolment ended.
@@ -138,13 +147,15 @@ function namedRoll(
     const current = ownEntries.get(entry.person)
     return current !== undefined && current.nonce !== entry.nonce && isCommon(current)
   }
+
   const [first, ...others] = matching.filter(
     ({ entries, hasEarlyFile }) => !hasEarlyFile || !entries.some(isReplaced),
   )
   if (first === undefined) return undefined
+
   const owners = new Map(first.entries.map((entry) => [keyOf(entry), entry]))
   const claimants = new Set(first.entries.map(({ person }) => person))
-  for (const entry of [...own, ...others.flatMap(({ entries }) => entries)]) {
+  for (const entry of [...merged, ...others.flatMap(({ entries }) => entries)]) {
     const owner = owners.get(keyOf(entry))
     if (owner === undefined || claimants.has(entry.person)) continue
     claimants.add(entry.person)
@@ -152,9 +163,10 @@ function namedRoll(
     const hasOtherKey = (ownEntries.get(entry.person) ?? entry).nonce !== entry.nonce
     if (order < 0 && !hasOtherKey) owners.set(keyOf(entry), entry)
   }
+
   // If most servers hold an entry, its person is the owner of its key. Additional evidence files must not
   // overrule this, because a single enrolment server can sign any number of files.
-  for (const entry of own) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
+  for (const entry of merged) if (isCommon(entry) && owners.has(keyOf(entry))) owners.set(keyOf(entry), entry)
   return { entries: [...owners.values()], claimants }
 }
 
@@ -163,7 +175,7 @@ function keyIn(election: string, { tickets }: VerifiedEntry): string | undefined
   return tickets.find((ticket) => ticket.election === election)?.credential
 }
 
-function rollOf(election: string, entries: readonly VerifiedEntry[]): readonly Enrollee[] {
+function buildRoll(election: string, entries: readonly VerifiedEntry[]): readonly Enrollee[] {
   return entries.flatMap((entry) => {
     const key = keyIn(election, entry)
     return key === undefined ? [] : [{ person: entry.person, credential: fromHex(key, 32)! }]

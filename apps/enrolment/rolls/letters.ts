@@ -48,12 +48,15 @@ export async function readLetters(
   exchanges: ReadonlyMap<string, ExchangeTerms>,
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<readonly LetterRoll[]> {
-  const known = new PersonDirectory<IndexedVoter>(people.all)
-  const find = finderOf(people.all, known)
-  const enrolled = new Set([...rolls.values()].flatMap((all) => all.map(({ person }) => person.place)))
-  const holdersIn = async (election: string, register: string): Promise<readonly Enrollee[]> => {
-    const read = await readRegisterFile(election, register)
-    const sealed = read.proven()
+  const directory = new PersonDirectory<IndexedVoter>(people.all)
+  const find = finderOf(people.all, directory)
+  const enrolled = new Set(
+    [...rolls.values()].flatMap((enrollees) => enrollees.map(({ person }) => person.place)),
+  )
+
+  const readHolders = async (election: string, register: string): Promise<readonly Enrollee[]> => {
+    const registerFile = await readRegisterFile(election, register)
+    const sealed = registerFile.proven()
     if (sealed === undefined && reporter !== undefined) warn(reporter, (t) => t.unsealed({ file: register }))
     if (sealed !== undefined && sealed.uuid !== election)
       throw new OfficeError(
@@ -61,18 +64,24 @@ export async function readLetters(
         `${register} was made for ${sealed.uuid}, so its codes cannot vote in ${election}; ` +
           'ask for new letters',
       )
-    return read.people.map((holder) => {
+
+    return registerFile.people.map((holder) => {
       const person = find(holder)
       if (person !== undefined) return { person, credential: holder.credentialOf() }
       const fault =
-        known.find(holder) === 'several' ? 'is the name of several voters' : 'is not on the list of voters'
+        directory.find(holder) === 'several'
+          ? 'is the name of several voters'
+          : 'is not on the list of voters'
       throw new OfficeError('letters-invalid', `${register}: "${labelOf(holder)}" ${fault}`)
     })
   }
+
   const letters: LetterRoll[] = []
   const reserveRegisters: ReserveRegister[] = []
-  for (const option of (await Promise.all(options.map((one) => placesIn(one, [...rolls.keys()])))).flat()) {
-    const { election, directory } = placeOf(option, [...rolls.keys()])
+  for (const option of (
+    await Promise.all(options.map((option) => expandDirectory(option, [...rolls.keys()])))
+  ).flat()) {
+    const { election, directory } = parseLettersOption(option, [...rolls.keys()])
     const register = await registerIn(directory)
     if (!(await pathExists(register))) {
       if (exchanges.get(election)?.isReserve !== true)
@@ -85,7 +94,8 @@ export async function readLetters(
       letters.push({ election, people: [], unnamed: entries })
       continue
     }
-    const holders = await holdersIn(election, register)
+
+    const holders = await readHolders(election, register)
     const twice = holders.filter(({ person }) => enrolled.has(person.place)).map(({ person }) => person.name)
     if (twice.length > 0)
       throw new OfficeError(
@@ -93,18 +103,21 @@ export async function readLetters(
         `${listText(twice)} got a letter and have also logged in, so they could vote twice; ` +
           'make letters only for the people in missing.csv',
       )
+
     for (const { person } of holders) {
-      const problem = holderProblem(person, enrolled, exchanges.get(election))
+      const problem = checkHolder(person, enrolled, exchanges.get(election))
       if (problem !== undefined)
         throw new OfficeError('letters-invalid', `${register}: "${person.name}" ${problem}`)
       enrolled.add(person.place)
     }
+
     letters.push({ election, people: holders, unnamed: [] })
-    const [reserve] = [...exchanges].find(([, one]) => isReserveOf(one, exchanges.get(election)!)) ?? []
-    const file = await reserveRegisterIn(directory)
+    const [reserve] = [...exchanges].find(([, terms]) => isReserveOf(terms, exchanges.get(election)!)) ?? []
+    const file = await findReserveRegister(directory)
     if (reserve !== undefined && file !== undefined)
-      reserveRegisters.push({ reserve, file, holders, owners: await holdersIn(reserve, file) })
+      reserveRegisters.push({ reserve, file, holders, owners: await readHolders(reserve, file) })
   }
+
   requireNamedReserves(letters, exchanges)
   requireRoom(letters, rolls, exchanges)
   requireNewKeys(letters, rolls)
@@ -121,7 +134,7 @@ interface ReserveRegister {
   readonly owners: readonly Enrollee[]
 }
 
-async function reserveRegisterIn(directory: string): Promise<string | undefined> {
+async function findReserveRegister(directory: string): Promise<string | undefined> {
   for (const name of ['reserve-register.xlsx', 'reserve-register.csv'])
     if (await pathExists(join(directory, name))) return join(directory, name)
   return undefined
@@ -134,17 +147,24 @@ function withOwners(
 ): readonly LetterRoll[] {
   const invalid = (fault: string): OfficeError =>
     new OfficeError('letters-invalid', `${file} ${fault}; ask for the files of these letters again`)
-  const placesOf = (all: readonly Enrollee[]): string => `${all.map(({ person }) => person.place).sort()}`
-  const ticketsOf = (all: readonly { readonly credential: Uint8Array }[]): string =>
-    `${all.map(({ credential }) => toHex(credential)).sort()}`
+  const placesOf = (enrollees: readonly Enrollee[]): string =>
+    `${enrollees.map(({ person }) => person.place).sort()}`
+  const ticketsOf = (holders: readonly { readonly credential: Uint8Array }[]): string =>
+    `${holders.map(({ credential }) => toHex(credential)).sort()}`
+
   if (placesOf(owners) !== placesOf(holders))
     throw invalid('does not have the same people as the register next to it')
-  const given = letters.filter(({ election, unnamed }) => election === reserve && unnamed.length > 0)
-  if (given.length === 0) return letters
+
+  const reserveLetters = letters.filter(({ election, unnamed }) => election === reserve && unnamed.length > 0)
+  if (reserveLetters.length === 0) return letters
+
   const tickets = ticketsOf(owners)
-  const own = given.find((one) => one.owners === undefined && ticketsOf(one.unnamed) === tickets)
-  if (own === undefined) throw invalid(`does not have the same tickets as roll.json of exchange ${reserve}`)
-  return letters.map((one) => (one === own ? { ...one, owners } : one))
+  const matching = reserveLetters.find(
+    (letter) => letter.owners === undefined && ticketsOf(letter.unnamed) === tickets,
+  )
+  if (matching === undefined)
+    throw invalid(`does not have the same tickets as roll.json of exchange ${reserve}`)
+  return letters.map((letter) => (letter === matching ? { ...letter, owners } : letter))
 }
 
 /**
@@ -165,6 +185,7 @@ function requireNewKeys(
         `a letter for ${election} has the key of another voter, "${owner.name}"; ask for new letters`,
       )
   }
+
   for (const { election, unnamed } of letters)
     for (const { credential } of unnamed) requireFree(election, credential)
   for (const { election, people } of letters)
@@ -194,7 +215,7 @@ function requireRoom(
   }
 }
 
-function holderProblem(
+function checkHolder(
   { place, weight }: IndexedVoter,
   served: ReadonlySet<number>,
   exchange?: ExchangeTerms,
@@ -233,14 +254,14 @@ function requireNamedReserves(
 /**
  * Expands a directory made by `psephos credentials tickets` into its subdirectories, one for each exchange.
  */
-async function placesIn(option: string, elections: readonly string[]): Promise<readonly string[]> {
-  const found: string[] = []
+async function expandDirectory(option: string, elections: readonly string[]): Promise<readonly string[]> {
+  const directories: string[] = []
   for (const uuid of elections)
-    if (await pathExists(join(option, uuid, 'roll.json'))) found.push(`${uuid}=${join(option, uuid)}`)
-  return found.length === 0 ? [option] : found
+    if (await pathExists(join(option, uuid, 'roll.json'))) directories.push(`${uuid}=${join(option, uuid)}`)
+  return directories.length === 0 ? [option] : directories
 }
 
-function placeOf(
+function parseLettersOption(
   option: string,
   elections: readonly string[],
 ): { readonly election: string; readonly directory: string } {
@@ -249,7 +270,7 @@ function placeOf(
   if (election === undefined || !isUuid(election) || !elections.includes(election))
     throw usageError(
       `--letters ${option}: say for which exchange the letters are: ` +
-        `${elections.map((one) => `${one}=DIR`).join(' or ')}`,
+        `${elections.map((uuid) => `${uuid}=DIR`).join(' or ')}`,
     )
   return { election, directory }
 }

@@ -21,8 +21,8 @@ import { warnOfWeights } from '../../office/register/codes/roll.ts'
 import { formHash } from '../../office/register/codes/roll-forms.ts'
 import type { WeightReport } from '../../office/register/codes/weight-report.ts'
 import type { IndexedVoter } from '../entries/people.ts'
-import { exchangesOf } from '../entries/terms.ts'
-import { completenessWarnings } from '../evidence/completeness.ts'
+import { indexExchanges } from '../entries/terms.ts'
+import { checkCompleteness } from '../evidence/completeness.ts'
 import type { VerifiedEntry } from '../evidence/conflicts.ts'
 import { writeLoneBallots } from '../evidence/lone-ballots.ts'
 import {
@@ -100,13 +100,14 @@ export async function makeRolls(
   reporter: Reporter,
 ): Promise<MadeRolls> {
   const { list, out, format = 'csv' } = options
-  const tell = slowProgress(reporter)
+  const reportProgress = slowProgress(reporter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,
-    onEntry: (done) => tell(() => `entries: ${done} verified`),
+    onEntry: (done) => reportProgress(() => `entries: ${done} verified`),
   })
-  const exchanges = exchangesOf(choices.merged.terms)
+
+  const exchanges = indexExchanges(choices.merged.terms)
   const isExchange = exchanges.size > 0
   const isWeighted = list.isWeighted && !isExchange
   // On the roll of an exchange, every entry has weight 1. All voters of one exchange have the same real
@@ -117,6 +118,7 @@ export async function makeRolls(
   })
   const entriesOf = (enrollees: readonly Enrollee[]): readonly RollEntry[] =>
     enrollees.map(({ person, credential }) => entryOf(credential, person.weight))
+
   const acceptedHash = isExchange ? undefined : options.accepted?.values().next().value
   const merged = withAcceptedRolls(choices, options.accepted ?? new Map(), (roll) =>
     formHash(publicCredentialsJson(entriesOf(roll), isWeighted), acceptedHash),
@@ -124,28 +126,35 @@ export async function makeRolls(
   const { terms, people, enrolled, desks: servers, electionName } = merged
   const faults = withFewKeyNotes(merged.faults)
   warnOfFiles(merged, reporter)
+
   if ([...merged.rolls.values()].every((roll) => roll.length === 0)) {
     const reasons = faults.length === 0 ? '' : `: ${faults.map(({ detail }) => detail).join('; ')}`
     throw new OfficeError('nobody-enrolled', `no entry counts, so the roll would be empty${reasons}`)
   }
+
   const letters = await readLetters(options.letters ?? [], merged.rolls, people, exchanges, reporter)
-  const all = [...merged.rolls].map(([uuid, enrollees]) => {
-    const own = letters.filter(({ election }) => election === uuid)
+  const allRolls = [...merged.rolls].map(([uuid, enrollees]) => {
+    const rollLetters = letters.filter(({ election }) => election === uuid)
     return {
       election: uuid,
-      enrollees: [...enrollees, ...own.flatMap((one) => one.people)],
-      unnamed: own.flatMap((one) => one.unnamed),
-      owners: own.flatMap((one) => one.owners ?? []),
+      enrollees: [...enrollees, ...rollLetters.flatMap((letter) => letter.people)],
+      unnamed: rollLetters.flatMap((letter) => letter.unnamed),
+      owners: rollLetters.flatMap((letter) => letter.owners ?? []),
     }
   })
-  const rolls = all.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
+  const rolls = allRolls.filter(({ enrollees, unnamed }) => enrollees.length + unnamed.length > 0)
+
   await makePrivateDirectory(out)
-  const placeOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
-  for (const { election } of rolls) await requireFree(join(placeOf(election), 'roll.json'))
+  const directoryOf = (uuid: string): string => (isExchange ? join(out, uuid) : out)
+  for (const { election } of rolls) await requireFree(join(directoryOf(election), 'roll.json'))
+
   const written: WrittenEnrolmentRoll[] = []
   for (const { election, enrollees, unnamed, owners } of rolls) {
-    const directory = placeOf(election)
-    const entries = [...entriesOf(enrollees), ...unnamed.map((one) => entryOf(one.credential, one.weight))]
+    const directory = directoryOf(election)
+    const entries = [
+      ...entriesOf(enrollees),
+      ...unnamed.map((entry) => entryOf(entry.credential, entry.weight)),
+    ]
     const roll = await writeRoll(directory, entries, isWeighted, list.weightScale)
     const register = join(directory, `register.${format}`)
     await writeRegister(register, [...enrollees, ...owners])
@@ -153,10 +162,12 @@ export async function makeRolls(
     const isReserve = exchanges.get(election)?.isReserve === true
     written.push({ election, isReserve, voters: entries.length, roll, register })
   }
-  const on = new Set(rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person.place)))
-  const absent = people.all.filter(({ place }) => !on.has(place))
+
+  const onRoll = new Set(rolls.flatMap(({ enrollees }) => enrollees.map(({ person }) => person.place)))
+  const absent = people.all.filter(({ place }) => !onRoll.has(place))
   const missing = join(out, `missing.${format}`)
   if (absent.length > 0) await writeMissing(missing, absent, list)
+
   return {
     election: terms.election,
     electionName,
@@ -166,8 +177,8 @@ export async function makeRolls(
     ...(await withLoneBallots(choices, merged.acceptedEntries, out, faults)),
     eligible: people.all.length,
     rolls: written,
-    empty: all.filter((one) => !rolls.includes(one)).map(({ election }) => election),
-    byLetter: letters.reduce((sum, one) => sum + one.people.length, 0),
+    empty: allRolls.filter((roll) => !rolls.includes(roll)).map(({ election }) => election),
+    byLetter: letters.reduce((sum, letter) => sum + letter.people.length, 0),
     ...(absent.length > 0 && { missing }),
     ...(!isExchange && {
       weights: warnOfWeights(
@@ -190,6 +201,7 @@ async function withLoneBallots(
 ): Promise<Pick<MadeRolls, 'ballots' | 'faults'>> {
   const lone = choices.lone(accepted)
   if (lone.length === 0) return { faults }
+
   const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
   const detail =
     'too few servers have their ballots for the exchange, so they may get no credential. ' +
@@ -208,7 +220,7 @@ function warnOfFiles({ terms, desks: servers, given }: MergedEvidence, reporter:
         `but the files of only ${servers.length} count. ` +
         'A cheating server could decide the roll: get the other files before you publish or sign it.',
     )
-  for (const warning of completenessWarnings(given, terms, Date.now())) reporter.warn(warning)
+  for (const warning of checkCompleteness(given, terms, Date.now())) reporter.warn(warning)
 }
 
 function warnOfUnnamed(reserve: string, count: number, reporter: Reporter): void {
@@ -245,15 +257,16 @@ async function writeMissing(
   ])
   const heading = ['name', ...(isWeighted ? ['weight'] : []), 'number', 'email', ...otherColumns]
   await writeTable(path, heading, rows, 0o600)
-  const at = (own: string): readonly number[] => [heading.indexOf(own)]
+
+  const columnsOf = (name: string): readonly number[] => [heading.indexOf(name)]
   const printed = Object.entries({ ...address, papers: paperColumns }).map(
-    ([role, names]) => [role, names.map((one) => heading.lastIndexOf(one))] as const,
+    ([role, names]) => [role, names.map((name) => heading.lastIndexOf(name))] as const,
   )
   const roles = {
     name: [0],
     weight: isWeighted ? [1] : [],
-    id: at('number'),
-    email: at('email'),
+    id: columnsOf('number'),
+    email: columnsOf('email'),
     ...Object.fromEntries(printed),
   }
   await saveMapping(mappingBeside(path), {
@@ -273,6 +286,7 @@ export function withFewKeyNotes(faults: readonly MergeWarning[]): readonly Merge
   const further = new Set(faults.filter(({ code }) => code === 'key-shared').slice(KEY_NOTES_MAX))
   const [first] = further
   if (first === undefined) return faults
+
   const detail = `${first.detail}. This holds for each of these pairs`
   const people = [...further].map((fault) => fault.people.join(' / '))
   return [...faults.filter((fault) => !further.has(fault)), { ...first, detail, people }]

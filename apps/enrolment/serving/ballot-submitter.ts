@@ -52,7 +52,7 @@ interface Progress {
 
 export class BallotSubmitter {
   readonly #options: SubmitterOptions
-  readonly #book: EntryStore
+  readonly #store: EntryStore
   readonly #logger: Logger
   readonly #stop = new AbortController()
   readonly #done: Promise<void>
@@ -61,9 +61,9 @@ export class BallotSubmitter {
   #lone: readonly HandedTicket[] = []
   #isDown = false
 
-  constructor(options: SubmitterOptions, book: EntryStore, logger: Logger) {
+  constructor(options: SubmitterOptions, store: EntryStore, logger: Logger) {
     this.#options = options
-    this.#book = book
+    this.#store = store
     this.#logger = logger
     this.#done = this.#run()
   }
@@ -89,6 +89,7 @@ export class BallotSubmitter {
     })
     if (this.#lone.length > 0)
       this.#logger.info('the server has read ballots.json', { ballots: this.#lone.length })
+
     while (!signal.aborted && exchanges.some((uuid) => this.#states[uuid]?.isOver !== true)) {
       try {
         await withNetwork(async (client) => {
@@ -111,14 +112,16 @@ export class BallotSubmitter {
     const exchange = await client.turnout(uuid)
     const { phase } = exchange
     if (isUpcoming(exchange)) return
+
     const progress = this.#progress.get(uuid) ?? { sent: new Set(), onBoard: new Set(), notOnRoll: new Set() }
     this.#progress.set(uuid, progress)
     const { onBoard, notOnRoll } = progress
+
     let ballots = 0
     let waiting: HandedTicket[] = []
     // An abandoned exchange has no board.
     if (!hasEndedWithoutResult(exchange))
-      for await (const ticket of ballotsIn(this.#book, this.#lone, uuid)) {
+      for await (const ticket of readBallots(this.#store, this.#lone, uuid)) {
         ballots++
         if (onBoard.has(ticket.credential) || notOnRoll.has(ticket.credential)) continue
         waiting.push(ticket)
@@ -128,12 +131,14 @@ export class BallotSubmitter {
         if (this.#stop.signal.aborted) return
       }
     await this.#handIn(client, uuid, waiting, takesBallots(exchange))
+
     const state = {
       ballots,
       onBoard: onBoard.size,
       notOnRoll: notOnRoll.size,
       isOver: !takesBallots(exchange) || onBoard.size + notOnRoll.size === ballots,
     }
+
     const before = this.#states[uuid]
     this.#states[uuid] = state
     if (before?.onBoard === state.onBoard && before.isOver === state.isOver) return
@@ -156,6 +161,7 @@ export class BallotSubmitter {
     }
     await Promise.all(tickets.filter(({ credential }) => sent.has(credential) || !isOpen).map(lookUp))
     if (!isOpen) return
+
     const missing = tickets.filter(({ credential }) => !onBoard.has(credential) && !notOnRoll.has(credential))
     const requests: Promise<void>[] = []
     while (missing.length > 0)
@@ -178,21 +184,22 @@ export class BallotSubmitter {
 }
 
 /** Yields each ticket of an exchange once, even if two people have handed in the same ticket. */
-async function* ballotsIn(
-  book: EntryStore,
+async function* readBallots(
+  store: EntryStore,
   lone: readonly HandedTicket[],
   uuid: string,
 ): AsyncGenerator<HandedTicket> {
   const seen = new Set<string>()
-  function* newIn(tickets: readonly HandedTicket[]): Generator<HandedTicket> {
+  function* selectNew(tickets: readonly HandedTicket[]): Generator<HandedTicket> {
     for (const ticket of tickets) {
       if (ticket.election !== uuid || ticket.ballot === undefined || seen.has(ticket.credential)) continue
       seen.add(ticket.credential)
       yield ticket
     }
   }
-  for await (const [, { entry }] of book.entries()) yield* newIn(entry.tickets)
-  yield* newIn(lone)
+
+  for await (const [, { entry }] of store.entries()) yield* selectNew(entry.tickets)
+  yield* selectNew(lone)
 }
 
 const fileIn = (directory: string): string => join(directory, 'exchanges.json')

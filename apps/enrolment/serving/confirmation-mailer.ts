@@ -37,7 +37,7 @@ function loggable(error: unknown): Record<string, string> {
 
 export class ConfirmationMailer {
   readonly #messages: MailerOptions
-  readonly #book: EntryStore
+  readonly #store: EntryStore
   readonly #addressee: AddresseeLookup
   readonly #logger: Logger
   readonly #stop = new AbortController()
@@ -51,9 +51,9 @@ export class ConfirmationMailer {
   #done: Promise<void> | undefined
   #isDown = false
 
-  constructor(messages: MailerOptions, book: EntryStore, addressee: AddresseeLookup, logger: Logger) {
+  constructor(messages: MailerOptions, store: EntryStore, addressee: AddresseeLookup, logger: Logger) {
     this.#messages = messages
-    this.#book = book
+    this.#store = store
     this.#addressee = addressee
     this.#logger = logger
     this.#pacer = new MailPacer(messages.server, messages.password)
@@ -66,7 +66,7 @@ export class ConfirmationMailer {
 
   /** Starts sending e-mails, including those that were still waiting when the server last stopped. */
   async start(): Promise<void> {
-    for (const [id, notice] of await this.#book.notices()) if (notice === 'waiting') this.#waiting.push(id)
+    for (const [id, notice] of await this.#store.notices()) if (notice === 'waiting') this.#waiting.push(id)
     this.#done = this.#run()
   }
 
@@ -92,6 +92,7 @@ export class ConfirmationMailer {
         })
         continue
       }
+
       try {
         await this.#sendAll()
       } catch (error) {
@@ -115,12 +116,13 @@ export class ConfirmationMailer {
       for (let sent = 0; this.#waiting.length > 0; sent++) {
         const connection = await this.#pacer.nextTurn(this.#stop.signal)
         if (connection === undefined) return
+
         const [id] = this.#waiting as [string]
-        const what = await this.#send(connection, id)
-        if (what !== 'lost') this.#waiting.shift()
-        if (what === 'unknown' || (what === 'lost' && sent === 0))
+        const outcome = await this.#send(connection, id)
+        if (outcome !== 'lost') this.#waiting.shift()
+        if (outcome === 'unknown' || (outcome === 'lost' && sent === 0))
           throw new OfficeError('mail-broken-off', 'the mail server closed the connection')
-        if (what !== 'handed') return
+        if (outcome !== 'handed') return
         this.#noteUp()
       }
     } finally {
@@ -134,24 +136,27 @@ export class ConfirmationMailer {
     if (person === undefined) return undefined
     const address = addressIn(person.email ?? '')
     if (address === undefined) {
-      await this.#book.note(id, 'refused')
+      await this.#store.note(id, 'refused')
       return undefined
     }
+
     const mail = this.#messages.mailTo(person.name, person.hasReplaced)
-    const { what } = await connection.send(address, mail, this.#stop.signal)
-    if (what === 'lost') return what
-    if (what === 'handed') this.#refused.clear()
-    else if (what !== 'unknown') this.#noteRefusal(address)
+    const { what: outcome } = await connection.send(address, mail, this.#stop.signal)
+    if (outcome === 'lost') return outcome
+    if (outcome === 'handed') this.#refused.clear()
+    else if (outcome !== 'unknown') this.#noteRefusal(address)
+
     const tries = (this.#tries.get(id) ?? 0) + 1
-    if (what === 'later' && tries < MAIL_TRIES_MAX) {
+    if (outcome === 'later' && tries < MAIL_TRIES_MAX) {
       this.#tries.set(id, tries)
       setTimeout(() => this.add(id), MAIL_LATER_MS).unref()
-      return what
+      return outcome
     }
+
     this.#tries.delete(id)
     // After an unknown outcome, a second e-mail could be a duplicate, so the person gets a letter instead.
-    await this.#book.note(id, what === 'handed' ? 'sent' : 'refused')
-    return what
+    await this.#store.note(id, outcome === 'handed' ? 'sent' : 'refused')
+    return outcome
   }
 
   /** Throws if so many addresses fail in a row that the cause must be the server. The e-mail then waits. */

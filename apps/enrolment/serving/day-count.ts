@@ -22,42 +22,42 @@ export class DayCount {
     this.#logger = logger
     this.#now = now
     this.#day = this.#today()
-    this.#timer = setInterval(() => this.#look(), LOOK_MS)
+    this.#timer = setInterval(() => this.#rollOver(), LOOK_MS)
     this.#timer.unref()
   }
 
   /** The counts of the last whole day; empty on the first day. */
   get lastDay(): Readonly<Record<string, number>> {
-    this.#look()
+    this.#rollOver()
     return this.#lastDay
   }
 
   /** Counts one more, and returns the count of the current day. */
-  add(what: string): number {
-    this.#look()
-    this.#counts[what] = (this.#counts[what] ?? 0) + 1
-    return this.#counts[what]
+  add(event: string): number {
+    this.#rollOver()
+    this.#counts[event] = (this.#counts[event] ?? 0) + 1
+    return this.#counts[event]
   }
 
   /** Stops the timer, and logs the counts of the current day. */
   stop(): void {
     clearInterval(this.#timer)
-    this.#tell()
+    this.#logCounts()
   }
 
   #today(): string {
     return new Date(this.#now()).toISOString().slice(0, 10)
   }
 
-  #look(): void {
+  #rollOver(): void {
     const today = this.#today()
     if (today === this.#day) return
     this.#lastDay = this.#counts
-    this.#tell()
+    this.#logCounts()
     this.#day = today
   }
 
-  #tell(): void {
+  #logCounts(): void {
     if (Object.keys(this.#counts).length > 0)
       this.#logger.info('entries and refusals of a day', { day: this.#day, ...this.#counts })
     this.#counts = {}

@@ -35,7 +35,7 @@ import {
 import type { ProviderKeyCache } from '../log-in/key-cache.ts'
 import type { LogInStates } from '../log-in/log-in-state.ts'
 import { type OidcProvider, ProviderError } from '../log-in/provider.ts'
-import { type ProviderFailureLog, tokenFailures } from '../log-in/provider-failures.ts'
+import { findTokenFailures, type ProviderFailureLog } from '../log-in/provider-failures.ts'
 import { TokenReferences } from '../log-in/references.ts'
 import { ageError } from '../log-in/token.ts'
 
@@ -110,8 +110,8 @@ export class EnrolmentServer {
     keys: RATE_LIMITED_PERSONS_MAX,
   })
   readonly #references: TokenReferences
-  readonly #entries = queueOf(WAITING_MAX)
-  readonly #logIns = queueOf(LOG_INS_MAX)
+  readonly #entries = createQueue(WAITING_MAX)
+  readonly #logIns = createQueue(LOG_INS_MAX)
 
   constructor(parts: EnrolmentParts) {
     this.#parts = parts
@@ -129,7 +129,8 @@ export class EnrolmentServer {
     if (!/^[0-9a-f]{64}$/.test(nonce))
       throw new RejectedEntryError('malformed', 'the nonce has 64 hexadecimal digits')
     this.#requireOpen(0)
-    const { state, verifier } = logInStates.seal({ nonce, returnTo, isByReference })
+
+    const { state, verifier } = logInStates.encrypt({ nonce, returnTo, isByReference })
     try {
       return await provider.logInAddress({ redirect: this.#redirect, nonce, state, verifier })
     } catch (error) {
@@ -147,9 +148,11 @@ export class EnrolmentServer {
     const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
     if (logInState === undefined)
       throw new RejectedEntryError('not-logged-in', 'it was not begun at this server, or took too long')
+
     const { returnTo } = logInState
-    const leave = await this.#logIns.acquireSlot(host)
-    if (leave === undefined) return `${returnTo}#log-in-refused=busy`
+    const releaseSlot = await this.#logIns.acquireSlot(host)
+    if (releaseSlot === undefined) return `${returnTo}#log-in-refused=busy`
+
     try {
       const token = await provider.token(new URL(query, this.#redirect), logInState)
       this.#noteFaults(token)
@@ -158,7 +161,7 @@ export class EnrolmentServer {
     } catch (error) {
       return `${returnTo}#log-in-refused=${this.#refusalOf(error).code}`
     } finally {
-      leave()
+      releaseSlot()
     }
   }
 
@@ -183,6 +186,7 @@ export class EnrolmentServer {
     if (text.length > RETURN_LENGTH_MAX || !URL.canParse(text)) return undefined
     const url = new URL(text)
     if (url.username !== '' || url.password !== '') return undefined
+
     url.hash = ''
     const place = url.origin + url.pathname
     const isOwnMachine = url.protocol === 'http:' && url.hostname === '127.0.0.1' && url.port !== ''
@@ -202,6 +206,7 @@ export class EnrolmentServer {
     // A token still verifies after whitespace is added to it. Refuse whitespace, or another enrolment server
     // could pad tokens to inflate this server's database and exports.
     if (/\s/.test(entry.token)) throw new RejectedEntryError('token-invalid', 'the token has blanks in it')
+
     const { place } = person
     if (!book.has(place, nonce, at)) {
       const isFromElsewhere = client !== clientId
@@ -220,18 +225,21 @@ export class EnrolmentServer {
               'there were too many entries from this person; try again in an hour',
             )
       this.#charged.set(logIn, true)
+
       const tickets = check.tickets(identified)
       if (!tickets.ok) throw RejectedEntryError.of(tickets.error)
-      const kept = { ...entry, tickets: withoutOthers(entry.tickets, tickets.value) }
+      const stored = { ...entry, tickets: stripOtherTickets(entry.tickets, tickets.value) }
       const isTold = onEntry !== undefined
       const arrivedAt = Math.floor(now() / 1000)
+
       // Check the deadline again, because verifying the token can take seconds. No entry may be stored after
       // the deadline, because evidence exported after the deadline must be complete.
       this.#requireOpen(LATE_ENTRY_MS)
-      const entered = await book.enter({ entry: kept, nonce, place, at, arrivedAt, isTold })
+      const entered = await book.enter({ entry: stored, nonce, place, at, arrivedAt, isTold })
       if (entered === 'new') onEntry?.(entryId(nonce, entry))
       else if (entered !== 'same') throw REFUSED[entered]
     }
+
     return { ...this.#receipt(entry), person: this.#person(identified) }
   }
 
@@ -248,7 +256,7 @@ export class EnrolmentServer {
   /** Logs why an entry with this token, which came straight from the provider, will be refused. */
   #noteFaults(token: string): void {
     const { check, faults, now } = this.#parts
-    for (const fault of tokenFailures(token, check, now())) faults.add(fault)
+    for (const fault of findTokenFailures(token, check, now())) faults.add(fault)
   }
 
   #refusalOf(error: unknown): RejectedEntryError {
@@ -278,9 +286,11 @@ export class EnrolmentServer {
     const { check, keys, now } = this.#parts
     const entry = readEntry(body)
     if (!entry.ok) throw RejectedEntryError.of(entry.error)
-    const leave = await this.#entries.acquireSlot(host)
-    if (leave === undefined)
+
+    const releaseSlot = await this.#entries.acquireSlot(host)
+    if (releaseSlot === undefined)
       throw new RejectedEntryError('busy', 'many people are enrolling now; try again in a minute')
+
     try {
       if (!keys.keys.mayKnow(entry.value.token))
         await keys.read().catch(() => {
@@ -289,13 +299,14 @@ export class EnrolmentServer {
             'the provider does not answer, so this log-in cannot be verified',
           )
         })
+
       const identified = await check.identify(entry.value)
       if (!identified.ok) throw RejectedEntryError.of(identified.error)
       const problem = ageError(identified.value.at, now())
       if (problem !== undefined) throw new RejectedEntryError('token-invalid', problem)
       return identified.value
     } finally {
-      leave()
+      releaseSlot()
     }
   }
 
@@ -320,7 +331,7 @@ export class EnrolmentServer {
  * Creates a request queue that a single host, such as a proxy, is allowed to fill. When the queue is full,
  * hosts take turns.
  */
-function queueOf(places: number): RequestQueue {
+function createQueue(places: number): RequestQueue {
   return new RequestQueue({ atOnce: places, atOncePerHost: places, waiting: places, waitingPerHost: places })
 }
 
@@ -329,15 +340,16 @@ function publicPart({ privateKey: _, ...key }: EnrolmentSigner): DeskKey {
 }
 
 /**
- * Drops the proofs and ballots of the tickets that are not in `own`, to save space. `own` holds the tickets
+ * Drops the proofs and ballots of the tickets that are not in `matching`, to save space. `matching` holds the tickets
  * that match the person's weight. The other tickets stay in the list, because the log-in's nonce is computed
  * from all tickets.
  */
-function withoutOthers(
+function stripOtherTickets(
   tickets: readonly HandedTicket[],
-  own: readonly HandedTicket[],
+  matching: readonly HandedTicket[],
 ): readonly HandedTicket[] {
   return tickets.map(
-    ({ election, credential }) => own.find((one) => one.election === election) ?? { election, credential },
+    ({ election, credential }) =>
+      matching.find((ticket) => ticket.election === election) ?? { election, credential },
   )
 }

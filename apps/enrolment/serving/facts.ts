@@ -18,7 +18,7 @@ import {
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import { nameOf } from '../../office/network/party-names.ts'
-import { preparedExchanges } from '../entries/terms.ts'
+import { listPreparedExchanges } from '../entries/terms.ts'
 import { FACTS_BYTES_MAX } from '../limits.ts'
 
 const FACTS = z.object({
@@ -46,6 +46,7 @@ export async function readFacts(
 ): Promise<ElectionFacts | undefined> {
   const election = await client.election(uuid)
   const { draft, reason } = election.record
+
   const cancelled = cancellationOf(election.record)
   if (cancelled !== undefined)
     throw new OfficeError('election-cancelled', `election ${uuid} was cancelled: ${cancelled.request.reason}`)
@@ -60,8 +61,9 @@ export async function readFacts(
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +
         'For log-ins, draft a single election without "spares"',
     )
-  const [genesis, found] = [await client.genesis(), await client.exchanges(election)]
-  const exchanges = preparedExchanges(found)
+
+  const genesis = await client.genesis()
+  const exchanges = listPreparedExchanges(await client.exchanges(election))
   return (
     exchanges && {
       election: uuid,
@@ -78,8 +80,8 @@ export async function readFacts(
  * Whether the server with these saved facts refuses log-ins that fit a voter only as release 0.5 read the
  * list. It does unless that release has opened it.
  */
-export function refusesMisread(kept: ElectionFacts | undefined): boolean {
-  return kept === undefined || kept.refusesMisread === true
+export function refusesMisread(saved: ElectionFacts | undefined): boolean {
+  return saved === undefined || saved.refusesMisread === true
 }
 
 const fileIn = (directory: string): string => join(directory, 'election.json')
@@ -93,6 +95,6 @@ export async function saveFacts(directory: string, facts: ElectionFacts): Promis
  */
 export async function loadFacts(directory: string, election: string): Promise<ElectionFacts | undefined> {
   const bytes = await readInput(fileIn(directory), FACTS_BYTES_MAX).catch(() => undefined)
-  const read = bytes && FACTS.safeParse(fromJson(bytes))
-  return read?.success === true && read.data.election === election ? read.data : undefined
+  const parsed = bytes && FACTS.safeParse(fromJson(bytes))
+  return parsed?.success === true && parsed.data.election === election ? parsed.data : undefined
 }

@@ -46,14 +46,15 @@ export async function serveMetrics(listen: string, server: MeteredServer): Promi
 /** Returns a function that reads all metrics as text. */
 export function createMetrics(server: MeteredServer): () => Promise<string> {
   const instruments = new Instruments()
-  const { open, eligible, enrolled, requests, provider, mail, failing, ballots } =
-    enrolmentGauges(instruments)
+  const { open, eligible, enrolled, requests, provider, mail, failing, ballots } = registerGauges(instruments)
   let day = ''
+
   return () => {
     const now = server.now()
     const today = new Date(now).toISOString().slice(0, 10)
     if (today !== day) enrolled.set(server.enrolled())
     day = today
+
     const { opensAt, closesAt } = server.terms
     open.set(Number(opensAt <= now && now < closesAt))
     eligible.set(server.eligible)
@@ -62,18 +63,20 @@ export function createMetrics(server: MeteredServer): () => Promise<string> {
     provider.set(Number(server.isProviderUp()))
     mail.set(Number(server.isMailUp() ?? true))
     failing.set(Number(now - server.count.failedAt < FAILURE_LOG_MS))
+
     const states = Object.values(server.exchanges())
     const sum = (of: 'ballots' | 'onBoard' | 'notOnRoll'): number =>
-      states.reduce((all, one) => all + one[of], 0)
+      states.reduce((total, state) => total + state[of], 0)
     ballots.set({ state: 'all' }, sum('ballots'))
     ballots.set({ state: 'on-board' }, sum('onBoard'))
     ballots.set({ state: 'not-on-roll' }, sum('notOnRoll'))
+
     return instruments.registry.metrics()
   }
 }
 
 /** Registers the metrics of an enrolment server. */
-export function enrolmentGauges(instruments: Instruments) {
+export function registerGauges(instruments: Instruments) {
   const gauge = (name: string, help: string) => instruments.gauge(`enrolment_${name}`, help)
   const open = gauge('open', 'Whether voters can log in now.')
   const eligible = gauge('eligible', 'People on the list of voters.')
@@ -107,5 +110,6 @@ export function enrolmentGauges(instruments: Instruments) {
       'before an exchange closes.',
     'state',
   )
+
   return { open, eligible, enrolled, requests, provider, mail, failing, ballots }
 }

@@ -25,16 +25,18 @@ const PACE = 600
  * Returns the mail server's settings and the e-mail's text. Returns undefined if people are notified by
  * letter instead.
  */
-export function messagesOf(
+export function buildMailerOptions(
   confirmation: ConfirmationSettings | 'post',
   facts: NoticeFacts,
 ): MailerOptions | undefined {
   if (confirmation === 'post') return undefined
+
   const { host, port, encryption, oauth, from, name, subject, text, replacedText = REPLACED } = confirmation
   const user = confirmation.user || (oauth === undefined ? '' : from)
-  const standard = standardText(facts)
+  const standard = writeStandardMail(facts)
   const mail = { subject: subject ?? standard.subject, text: text ?? standard.text }
   const withWarning = { ...mail, text: `${replacedText}\n\n${mail.text}` }
+
   return {
     server: { host, port, encryption, user, oauth, from, name, replyTo: '', pace: PACE },
     password: facts.password ?? '',
@@ -53,7 +55,7 @@ In both cases, log out of your account on every device that other people use.
 While you are logged in there, they can enrol in your name and replace your key.
 `
 
-function standardText({ electionName, registrar, contact, acceptsSessions }: NoticeFacts): MailText {
+function writeStandardMail({ electionName, registrar, contact, acceptsSessions }: NoticeFacts): MailText {
   const ending = contact === undefined ? '.' : `: ${contact}`
   return {
     subject: `You are enrolled: ${electionName}`,

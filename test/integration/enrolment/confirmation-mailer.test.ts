@@ -5,7 +5,7 @@ import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { MAIL_TRIES_MAX } from '../../../apps/enrolment/limits.ts'
 import { ConfirmationMailer } from '../../../apps/enrolment/serving/confirmation-mailer.ts'
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
-import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
+import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/output/mail/limits.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
 import { createMemoryDatabase } from '../../../storage/memory-database.ts'
@@ -29,7 +29,7 @@ describe('the e-mails of an enrolment server', () => {
       const log: string[] = []
       const messenger = new ConfirmationMailer(
         {
-          ...messagesOf(settings, { electionName: 'The bridge', registrar: 'Athens', password })!,
+          ...buildMailerOptions(settings, { electionName: 'The bridge', registrar: 'Athens', password })!,
           pauseMs: 1,
         },
         (await EntryStore.open(createMemoryDatabase(), () => undefined)).book,

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
+import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
@@ -12,7 +12,10 @@ const [MICROSOFT = '', GOOGLE = ''] = examplesIn('guides/mail.md')
 
 function messagesIn(recipe: string) {
   const text = examplesIn('guides/log-in.md')[0]!.replace(/^confirmation:\n(?: .*\n)+/m, recipe)
-  return messagesOf(parseSettings(text, 'enrolment.yaml').confirmation, { electionName: '', registrar: '' })!
+  return buildMailerOptions(parseSettings(text, 'enrolment.yaml').confirmation, {
+    electionName: '',
+    registrar: '',
+  })!
 }
 
 const serverOf = (recipe: string) => messagesIn(recipe).server

@@ -4,7 +4,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { UnsecuredJWT } from 'jose'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
-import { termsText } from '../../../apps/enrolment/entries/terms.ts'
+import { encodeTerms } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../apps/enrolment/evidence/merge.ts'
 import { RETURN_LENGTH_MAX } from '../../../apps/enrolment/limits.ts'
@@ -12,7 +12,7 @@ import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
 import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { ProviderKeys, verifyToken } from '../../../apps/enrolment/log-in/token.ts'
 import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
-import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
+import { buildMailerOptions } from '../../../apps/enrolment/serving/notice-text.ts'
 import { voterIndexOf } from '../../../apps/enrolment/start.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
@@ -92,7 +92,7 @@ describe('a voter gets on the roll', () => {
       }
       const merged = await rollAfter(google, { kind: 'google', acceptsSessions: true }, person)
       assert.deepEqual(notesOf(merged), ['sessions-accepted'])
-      assert.notEqual(termsText(merged.terms), termsText({ ...merged.terms, acceptsSessions: false }))
+      assert.notEqual(encodeTerms(merged.terms), encodeTerms({ ...merged.terms, acceptsSessions: false }))
     }
   })
 
@@ -105,7 +105,7 @@ describe('a voter gets on the roll', () => {
     }
     const person = { given_name: 'name', birthdate: 'birthday' }
     const { terms } = await rollAfter(france, { kind: 'franceconnect', acceptsSessions: true }, person)
-    assert.notEqual(termsText(terms), termsText({ ...terms, signedUserinfo: false }))
+    assert.notEqual(encodeTerms(terms), encodeTerms({ ...terms, signedUserinfo: false }))
   })
 
   it("through Japan's app, by sub", async () => {
@@ -127,7 +127,7 @@ describe('a server that accepts sessions', () => {
   it('tells the voter to log out', () => {
     const mail = MAIL.parse({ host: 'mail.example', from: 'vote@athens.example', name: 'Athens' })
     const text = (acceptsSessions: boolean): string =>
-      messagesOf(mail, { electionName: '', registrar: '', acceptsSessions })!.mailTo('Ada').text
+      buildMailerOptions(mail, { electionName: '', registrar: '', acceptsSessions })!.mailTo('Ada').text
     const advice = (text: string): unknown => text.match(/log out|nothing to do/g)
     assert.deepEqual([true, false].map(text).map(advice), [['log out'], ['nothing to do']])
     assert.match(text(false), /showed your name or said that you are enrolled/)
@@ -224,7 +224,7 @@ describe('the state of a log-in', () => {
   it('has at most 255 characters for every return address', () => {
     const states = started()
     for (let returnTo = 'http://127.0.0.1:1/'; returnTo.length <= RETURN_LENGTH_MAX; returnTo += 'a') {
-      const { state } = states.seal({ nonce, returnTo })
+      const { state } = states.encrypt({ nonce, returnTo })
       assert.ok(state.length <= 255)
       assert.equal(states.open(state)?.returnTo, returnTo)
     }
@@ -233,12 +233,12 @@ describe('the state of a log-in', () => {
   it('keeps the whole return address over a restart, unless the provider has a limit', () => {
     const [before, after] = [0, 1].map(() => new LogInStates(new Uint8Array(32), () => 0, [PAGE]))
     const returnTo = `${PAGE}?election=${nonce}`
-    assert.equal(after!.open(before!.seal({ nonce, returnTo }).state)?.returnTo, returnTo)
+    assert.equal(after!.open(before!.encrypt({ nonce, returnTo }).state)?.returnTo, returnTo)
   })
 
   it('leads back to the command or the page after a restart', () => {
     const after = (returnTo: string): unknown =>
-      started().open(started().seal({ nonce, returnTo }).state)?.returnTo
+      started().open(started().encrypt({ nonce, returnTo }).state)?.returnTo
     const command = `http://127.0.0.1:65535/${'a'.repeat(32)}`
     assert.deepEqual([command, `${PAGE}?lang=ja`, command + nonce].map(after), [command, PAGE, undefined])
   })

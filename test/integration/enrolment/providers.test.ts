@@ -6,9 +6,9 @@ import { readFileSync } from 'node:fs'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { jwtVerify } from 'jose'
-import { linesWithOtherDates } from '../../../apps/enrolment/entries/people.ts'
+import { findUnusualDates } from '../../../apps/enrolment/entries/people.ts'
 import { importClientKey } from '../../../apps/enrolment/log-in/authentication.ts'
-import { impostureOf, obstacleOf } from '../../../apps/enrolment/log-in/kinds.ts'
+import { findImposture, findObstacle } from '../../../apps/enrolment/log-in/kinds.ts'
 import { OidcProvider } from '../../../apps/enrolment/log-in/provider.ts'
 import { logInTime } from '../../../apps/enrolment/log-in/token.ts'
 import type { EnrolmentSettings } from '../../../apps/enrolment/settings.ts'
@@ -183,27 +183,27 @@ describe('the check of a provider', () => {
 
   it('says why a kind of provider cannot work', () => {
     const issuer = 'https://login.example/'
-    assert.match(obstacleOf({ issuer: 'https://accounts.google.com' }, ['email'])!, /kind: google/)
-    assert.match(obstacleOf({ issuer, kind: 'digital-authentication-app' }, ['name'])!, /does not sign/)
-    assert.equal(obstacleOf({ issuer, kind: 'digital-authentication-app' }, ['sub']), undefined)
-    assert.match(obstacleOf({ issuer, kind: 'entra' }, ['sub'])!, /name oid/)
-    assert.equal(obstacleOf({ issuer, kind: 'entra' }, ['oid']), undefined)
+    assert.match(findObstacle({ issuer: 'https://accounts.google.com' }, ['email'])!, /kind: google/)
+    assert.match(findObstacle({ issuer, kind: 'digital-authentication-app' }, ['name'])!, /does not sign/)
+    assert.equal(findObstacle({ issuer, kind: 'digital-authentication-app' }, ['sub']), undefined)
+    assert.match(findObstacle({ issuer, kind: 'entra' }, ['sub'])!, /name oid/)
+    assert.equal(findObstacle({ issuer, kind: 'entra' }, ['oid']), undefined)
   })
 
   it('finds names that users of Keycloak can edit, unless they are locked or do not decide', () => {
     const realm = { issuer: 'https://login.example/realms/athens' }
     for (const provider of [realm, { issuer: 'https://login.example/', kind: 'keycloak' } as const])
-      assert.match(impostureOf(provider, ['name', 'birthdate'])!, /change their own names.*assignsNames/)
-    assert.equal(obstacleOf(realm, ['name', 'birthdate']), undefined, 'the names may be locked')
-    assert.equal(impostureOf({ ...realm, assignsNames: true }, ['name', 'birthdate']), undefined)
+      assert.match(findImposture(provider, ['name', 'birthdate'])!, /change their own names.*assignsNames/)
+    assert.equal(findObstacle(realm, ['name', 'birthdate']), undefined, 'the names may be locked')
+    assert.equal(findImposture({ ...realm, assignsNames: true }, ['name', 'birthdate']), undefined)
     for (const claims of [['family_name', 'email'], ['number']])
-      assert.equal(impostureOf(realm, claims), undefined)
+      assert.equal(findImposture(realm, claims), undefined)
   })
 
   it('finds birth dates that no claim can match', () => {
     const list = unwrap(
       readVoterList(utf8('name;birthday\nAda;1990-05-02\nBo;02/05/1990\nCy;\nDi;2.5.1990\nEd;1990/5/2\n')),
     )
-    assert.deepEqual(linesWithOtherDates(list, { birthdate: 'birthday' }), [3])
+    assert.deepEqual(findUnusualDates(list, { birthdate: 'birthday' }), [3])
   })
 })

@@ -4,14 +4,14 @@
  */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
+import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
+import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import {
   type EnrolmentDependencies,
   type EnrolmentOptions,
   type RunningEnrolmentServer,
   startEnrolmentServer,
-} from '../../../apps/enrolment/index.ts'
-import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
-import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
+} from '../../../apps/enrolment/start.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { serverKeyBytes } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'

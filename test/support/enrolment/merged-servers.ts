@@ -6,7 +6,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
-import { type EnrolmentTerms, exchangesOf } from '../../../apps/enrolment/entries/terms.ts'
+import { type EnrolmentTerms, indexExchanges } from '../../../apps/enrolment/entries/terms.ts'
 import { type EvidenceHead, writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
@@ -108,7 +108,7 @@ export function anEnrolment(): TestEnrolment {
 }
 
 function aTicket(terms: EnrolmentTerms, uuid: string): TestTicket {
-  const { belenios, group, groups } = exchangesOf(terms).get(uuid)!
+  const { belenios, group, groups } = indexExchanges(terms).get(uuid)!
   for (;;) {
     const code = createCredential(systemRandom)
     const secret = credentialSecret(uuid, code)

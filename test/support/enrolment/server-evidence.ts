@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type JWK, SignJWT } from 'jose'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
-import { exchangesOf } from '../../../apps/enrolment/entries/terms.ts'
+import { indexExchanges } from '../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../apps/enrolment/evidence/file.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
@@ -40,7 +40,7 @@ export async function someEvidence(
     const open =
       exchanges.length === 0
         ? anOpenEntry({ network, election })
-        : anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
+        : anExchangedEntry({ network, election }, [...indexExchanges({ exchanges }).values()])
     const claims = { iss: ISSUER, aud: 'desk', email: `${name}@x.example`, auth_time: at, iat: at }
     const token = await new SignJWT({ ...claims, email_verified: true, nonce: open.nonce })
       .setProtectedHeader({ alg: 'ES256' })

@@ -1,6 +1,6 @@
 /** Which birth dates of a list fit a log-in. */
 import { strict as assert } from 'node:assert'
-import { linesWithOtherDates, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
+import { findUnusualDates, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList, type VoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
@@ -17,12 +17,12 @@ describe('birth dates with dots', () => {
   it('fit no namesake, and are reported, if the list puts the month first', () => {
     const list = listOf(MONTH_FIRST)
     assert.deepEqual(fitting(list), ['05.02.1990'])
-    assert.deepEqual(linesWithOtherDates(list, RULE), [2, 3])
+    assert.deepEqual(findUnusualDates(list, RULE), [2, 3])
   })
 
   it('still fit beside impossible dates, which are reported', () => {
     const list = listOf(`${MONTH_FIRST}Cy;13.05.1990\nDi;1990-05-32\nEd;1990-00-00\n`)
     assert.deepEqual(fitting(list), ['1990-02-05', '05.02.1990'])
-    assert.deepEqual(linesWithOtherDates(list, RULE), [3, 5])
+    assert.deepEqual(findUnusualDates(list, RULE), [3, 5])
   })
 })

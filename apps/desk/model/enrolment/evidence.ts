@@ -10,9 +10,9 @@ import { basename, join } from 'node:path'
 import { calendarTime, fromHex, reasonOf, toHex } from '../../../../core/base/index.ts'
 import { hasEndedWithoutResult, registrarsOf } from '../../../../core/ledger/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
-import { agreeingFiles } from '../../../enrolment/evidence/agreement.ts'
+import { selectAgreeingFiles } from '../../../enrolment/evidence/agreement.ts'
 import { exportTime, isOlder } from '../../../enrolment/evidence/completeness.ts'
-import { type EvidenceHead, fingerprintOf, readHead } from '../../../enrolment/evidence/file.ts'
+import { computeFingerprint, type EvidenceHead, readHead } from '../../../enrolment/evidence/file.ts'
 import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/merge.ts'
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
@@ -131,7 +131,7 @@ async function addFile(
     // an old copy.
     if (newer !== undefined && !isKept(head))
       throw new OfficeError('evidence-older', `a newer file of ${expected.registrarName(registrar)} is here`)
-    const fingerprint = await fingerprintOf(path)
+    const fingerprint = await computeFingerprint(path)
     const isReplaced = (one: Stored): boolean => isOlder(one.head, head) || one.head.exportedAt === undefined
     const dropped = own.filter(
       (one) => one.fingerprint === fingerprint || (!isKept(one.head) && isReplaced(one)),
@@ -229,7 +229,7 @@ async function storedFiles(
       const { registrar } = head.key
       const { mtimeMs } = await stat(path)
       const broughtAt = counted.brought?.[registrar] ?? Math.min(counted.at, mtimeMs)
-      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await fingerprintOf(path) }
+      return { path, head, registrar, broughtAt, mtimeMs, fingerprint: await computeFingerprint(path) }
     }),
   )
   // An earlier release also stored files from signers who are not registrars of the election.
@@ -314,7 +314,7 @@ async function count(
   const all = counting.map((one) => ({ ...one, at: exportTime(one.head, one.broughtAt) }))
   const undated = all.filter(({ head }) => head.exportedAt === undefined).map(({ registrar }) => registrar)
   const empty = COUNTED.parse({ version: 1, undated, eligible: voters.voters })
-  const agreeing = agreeingFiles(all)
+  const agreeing = selectAgreeingFiles(all)
   const terms = agreeing[0]?.head.terms
   if (terms === undefined) {
     const given = [...leftOut, ...all.map(({ registrar }) => registrar)]

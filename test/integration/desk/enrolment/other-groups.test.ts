@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { SignJWT } from 'jose'
-import { exchangesOf } from '../../../../apps/enrolment/entries/terms.ts'
+import { indexExchanges } from '../../../../apps/enrolment/entries/terms.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -38,9 +38,9 @@ function desksOf(network: string, election: string, exchanges: readonly string[]
     person: { email: 'email' },
     exchanges,
   }
-  const keys = () => anExchangedEntry({ network, election }, [...exchangesOf({ exchanges }).values()])
+  const keys = () => anExchangedEntry({ network, election }, [...indexExchanges({ exchanges }).values()])
   const keysIn = (group: number): ReturnType<typeof keys> => {
-    const own = [...exchangesOf({ exchanges }).values()].filter((one) => one.group === group)
+    const own = [...indexExchanges({ exchanges }).values()].filter((one) => one.group === group)
     for (;;) {
       const open = anExchangedEntry({ network, election }, own)
       const { tickets } = open.with('')

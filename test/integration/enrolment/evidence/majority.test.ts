@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { EntryStore } from '../../../../apps/enrolment/entries/entry-store.ts'
-import { exchangesOf } from '../../../../apps/enrolment/entries/terms.ts'
+import { indexExchanges } from '../../../../apps/enrolment/entries/terms.ts'
 import { writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import { readVoterList } from '../../../../apps/office/index.ts'
@@ -240,7 +240,7 @@ describe('the notes of a merge: the entries of the servers', () => {
   })
 
   it('do not count with the neutral element as a ticket, which would spoil the whole roll', async () => {
-    const { belenios } = exchangesOf(town.terms).get(town.uuids[groupOf(NEUTRAL, 2)]!)!
+    const { belenios } = indexExchanges(town.terms).get(town.uuids[groupOf(NEUTRAL, 2)]!)!
     const text = buildS0(belenios.fingerprint, toHex(NEUTRAL))
     const answers = [encryptNumbers(precompute(belenios.publicKey), text, GENERATOR, systemRandom)]
     const unsigned = { uuid: belenios.uuid, electionHash: belenios.hash, credential: NEUTRAL, answers }

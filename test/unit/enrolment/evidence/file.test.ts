@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { readFile, writeFile } from 'node:fs/promises'
-import { fingerprintOf, readHead } from '../../../../apps/enrolment/evidence/file.ts'
+import { computeFingerprint, readHead } from '../../../../apps/enrolment/evidence/file.ts'
 import { type MergedEvidence, verifyEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
 import {
   LONE_FILE_TRIES_MAX,
@@ -112,10 +112,10 @@ describe('the limits of evidence: a padded file of evidence', () => {
   it('is the same file with millions of empty lines, which no signature covers', () =>
     inTemporaryDirectory(async (directory) => {
       const file = await town.evidence(directory, 'Athens', { entries: [] })
-      const fingerprint = await fingerprintOf(file)
+      const fingerprint = await computeFingerprint(file)
       await writeFile(file, (await readFile(file, 'utf8')).replace('\n', '\r\n'.repeat(5_000_000)))
       await verifyEvidence(file)
-      assert.equal(await fingerprintOf(file), fingerprint)
+      assert.equal(await computeFingerprint(file), fingerprint)
     }))
 })
 

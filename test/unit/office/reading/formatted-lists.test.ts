@@ -8,7 +8,7 @@ import { textsFor } from '../../../../apps/desk/languages.ts'
 import { viewList } from '../../../../apps/desk/model/voters/list.ts'
 import { previewScreen } from '../../../../apps/desk/pages/polling/paper-list.ts'
 import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
-import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
+import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { readPeople } from '../../../../apps/enrolment/open.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
@@ -234,7 +234,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
 
   it("does not make a new desk take another account for a voter's", () => {
     const admits = (list: Uint8Array, sub: string) =>
-      personOf(new VoterIndex(inUse(list), person), { sub }, true).ok
+      findPerson(new VoterIndex(inUse(list), person), { sub }, true).ok
     assert.deepEqual([admits(book, 'M00042'), admits(book, '00042')], [true, false])
     assert.equal(admits(numbered('M00042', n(42)), 'M00042'), false)
     const rows = [

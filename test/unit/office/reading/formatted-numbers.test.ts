@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
+import { findPerson } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { type ListedVoter, readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
@@ -78,7 +78,7 @@ describe('a number with a format', () => {
 
   it('fits a log-in and a station if an .ods file shows Arabic digits', () => {
     const list = odsList('number', '٤٢', '"float" office:value="42"')
-    assert.ok(personOf(new VoterIndex(list, { sub: 'number' }), { sub: '42' }, true).ok)
+    assert.ok(findPerson(new VoterIndex(list, { sub: 'number' }), { sub: '42' }, true).ok)
     assert.equal(meaningOf('number\n42', list.voters, []), 'Ada')
   })
 

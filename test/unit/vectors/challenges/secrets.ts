@@ -60,7 +60,9 @@ function wholeDraftOf(the: ChallengeInputs): ElectionDraft {
 
 /** Two states that a desk has sealed. They differ, because each has a random nonce. */
 const DESK_KEY = new Uint8Array(32)
-const STATES = [0, 1].map(() => new LogInStates(DESK_KEY, () => 0).seal({ nonce: 'n', returnTo: 'r' }).state)
+const STATES = [0, 1].map(
+  () => new LogInStates(DESK_KEY, () => 0).encrypt({ nonce: 'n', returnTo: 'r' }).state,
+)
 
 export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   "the secret of a letter's credential or a ticket": (the) =>

@@ -90,8 +90,8 @@ const ATTACKS: readonly Attack[] = [
       'b = 0': ['envelopes.ts', '{ s: share, a, b }', '{ s: share, a, b: 0n }'],
       'a count leaves out blank': [
         'envelopes.ts',
-        'all.reduce((sum, point)',
-        'all.slice(1).reduce((sum, point)',
+        'factors.reduce((sum, point)',
+        'factors.slice(1).reduce((sum, point)',
       ],
     },
   },
@@ -146,7 +146,7 @@ const ATTACKS: readonly Attack[] = [
         'the subgroup is not checked': [
           'envelopes.ts',
           '= decodePoints(',
-          '= ((points) => curvePoints([points]))(',
+          '= ((points) => decodeValidPoints([points]))(',
         ],
       },
     }),
@@ -163,7 +163,7 @@ const ATTACKS: readonly Attack[] = [
       'one w serves two answers': [
         'envelopes.ts',
         'w = randomScalar(random)',
-        'w = hashToScalar(toHex(ballotId(asked.ballot)))',
+        'w = hashToScalar(toHex(ballotId(subject.ballot)))',
       ],
     },
   },

@@ -1,5 +1,5 @@
 /**
- * Defines the types for the desk's pages. `pages.ts` lists all pages, the server calls them, and `frame/`
+ * Defines the types for the desk's pages. `index.ts` lists all pages, the server calls them, and `frame/`
  * wraps their content in an HTML document.
  */
 

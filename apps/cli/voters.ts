@@ -11,19 +11,23 @@ import { count, indent, oneLine, table } from '../office/format/text.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { saveMapping } from '../office/reading/tables/mapping-file.ts'
 import type { VoterListLayout } from '../office/reading/voters/layout.ts'
-import { layoutLines, listSummary } from '../office/reading/voters/list-summary.ts'
+import { describeLayout, listSummary } from '../office/reading/voters/list-summary.ts'
 import type { MappingOptions } from '../office/reading/voters/mapping.ts'
 import { openColumns, openColumnWarning } from '../office/reading/voters/open-columns.ts'
 import type { MappingWarning } from '../office/reading/voters/proposal/mapping-warning.ts'
-import { listAtScale } from '../office/reading/voters/scale.ts'
+import { rescaleList } from '../office/reading/voters/scale.ts'
 import {
   mapVoters,
   type VoterList,
   type VoterListRejection,
   type VoterOptions,
 } from '../office/reading/voters/voter-list.ts'
-import { type VoterFileOptions, type VotersFile, withMapping } from '../office/reading/voters/voters-file.ts'
-import { cellWarnings, listWarnings, postalWarnings } from '../office/reading/voters/warnings.ts'
+import {
+  loadVoterOptions,
+  type VoterFileOptions,
+  type VotersFile,
+} from '../office/reading/voters/voters-file.ts'
+import { cellWarnings, checkPostalAddresses, listWarnings } from '../office/reading/voters/warnings.ts'
 import { type CredentialsOptions, tableOf, type VoterTable } from '../office/register/codes/credentials.ts'
 import {
   allot,
@@ -85,7 +89,11 @@ export interface ListSource {
 /** Reads a list's file, and its mapping. */
 export async function loadListSource(path: string, given: VoterListOption): Promise<ListSource> {
   keepHeapSmall()
-  return { path, bytes: await readInput(path, VOTERS_BYTES_MAX), options: await withMapping(path, given) }
+  return {
+    path,
+    bytes: await readInput(path, VOTERS_BYTES_MAX),
+    options: await loadVoterOptions(path, given),
+  }
 }
 
 /** Returns the voters in a file. Throws if the file is ambiguous, or if the user says that it was misread. */
@@ -122,10 +130,10 @@ export async function confirmReading(
   if (!read.ok) {
     // The table has the letters of the columns, which the options in the error need.
     const layout = mapVoters(bytes, options)
-    if (layout.ok) show(layoutLines(layout.value), layout.value)
+    if (layout.ok) show(describeLayout(layout.value), layout.value)
   }
-  const list = listAtScale(ofFile(path, read), given.weightScale)
-  show([...layoutLines(list.layout), ...listSummary(list)], list.layout)
+  const list = rescaleList(ofFile(path, read), given.weightScale)
+  show([...describeLayout(list.layout), ...listSummary(list)], list.layout)
   for (const doubt of isPaper ? cellWarnings(list) : listWarnings(list)) warn(prompter, doubt)
   if (!(await prompter.confirms([], `Go on with ${count(list.voters.length, 'voter')} as shown?`)))
     throw new OfficeError(
@@ -152,7 +160,7 @@ export async function votersForLetters(
   prompter: ListPrompter,
 ): Promise<VoterTable> {
   const list = await confirmVoters(options.voters, options, prompter)
-  for (const doubt of postalWarnings(list)) warn(prompter, doubt)
+  for (const doubt of checkPostalAddresses(list)) warn(prompter, doubt)
   return tableOf(list)
 }
 

@@ -16,7 +16,7 @@ import { makePrivateDirectory } from '../office/files/read-write.ts'
 import type { VoterList } from '../office/index.ts'
 import { knownPeers, type NetworkConnection, readTrust, withClient } from '../office/network/connection.ts'
 import { unclearText } from '../office/reading/tables/table.ts'
-import { listAtScale } from '../office/reading/voters/scale.ts'
+import { rescaleList } from '../office/reading/voters/scale.ts'
 import { readVoters } from '../office/reading/voters/voters-file.ts'
 import { findMissingColumn } from './entries/people.ts'
 import { readEnrolmentKey, rewordMissingKey } from './key.ts'
@@ -171,7 +171,7 @@ export function withConnection<T>(
 
 /** Returns the list with its weights in the scale of the election and its exchanges. */
 export function scaleVoters({ weightScale, exchanges }: ElectionFacts, { voters }: ServerFiles): VoterList {
-  return listAtScale(voters, weightScale ?? (exchanges.length > 0 ? 1 : undefined))
+  return rescaleList(voters, weightScale ?? (exchanges.length > 0 ? 1 : undefined))
 }
 
 export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner): string {

@@ -12,7 +12,7 @@ import type { Reporter } from '../office/diagnostics/reporter.ts'
 import { listSummary, type VoterList } from '../office/index.ts'
 import { fetchThroughProxy } from '../office/network/proxy-fetch.ts'
 import { MailConnection } from '../office/output/mail/server.ts'
-import { addressIn } from '../office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../office/reading/voters/addresses/mail-addresses.ts'
 import { cellWarnings } from '../office/reading/voters/warnings.ts'
 import { weightsWithoutExchange } from '../office/register/rolls/exchange/weights.ts'
 import { findUnusualDates, type UnmatchedPeople, VoterIndex } from './entries/people.ts'
@@ -104,7 +104,7 @@ function checkVoters(
 
 /** Warns if voters have no valid e-mail address, because they then get no confirmation. */
 function checkAddresses({ voters, lines }: VoterList): readonly TrialResult[] {
-  const without = lines.filter((_, index) => addressIn(voters[index]!.email ?? '') === undefined)
+  const without = lines.filter((_, index) => extractAddress(voters[index]!.email ?? '') === undefined)
   if (without.length === 0) return []
   return [
     warning(

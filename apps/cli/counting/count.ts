@@ -6,14 +6,14 @@ import { count, oneLine } from '../../office/format/text.ts'
 import { budgetText, budgetView } from '../../office/output/text/budget-text.ts'
 import {
   type CountedFile,
+  countFileBallots,
   countFiles,
   type FileCount,
-  sizeOf,
 } from '../../office/reading/ballots/count-file.ts'
 import { countText, fileCountView } from '../../office/reading/ballots/count-text.ts'
 import { BALLOT_MAPPING, type BallotMapping, type MappedSheet } from '../../office/reading/ballots/mapping.ts'
 import type { CountOptions } from '../../office/reading/ballots/settings.ts'
-import { ballotsBlt, ballotsCsv } from '../../office/reading/ballots/write.ts'
+import { formatBallotsBlt, formatBallotsCsv } from '../../office/reading/ballots/write.ts'
 import {
   type BudgetOptions,
   countBudgetFile,
@@ -21,7 +21,7 @@ import {
 } from '../../office/reading/budgets/count-budget.ts'
 import { countedPabulib } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
-import { mappingTable } from '../../office/reading/tables/mapping-table.ts'
+import { drawMappingTable } from '../../office/reading/tables/mapping-table.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 
@@ -83,7 +83,7 @@ async function checkOptions(files: readonly string[], isBudget: boolean, options
 /** Writes the ballots, and returns sentences that say what the file has and what it lacks. */
 async function writeBallots(out: string, counted: FileCount): Promise<string> {
   const isBlt = extname(out).toLowerCase() === '.blt'
-  const text = isBlt ? ballotsBlt(counted) : ballotsCsv(counted)
+  const text = isBlt ? formatBallotsBlt(counted) : formatBallotsCsv(counted)
   if (text === undefined) throw usageError('--out: a BLT file has only rankings; write a .csv file')
   await writeNewFile(out, text, 0o644)
   const { valid, blank, invalid } = counted.outcome
@@ -113,7 +113,7 @@ function mappingLines({ headings, roles, rows, mapping }: MappedSheet): readonly
     ]),
     ...answer.map((at, i) => [`answer ${mapping.answers?.[i] ?? i + 1}`, [at]]),
   ]
-  return mappingTable(headings, { ...Object.fromEntries(named), copies }, rows)
+  return drawMappingTable(headings, { ...Object.fromEntries(named), copies }, rows)
 }
 
 /** Shows how files of ballots were read. If something was left out, asks the user to check that. */
@@ -121,7 +121,9 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   const isSingle = files.length === 1
   const linesOf = (lines: (file: CountedFile) => readonly string[]): readonly string[] =>
     files.flatMap((one) => lines(one).map((line) => oneLine(isSingle ? line : `${one.file}: ${line}`)))
-  const account = linesOf((one) => (isSingle ? one.account : [count(sizeOf(one), 'ballot'), ...one.account]))
+  const account = linesOf((one) =>
+    isSingle ? one.account : [count(countFileBallots(one), 'ballot'), ...one.account],
+  )
   const warnings = linesOf((one) => one.warnings)
   const tables = files.flatMap(({ file, table }) =>
     table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],

@@ -19,8 +19,12 @@ import { timeAfter } from '../../office/plans/changes/send.ts'
 import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import { withConsequences } from '../../office/plans/consequences/consequences.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
-import { type CountingSheet, differencesOf, sheetOf } from '../../office/reading/ballots/paper-figures.ts'
-import { readPaperCount, totalsFrom } from '../../office/reading/ballots/paper-files.ts'
+import {
+  type CountingSheet,
+  comparePaperTotals,
+  sheetOf,
+} from '../../office/reading/ballots/paper-figures.ts'
+import { loadTotalsDetails, readPaperCount } from '../../office/reading/ballots/paper-files.ts'
 import { totalsOutcome } from '../../office/reading/chain/totals-status.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { requireApproval } from '../confirm.ts'
@@ -40,7 +44,7 @@ export async function runPaper(
     const stated = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )
-    const { totals, account } = await totalsFrom(file, stated, record, context)
+    const { totals, account } = await loadTotalsDetails(file, stated, record, context)
     const all = currentRecords(await readGroupForActs(client, uuid))
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
     if (!plan.isStated) {
@@ -93,7 +97,7 @@ function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: To
 const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
 
 function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {
-  const differences = differencesOf(sheet, own, other)
+  const differences = comparePaperTotals(sheet, own, other)
   const lines = differences.slice(0, PAPER_DIFFERENCES_MAX).map((one) => {
     const place = one.question === undefined ? '' : `question ${one.question + 1}, `
     return `  ${place}${figureText(sheet, one)} (theirs: ${valueText(sheet, one, one.other)})`

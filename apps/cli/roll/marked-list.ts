@@ -11,9 +11,9 @@ import {
 import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
 import {
-  chosenRows,
   openColumns,
   openColumnWarning,
+  toRowSelection,
   type ValueColumn,
 } from '../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../office/reading/voters/proposal/mapping-warning.ts'
@@ -97,7 +97,7 @@ async function askForRows(
             word.trim() === `#${i + 1}` || (value !== '' && valueKey(value) === valueKey(word)),
         ),
       )
-    const only = found.every(({ length }) => length === 1) ? chosenRows(found.flat()) : undefined
+    const only = found.every(({ length }) => length === 1) ? toRowSelection(found.flat()) : undefined
     if (only) return { only }
     show('Type choices of one column, such as #1, or type all.')
   }

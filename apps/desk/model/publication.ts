@@ -12,7 +12,7 @@ import { draftFeatures } from '../../office/reading/drafts/features.ts'
 import { isYes } from '../../office/reading/drafts/provisions.ts'
 import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
-import { finerScale } from '../../office/reading/voters/scale.ts'
+import { findFinerScale } from '../../office/reading/voters/scale.ts'
 import type { ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { RELEASE_WITHIN } from '../limits.ts'
@@ -63,7 +63,7 @@ export async function planDraft(
   const listedScale = list?.ok ? list.value.weightScale : 1n
   // An interrupted publication must go on with the same draft.
   const stated = wholeIn(draft.weightScale ?? 1)
-  const scale = list?.ok && stated ? finerScale(list.value.voters, BigInt(stated)) : undefined
+  const scale = list?.ok && stated ? findFinerScale(list.value.voters, BigInt(stated)) : undefined
   if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
   if (listed && lacksEligible(draft) && !progress.isPublishing) {
     const weight = listed.reduce((sum, one) => sum + Number(one), 0)

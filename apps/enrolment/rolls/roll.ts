@@ -11,7 +11,7 @@ import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/files/read-write.ts'
 import { writeTable } from '../../office/files/spreadsheet.ts'
 import type { TableFormat } from '../../office/files/table-format.ts'
-import { namedColumns } from '../../office/reading/tables/mapping.ts'
+import { nameColumns } from '../../office/reading/tables/mapping.ts'
 import { saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { scaleOf } from '../../office/reading/voters/scale.ts'
 import type { VoterList } from '../../office/reading/voters/voter-list.ts'
@@ -274,7 +274,7 @@ async function writeMissing(
     ...(scaleOf(absent) > 1n && { decimalSign: '.' }),
     skippedRows: [],
     headings: heading,
-    columns: namedColumns(roles, heading),
+    columns: nameColumns(roles, heading),
   })
 }
 

@@ -10,7 +10,7 @@ import { REFUSED_IN_A_ROW_MAX } from '../../office/output/mail/limits.ts'
 import { MailPacer } from '../../office/output/mail/pacer.ts'
 import type { DeliveryResult, MailConnection, MailServer } from '../../office/output/mail/server.ts'
 import type { MailText } from '../../office/output/mail/text.ts'
-import { addressIn } from '../../office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../../office/reading/voters/addresses/mail-addresses.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { MAIL_LATER_MS, MAIL_TRIES_MAX } from '../limits.ts'
 
@@ -134,7 +134,7 @@ export class ConfirmationMailer {
   async #send(connection: MailConnection, id: string): Promise<DeliveryResult['what'] | undefined> {
     const person = await this.#addressee(id)
     if (person === undefined) return undefined
-    const address = addressIn(person.email ?? '')
+    const address = extractAddress(person.email ?? '')
     if (address === undefined) {
       await this.#store.note(id, 'refused')
       return undefined

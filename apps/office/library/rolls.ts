@@ -18,7 +18,7 @@ import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/ro
 import { rollStatusOf } from '../plans/rolls/roll-transactions.ts'
 import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../reading/chain/papers.ts'
 import { openColumns, openColumnWarning } from '../reading/voters/open-columns.ts'
-import { listAtScale, requiredScale } from '../reading/voters/scale.ts'
+import { requiredScale, rescaleList } from '../reading/voters/scale.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
 import { audienceColumns } from '../register/rolls/series/allot.ts'
@@ -65,7 +65,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
         if (obstacle !== undefined)
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
-      const table = tableOf(listAtScale(list, requiredScale(records[0]!)))
+      const table = tableOf(rescaleList(list, requiredScale(records[0]!)))
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
         warn(reporter, openColumnWarning(column, list.layout).message)
       const { spares = 0 } = provisionsOf(records[0]!)

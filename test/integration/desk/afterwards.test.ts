@@ -11,7 +11,7 @@ import { noticeText, resultHtml } from '../../../apps/desk/pages/results/tables.
 import type { TypedTotals } from '../../../apps/desk/store/totals.ts'
 import { TEXTS as DEUTSCH } from '../../../apps/locales/compiled/desk/de.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { rowsOf } from '../../../apps/office/reading/ballots/paper-figures.ts'
+import { listTotalsRows } from '../../../apps/office/reading/ballots/paper-figures.ts'
 import { readList } from '../../../apps/office/reading/tables/read.ts'
 import { recordFigures } from '../../../client/index.ts'
 import { resultRows } from '../../../client/records/result-rows.ts'
@@ -48,7 +48,7 @@ const QUESTIONS = [
 describe('the typed totals of paper ballots', () => {
   const sheet = { questions: QUESTIONS, hasDetails: false, isWeighted: false }
   const empty: TypedTotals = { version: 1, settled: {}, isAgain: false }
-  const keys = rowsOf(sheet).map(({ key }) => key)
+  const keys = listTotalsRows(sheet).map(({ key }) => key)
   const numbers = (...all: readonly number[]): Record<string, string> =>
     Object.fromEntries(keys.map((key, i) => [key, `${all[i]}`]))
 

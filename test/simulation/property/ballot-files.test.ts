@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
-import { ballotsBlt, ballotsCsv } from '../../../apps/office/reading/ballots/write.ts'
+import { formatBallotsBlt, formatBallotsCsv } from '../../../apps/office/reading/ballots/write.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
 import { countBallots, MISTAKES } from '../../../core/election/counting/index.ts'
 
@@ -32,7 +32,7 @@ describe('ballot files', () => {
     fc.assert(
       fc.property(someAnswers, someBallots, (answers, ballots) => {
         fc.pre(ballots.length > 0)
-        const read = unwrap(readRankings(utf8(ballotsCsv({ answers, ballots }))))
+        const read = unwrap(readRankings(utf8(formatBallotsCsv({ answers, ballots }))))
         assert.deepEqual(
           [read.answers, read.ballots, read.leftOut, read.warnings],
           [answers, ballots, [], []],
@@ -50,7 +50,7 @@ describe('ballot files', () => {
     })
     fc.assert(
       fc.property(someAnswers, someBallots, aMethod, someSettings, (answers, ballots, method, settings) => {
-        const read = unwrap(readRankings(utf8(ballotsBlt({ answers, ballots, method, settings })!)))
+        const read = unwrap(readRankings(utf8(formatBallotsBlt({ answers, ballots, method, settings })!)))
         const withdrawn = read.withdrawn!
         assert.deepEqual(read.answers, answers)
         assert.deepEqual(countBallots(method, read.ballots, { answers: 4, seats: read.seats!, withdrawn }), {

@@ -20,7 +20,7 @@ import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files/read-write.ts'
-import { listAtScale, statedScale } from '../../../office/reading/voters/scale.ts'
+import { rescaleList, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
@@ -324,7 +324,7 @@ async function count(
   const lists = `lists-${randomUUID()}`
   const out = join(folderOf(folder), lists)
   const options = {
-    list: listAtScale(await votersOf(folder, voters), weightScale),
+    list: rescaleList(await votersOf(folder, voters), weightScale),
     out,
     registrars,
     registrarName,

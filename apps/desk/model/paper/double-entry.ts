@@ -13,11 +13,11 @@ import { isNumbers, type NumbersQuestion } from '../../../../core/election/index
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
+  listTotalsRows,
   rowScale,
-  rowsOf,
   type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
-import { plainSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
+import { normaliseSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
 import { totalIn } from '../../../office/reading/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { TotalsFields, TypedTotals } from '../../store/totals.ts'
@@ -60,7 +60,7 @@ export function rankedLeft(sheet: CountingSheet, { piles }: Settled): readonly R
 
 /** Returns the rows that people still have to type. */
 export function rowsLeft(sheet: CountingSheet, { settled }: Settled): readonly TotalsRow[] {
-  return rowsOf(sheet).filter(({ key }) => settled[key] === undefined)
+  return listTotalsRows(sheet).filter(({ key }) => settled[key] === undefined)
 }
 
 /** Whether files can still be brought. Both people's numbers must be checked against them. */
@@ -147,7 +147,7 @@ export function takeFields(sheet: CountingSheet, typed: TypedTotals, fields: Tot
 export function totalsOf(sheet: CountingSheet, typed: Settled): PaperTotals | undefined {
   if (rowsLeft(sheet, typed).length > 0 || rankedLeft(sheet, typed).length > 0) return undefined
   const { settled, piles = {} } = typed
-  const rows = rowsOf(sheet)
+  const rows = listTotalsRows(sheet)
   const valuesOf = (kind: TotalsRow['kind']): readonly (readonly bigint[])[] =>
     sheet.questions.map((_, i) =>
       rows.filter((row) => row.kind === kind && row.question === i).map(({ key }) => BigInt(settled[key]!)),
@@ -189,6 +189,6 @@ export function stepOf(
 /** Parses a typed number. Without a scale it has up to ten digits, and a dot or a comma is a mistake. */
 export function numberIn(text: string, scale?: bigint): number | undefined {
   if (scale !== undefined) return totalIn(text, scale)
-  const number = /[.,]/.test(plainSigns(text)) ? undefined : wholeNumberIn(text)
+  const number = /[.,]/.test(normaliseSigns(text)) ? undefined : wholeNumberIn(text)
   return number !== undefined && number < 10n ** 10n ? Number(number) : undefined
 }

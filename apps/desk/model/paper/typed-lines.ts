@@ -14,7 +14,7 @@ import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
-import { ballotsIn, kindOf } from '../../../office/reading/ballots/paper-figures.ts'
+import { countPiledBallots, kindOf } from '../../../office/reading/ballots/paper-figures.ts'
 import { PAPER_NUMBER_MAX } from '../../../office/reading/ballots/paper-files.ts'
 
 /** A line that is not empty. `line` counts from 1. */
@@ -125,7 +125,7 @@ export function lineDifferences(
     }
   return [...found.values()].flatMap(({ numbers, typed }) => {
     const people = typed.map((own) => ({
-      count: ballotsIn(own.map(({ pile }) => pile!)),
+      count: countPiledBallots(own.map(({ pile }) => pile!)),
       lines: own.map(({ line }) => line),
     }))
     return people[0]!.count === people[1]!.count ? [] : [{ numbers, people }]

@@ -11,7 +11,7 @@ import { warn } from '../../../office/diagnostics/message.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { isFirstPaper, papersPlan } from '../../../office/reading/chain/papers.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
-import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
+import { requiredScale, rescaleList } from '../../../office/reading/voters/scale.ts'
 import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import { copyCodes, correctedList, originalRegister } from '../../../office/register/codes/changes/copy.ts'
 import { generateCredentials, tableOf } from '../../../office/register/codes/credentials.ts'
@@ -129,7 +129,7 @@ async function generate(
   const { uuid, papers, members, folder } = election
   const { page } = await presentSettings(desk)
   const read = async (): Promise<VotersFile> =>
-    listAtScale(await votersOf(folder, voters), requiredScale(members[0]!.record))
+    rescaleList(await votersOf(folder, voters), requiredScale(members[0]!.record))
   const options = {
     voters: voters.file,
     election: uuid,

@@ -3,7 +3,7 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 import { present } from '../../../../core/base/index.ts'
-import { headingsOf, type RoleColumns } from '../../../office/reading/tables/mapping.ts'
+import { listHeadings, type RoleColumns } from '../../../office/reading/tables/mapping.ts'
 import type { TableRow } from '../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
 import type { VoterRole } from '../../../office/reading/voters/mapping.ts'
@@ -89,7 +89,7 @@ export async function proposedList(
     // A newer list of voters keeps the selection. A station's list is asked about each time.
     const only =
       kind === 'voters' && own?.heading && keyOf(kind, own.heading) === key ? own.mapping.only : undefined
-    const width = headingsOf(
+    const width = listHeadings(
       row,
       layout!.rows.filter(({ number }) => number > row.number),
     ).length

@@ -6,7 +6,7 @@ import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
 import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
-import { addressesIn, addressKey } from '../../../office/reading/voters/addresses/mail-addresses.ts'
+import { addressKey, extractAddresses } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'
@@ -243,6 +243,6 @@ async function noteReturned(
     )
   }
   if (returned.length > 0) return undefined
-  const named = addressesIn(text)
+  const named = extractAddresses(text)
   return { returned: tried.some(({ key }) => named.has(key)) ? t.noneFailed : t.noneFound }
 }

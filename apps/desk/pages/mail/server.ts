@@ -10,7 +10,7 @@ import { isTenant } from '../../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../../office/output/mail/limits.ts'
 import { exposesToken, MailConnection, type MailServer } from '../../../office/output/mail/server.ts'
 import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
-import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
@@ -249,7 +249,7 @@ function mistakesOf(texts: Texts, server: MailServer, to: string): FieldErrors {
   const { host, port, from, replyTo, pace, oauth } = server
   const isNumber = (value: number, max: number): boolean =>
     Number.isInteger(value) && value >= 1 && value <= max
-  const isAddress = (text: string): boolean => addressIn(text) === text
+  const isAddress = (text: string): boolean => extractAddress(text) === text
   return {
     ...(!/^[\p{L}\p{N}.:-]+$/u.test(host) && { host: t.host }),
     ...(!isNumber(port, 65_535) && { port: texts.numberRange({ min: 1, max: 65_535 }) }),

@@ -6,7 +6,7 @@
 import { userText } from '../../../office/format/html.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
-import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'
@@ -101,7 +101,7 @@ async function submit(
   const pageUrl = mailingUrl(mails, mailing)
   if (!isReady(mails, mailing) || work.at(pageUrl)?.state === 'running') return { goTo: pageUrl }
   const typed = form.text('address')
-  const address = addressIn(typed)
+  const address = extractAddress(typed)
   const password = await secretFrom(request, mails.server, form)
   const errors = {
     ...(address === undefined && { address: texts.badAddress }),

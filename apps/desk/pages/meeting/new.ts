@@ -17,7 +17,7 @@ import { signPublication } from '../../../office/plans/drafts/publish.ts'
 import { planMeeting } from '../../../office/plans/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/plans/meeting/limits.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
-import { finerScale } from '../../../office/reading/voters/scale.ts'
+import { findFinerScale } from '../../../office/reading/voters/scale.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { planContext, takesRules } from '../../model/draft-context.ts'
 import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
@@ -206,7 +206,7 @@ async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<P
   }
   if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)
   if (progress.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
-  file.weightScale = Number(finerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
+  file.weightScale = Number(findFinerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
   try {
     return await review(request, file, form, voters.length)
   } catch (error) {

@@ -10,7 +10,7 @@ import { type Html, html, listed, userText } from '../../../office/format/html.t
 import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
 import {
   ballotParts,
-  ballotsIn,
+  countPiledBallots,
   kindOf,
   labelParts,
   rowScale,
@@ -246,7 +246,7 @@ function impossibleIn(
       return [keyOf(question), textOf(message, tag)]
     const { numbers, invalid } = totals.details!
     const sums = {
-      entered: ballotsIn(numbers[question]!),
+      entered: countPiledBallots(numbers[question]!),
       invalid: Number(invalid[question]),
       ballots: totals.ballots,
     }

@@ -11,7 +11,7 @@ import {
   signJointTotals,
   type TotalsPlan,
 } from '../../../office/plans/paper/paper-count.ts'
-import { ballotsIn } from '../../../office/reading/ballots/paper-figures.ts'
+import { countPiledBallots } from '../../../office/reading/ballots/paper-figures.ts'
 import { lastTotals, totalsOutcome } from '../../../office/reading/chain/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
@@ -38,7 +38,7 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
   const notes = rankedOf(sheet).map(({ key, question }) => {
     const file = typed.files?.[key]
     if (file === undefined) return undefined
-    const count = ballotsIn(pilesIn(question, typed.piles?.[key] ?? ''))
+    const count = countPiledBallots(pilesIn(question, typed.piles?.[key] ?? ''))
     return stack([
       paragraph(
         html`<strong>${userText(question.question)}</strong> ${t.fileRead({ file: file.name, count })}`,

@@ -7,9 +7,9 @@ import { type Html, type HtmlPart, html, listed, userText } from '../../../offic
 import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
 import {
   type CountingSheet,
-  differencesOf,
-  figuresOf,
+  comparePaperTotals,
   labelParts,
+  listPaperFigures,
   rowScale,
   type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
@@ -57,7 +57,7 @@ function valueText(texts: Texts, value: bigint | undefined, scale: bigint | unde
 /** Draws every figure of the totals, in the order in which clerks type them in. */
 export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTotals): Html {
   const t = texts.paperTotals
-  const figures = figuresOf(sheet, totals)
+  const figures = listPaperFigures(sheet, totals)
   const cellsOf = (question: number | undefined): readonly LabelledNumbers[] =>
     figures
       .filter((figure) => figure.question === question)
@@ -83,7 +83,7 @@ export function differencesHtml(
   name: string,
 ): Html {
   const t = texts.paperTotals
-  const rows = differencesOf(sheet, own, other).map(
+  const rows = comparePaperTotals(sheet, own, other).map(
     (row): LabelledNumbers => [
       rowLabel(texts, sheet, row),
       ...[row.value, row.other].map((value) => valueText(texts, value, rowScale(sheet, row))),

@@ -7,11 +7,11 @@ import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
-import { addressLines, isPrinted } from '../../../office/reading/voters/addresses/address.ts'
+import { formatAddressLines, isPrinted } from '../../../office/reading/voters/addresses/address.ts'
 import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
-import { finerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
+import { findFinerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
-import { listWarnings, postalWarnings } from '../../../office/reading/voters/warnings.ts'
+import { checkPostalAddresses, listWarnings } from '../../../office/reading/voters/warnings.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
 import { weightReport, weightWarning } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
@@ -139,14 +139,14 @@ function isFixed({ snapshot }: DeskElection): boolean {
 
 /** Returns the parts of one vote that a list needs, if the published election cannot count its votes. */
 function lackingScale({ members: [first] }: DeskElection, { voters }: VoterList): bigint | undefined {
-  return first && finerScale(voters, requiredScale(first.record))
+  return first && findFinerScale(voters, requiredScale(first.record))
 }
 
 function tooFineScreen(current: ListImport, scale: bigint): DeskScreen {
   const { columns: t, decision, plans, voters: words } = current.request.texts
   const { voters, lines } = current.ready!
   const required = requiredScale(current.election.members[0]!.record)
-  const index = voters.findIndex((one) => finerScale([one], required) !== undefined)
+  const index = voters.findIndex((one) => findFinerScale([one], required) !== undefined)
   const { name, typedWeight } = voters[index]!
   return {
     title: t.refused,
@@ -204,14 +204,16 @@ function understood(
     voters,
     election.slowest && statedScale(election.slowest.record),
   )
-  const doubts = [...listWarnings(list), ...postalWarnings(list, true), ...(warning ? [warning] : [])].map(
-    (doubt) => textOf(doubt, texts.tag),
-  )
+  const doubts = [
+    ...listWarnings(list),
+    ...checkPostalAddresses(list, true),
+    ...(warning ? [warning] : []),
+  ].map((doubt) => textOf(doubt, texts.tag))
   if (left.length > 0) doubts.push(texts.enrolment.noExchange({ votes: left.join(', ') }))
   const cells = Object.fromEntries(
     list.otherColumns.map((heading, i) => [heading, voters[0]!.others?.[i] ?? '']),
   )
-  const window = addressLines(
+  const window = formatAddressLines(
     voters[0]!.name,
     list.address,
     cells,

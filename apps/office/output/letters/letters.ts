@@ -24,7 +24,7 @@ import * as limits from '../../limits.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
 import { isPrinted } from '../../reading/voters/addresses/address.ts'
 import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
-import { addressWarnings, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
+import { checkAddresses, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
 import {
   credentialsIn,
   type PrivateCredential,
@@ -153,7 +153,7 @@ export async function readLetters(
       digitsFor,
     }
   }
-  const doubts = [...addressWarnings(voters, address, columnsIn(content.template), options.isMappingSeen)]
+  const doubts = [...checkAddresses(voters, address, columnsIn(content.template), options.isMappingSeen)]
   const isLonger = content.description !== '' || votersPapers.size > 0
   if (
     ((options.template ?? options.text) !== undefined || (isLonger && !content.back)) &&

@@ -8,7 +8,7 @@
 import { encodeQR } from 'qr'
 import { letterLink } from '../../../../client/index.ts'
 import { Html, html, pageHead, userText } from '../../format/html.ts'
-import { addressLines } from '../../reading/voters/addresses/address.ts'
+import { formatAddressLines } from '../../reading/voters/addresses/address.ts'
 import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
 import type { PrivateCredential } from '../../register/codes/credentials-file.ts'
 import { LETTERS_MARK } from '../../register/codes/forget.ts'
@@ -153,7 +153,7 @@ function addressHtml(
   { name, columns = {} }: PrivateCredential,
 ): Html | undefined {
   if (address === undefined) return undefined
-  const lines = addressLines(name, address, columns, language.tag)
+  const lines = formatAddressLines(name, address, columns, language.tag)
   return html`<address>${withBreaks(lines.map((line) => userText(line)))}</address>\n`
 }
 

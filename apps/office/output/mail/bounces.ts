@@ -3,7 +3,11 @@
  * clerk often pastes only the words that a mail program shows, so the whole text is searched. Parts that
  * are encoded in Base64 are not read.
  */
-import { addressesIn, addressIn, unescaped } from '../../reading/voters/addresses/mail-addresses.ts'
+import {
+  extractAddress,
+  extractAddresses,
+  undoEscapes,
+} from '../../reading/voters/addresses/mail-addresses.ts'
 import { classifyReply, reasonIn } from './smtp-errors.ts'
 
 /** Returns the keys of the addresses that are to blame for their returned e-mails. */
@@ -30,7 +34,7 @@ const ANSWER = /(?:\b[45]\d\d[ -]#?|(?<=^Status: {0,9}))[45]\.[1-7]\.\d{1,3}\b.*
 
 /** Returns the answer for each address. If a delivery report has the address, only that report counts. */
 function answersIn(text: string): ReadonlyMap<string, string> {
-  const blocks = blocksOf(unescaped(text)).filter((block) => !NOT_FAILED.test(block))
+  const blocks = blocksOf(undoEscapes(text)).filter((block) => !NOT_FAILED.test(block))
   const answers = nextAnswersIn(blocks.join('\n'))
   for (const report of blocks.filter((block) => FAILED.test(block))) {
     for (const address of inFields(report, RECIPIENT)) answers.delete(address)
@@ -45,7 +49,7 @@ function nextAnswersIn(text: string): Map<string, string> {
   const answers = new Map<string, string>()
   const unanswered = new Set<string>()
   for (const line of lines) {
-    for (const address of addressesIn(line)) if (!answers.has(address)) unanswered.add(address)
+    for (const address of extractAddresses(line)) if (!answers.has(address)) unanswered.add(address)
     const answer = ANSWER.exec(line)?.[0]
     if (answer === undefined) continue
     for (const address of unanswered) answers.set(address, reasonIn(answer))
@@ -60,14 +64,14 @@ function nextAnswersIn(text: string): Map<string, string> {
  * failed, or if the text is just one address.
  */
 function recipientsIn(text: string, quoted: string): ReadonlySet<string> {
-  const all = addressesIn(text)
-  if (addressIn(text) !== undefined) return all
+  const all = extractAddresses(text)
+  if (extractAddress(text) !== undefined) return all
   const blocks = blocksOf(text)
   const recipientsWith = (action: RegExp): readonly string[] =>
     blocks.filter((block) => action.test(block)).flatMap((block) => inFields(block, RECIPIENT))
   const failed = new Set(recipientsWith(FAILED))
   const others = new Set([
-    ...addressesIn(quoted),
+    ...extractAddresses(quoted),
     ...blocks.flatMap((block) => inFields(block, SENDER)),
     ...recipientsWith(NOT_FAILED),
   ])
@@ -89,5 +93,5 @@ const SENDER = /^(?:From|Sender|Reply-To|Return-Path):.*/gim
 
 function inFields(block: string, field: RegExp): readonly string[] {
   const unfolded = block.replace(/\n[ \t]/g, ' ')
-  return [...addressesIn(unfolded.match(field)?.join('\n') ?? '')]
+  return [...extractAddresses(unfolded.match(field)?.join('\n') ?? '')]
 }

@@ -19,7 +19,7 @@ import { writeTable } from '../../files/spreadsheet.ts'
 import { tableFormatOf } from '../../files/table-format.ts'
 import { fetchCodeGroup } from '../../reading/chain/papers.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
-import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../../reading/voters/addresses/mail-addresses.ts'
 import { finderOf, labelOf } from '../../register/codes/compare.ts'
 import type { AttendanceOptions } from '../../register/turnout/attendance.ts'
 import { type Participant, readParticipation } from '../../register/turnout/participation.ts'
@@ -92,7 +92,7 @@ export async function writeCastList(
   const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
   const recipients = people.map((person): MailRecipient => {
     const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
-    const address = addressIn(email)
+    const address = extractAddress(email)
     return { name, id, voter: person.credential, ...(address !== undefined && { address }) }
   })
   const voted = withCountedBallots(recipients, people, reporter)

@@ -13,7 +13,7 @@ import { OfficeError } from '../../error.ts'
 import { createReadCache } from '../../files/read-cache.ts'
 import { readBytesAs } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
-import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
+import { extractAddress } from '../../reading/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import {
   type CredentialHolder,
@@ -75,7 +75,7 @@ function recipientOf({ name, id, email, credentialOf }: RegisterEntry): MailReci
 
 /** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
 function recipientAt({ address: _, ...voter }: MailRecipient, cell: string): MailRecipient {
-  const address = addressIn(cell)
+  const address = extractAddress(cell)
   return address === undefined ? voter : { ...voter, address }
 }
 

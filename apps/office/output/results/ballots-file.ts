@@ -2,7 +2,7 @@
 import type { ElectionFigures } from '../../../../client/index.ts'
 import { type DecidedNumbers, publishedCount } from '../../../../client/verdict/index.ts'
 import { KINDS } from '../../reading/ballots/kinds.ts'
-import { type BallotsToWrite, ballotsBlt, ballotsCsv } from '../../reading/ballots/write.ts'
+import { type BallotsToWrite, formatBallotsBlt, formatBallotsCsv } from '../../reading/ballots/write.ts'
 
 /** The function that writes each format, if the format can hold the ballots. */
 export interface BallotWriters {
@@ -22,7 +22,7 @@ export function ballotWriters(one: DecidedNumbers, figures: ElectionFigures, tit
   const keepStanding = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => standing.includes(i))
   const columns = () => ({ answers: keepStanding(question.answers), ballots: ballots.map(keepStanding) })
   const counted = publishedCount(one)
-  if (counted === undefined) return { csv: () => ballotsCsv(columns()) }
+  if (counted === undefined) return { csv: () => formatBallotsCsv(columns()) }
 
   const content: BallotsToWrite = {
     ...counted,
@@ -39,7 +39,7 @@ export function ballotWriters(one: DecidedNumbers, figures: ElectionFigures, tit
     seats: Math.min(seats, standing.length),
     ...(tieOrder && { tieOrder: tieOrder.map((answer) => standing.indexOf(answer)).filter((at) => at >= 0) }),
   }
-  const csv = (): string => ballotsCsv({ ...content, ...columns(), settings })
+  const csv = (): string => formatBallotsCsv({ ...content, ...columns(), settings })
   if (KINDS[counted.method] !== 'places') return { csv }
-  return { blt: () => ballotsBlt(content)!, ...(withdrawn.length === 0 && { csv }) }
+  return { blt: () => formatBallotsBlt(content)!, ...(withdrawn.length === 0 && { csv }) }
 }

@@ -2,7 +2,7 @@
 import { decimalText } from '../../../../core/election/counting/index.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { count, oneLine } from '../../format/text.ts'
-import { someOf } from '../../reading/ballots/rankings.ts'
+import { listSome } from '../../reading/ballots/rankings.ts'
 import { hasPoints } from '../../reading/budgets/ballots.ts'
 import type { BudgetCount } from '../../reading/budgets/count-budget.ts'
 import type { FundingRule } from '../../reading/budgets/fundings.ts'
@@ -125,7 +125,7 @@ function fileLines(counted: BudgetCount): readonly string[] {
   const comment = meta.get('comment')
   const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
   const blank = blankLines(counted)
-  if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${someOf(blank)}).`)
+  if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`)
   if (ballots === undefined) lines.push('The file has no single ballots, so its totals could not be checked.')
   if (differing?.length === 0) lines.push('The column "selected" of the file names the same projects.')
   else if (differing !== undefined)

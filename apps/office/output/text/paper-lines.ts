@@ -6,8 +6,8 @@ import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { oneLine } from '../../format/text.ts'
 import {
   type CountingSheet,
-  figuresOf,
   labelParts,
+  listPaperFigures,
   type PaperFigure,
   type RowLabels,
   rowScale,
@@ -36,7 +36,7 @@ export function valueText(sheet: CountingSheet, row: TotalsRow, value: bigint | 
 
 /** Writes totals with a line for each figure. */
 export function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
-  const figures = figuresOf(sheet, totals)
+  const figures = listPaperFigures(sheet, totals)
   const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
   const questions = sheet.questions.flatMap((question, i) => [
     `  ${oneLine(question.question)}`,

@@ -7,7 +7,7 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../error.ts'
-import { atScale } from '../../reading/voters/scale.ts'
+import { rescale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { correctedList, type OldFiles, originalRegister } from '../../register/codes/changes/copy.ts'
@@ -99,7 +99,7 @@ export async function compareWithList(
   const { file, hash } = roll
   if (target !== undefined) requireSpares(roll, target.record, collector.under('no-spares'))
   const expected = await expectedVoters(target, options, collector.under('original-voters'))
-  const list = expected && atScale(expected, roll.weightScale)
+  const list = expected && rescale(expected, roll.weightScale)
   const { register: files = [], despiteExchange = false, signer } = options
   const path = options.list?.path
   if (path === undefined && files.length > 0)

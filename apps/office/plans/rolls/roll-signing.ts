@@ -39,7 +39,7 @@ import {
   requireSameTerms,
 } from '../../reading/chain/papers.ts'
 import { warnOfDescriptions } from '../../reading/chain/polls.ts'
-import { atScale, requiredScale, requireScale, scaleOf } from '../../reading/voters/scale.ts'
+import { requiredScale, requireScale, rescale, scaleOf } from '../../reading/voters/scale.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { listWarnings } from '../../reading/voters/warnings.ts'
 import { findRevivedVoters, type OldFiles } from '../../register/codes/changes/copy.ts'
@@ -388,7 +388,7 @@ async function checkExchanges(
     reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
     return false
   }
-  const listed = input.list && atScale(input.list.voters, roll.weightScale)
+  const listed = input.list && rescale(input.list.voters, roll.weightScale)
   if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
   reportFact(reporter, `${roll.file} is the roll that follows from the exchanges of the election`)
   if (input.signer)

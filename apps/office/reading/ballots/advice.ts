@@ -24,6 +24,6 @@ export function columnsOption(
 }
 
 /** Adds a sentence to a text that may already end with a full stop. */
-export function withSentence(text: string, sentence: string): string {
+export function appendSentence(text: string, sentence: string): string {
   return `${text.replace(/\.$/, '')}. ${sentence}`
 }

@@ -20,7 +20,7 @@ import {
 } from '../../../../core/election/internal.ts'
 import { oneLine } from '../../format/text.ts'
 import { KINDS } from './kinds.ts'
-import { rowsOf } from './plain-lists.ts'
+import { asBallots } from './plain-lists.ts'
 import type { FileRankings, RankingsRejection } from './rankings.ts'
 
 /** Whether these bytes begin like a Belenios archive. */
@@ -44,25 +44,32 @@ export function readArchivedRankings(
   bytes: Uint8Array,
   number: number | undefined,
 ): Result<FileRankings, RankingsRejection> {
-  const questions = questionsIn(bytes)
+  const questions = findRankedQuestions(bytes)
   if (!questions.ok) return questions
-  const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
-  const known = questions.value.map((one) => `${one.number} "${oneLine(one.question.question)}"`).join(', ')
+
+  const [question, ...others] = questions.value.filter(
+    (ranked) => number === undefined || ranked.number === number,
+  )
+  const listed = questions.value
+    .map((ranked) => `${ranked.number} "${oneLine(ranked.question.question)}"`)
+    .join(', ')
   if (question === undefined || others.length > 0)
     return refuse(
       'rankings-invalid',
-      known === ''
+      listed === ''
         ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
-        : `these questions are ranked or graded: ${known}; choose one with --question`,
+        : `these questions are ranked or graded: ${listed}; choose one with --question`,
     )
+
   const { question: asked, rows } = question
   const { answers } = asked
   const isEmpty = Array.isArray(rows) && rows.length === 0
-  const ballots = isEmpty ? [] : rowsOf(rows)
+  const ballots = isEmpty ? [] : asBallots(rows)
   if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
     return refuse('rankings-invalid', `the result of question ${question.number} is malformed`)
+
   const stated = statedMethod(asked)
-  const grades = gradesIn(asked)
+  const grades = findGrades(asked)
   return ok({
     title: asked.question,
     answers,
@@ -89,17 +96,17 @@ export function readArchivedRankings(
  * Returns the names of a question's grades. They are found as the only array of strings in the question's
  * `extra` field.
  */
-function gradesIn({ extra }: NumbersQuestion): readonly string[] | undefined {
+function findGrades({ extra }: NumbersQuestion): readonly string[] | undefined {
   return Object.values(Object(jsonOf(extra ?? ''))).find(isTexts)
 }
 
 function isTexts(value: unknown): value is readonly string[] {
-  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
+  return Array.isArray(value) && value.length > 0 && value.every((item) => typeof item === 'string')
 }
 
 /** Returns the election of an archive, even without a result; undefined if the archive is malformed. */
-export function archivedElection(bytes: Uint8Array): AnyElection | undefined {
-  const parts = partsOf(bytes)
+export function findArchivedElection(bytes: Uint8Array): AnyElection | undefined {
+  const parts = splitArchive(bytes)
   return parts.ok ? parts.value.election : undefined
 }
 
@@ -110,33 +117,38 @@ interface ArchiveParts {
   readonly result: () => string
 }
 
-function partsOf(bytes: Uint8Array): Result<ArchiveParts, RankingsRejection> {
+function splitArchive(bytes: Uint8Array): Result<ArchiveParts, RankingsRejection> {
   const directory = archiveDirectory(bytes)
   if (!directory.ok) return directory
   const { files } = directory.value
-  const textOf = (hash: Uint8Array | undefined): string => {
+
+  const findText = (hash: Uint8Array | undefined): string => {
     const name = hash === undefined ? '' : toHex(hash)
-    const file = files.find((one) => one.kind === 'data' && one.hash === name && isNamedByItsHash(one))
+    const file = files.find(
+      (entry) => entry.kind === 'data' && entry.hash === name && isNamedByItsHash(entry),
+    )
     return (file && fromUtf8(file.content)) ?? ''
   }
-  const payloadOf = (type: string): string => {
+
+  const findPayload = (type: string): string => {
     for (const file of files) {
       const event = file.kind === 'event' ? parseEvent(fromUtf8(file.content) ?? '') : undefined
-      if (event?.ok && event.value.type === type) return textOf(event.value.payload)
+      if (event?.ok && event.value.type === type) return findText(event.value.payload)
     }
     return ''
   }
-  const setup = parseSetup(payloadOf('Setup'))
-  const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
+
+  const setup = parseSetup(findPayload('Setup'))
+  const election = setup.ok ? parseAnyElection(findText(setup.value.election)) : setup
   return ok({
     election: election.ok ? election.value : undefined,
-    roll: () => (setup.ok ? textOf(setup.value.credentials) : ''),
-    result: () => payloadOf('Result'),
+    roll: () => (setup.ok ? findText(setup.value.credentials) : ''),
+    result: () => findPayload('Result'),
   })
 }
 
-function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
-  const parts = partsOf(bytes)
+function findRankedQuestions(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
+  const parts = splitArchive(bytes)
   if (!parts.ok) return parts
   const { election } = parts.value
   const result = parts.value.result()

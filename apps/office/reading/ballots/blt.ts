@@ -14,17 +14,17 @@
 import { count } from '../../format/text.ts'
 import { listText } from '../../terminal/figures.ts'
 import {
-  ballotsOf,
   checkSize,
+  expandBallots,
   type FileRankings,
-  linesOf,
   lineText,
+  listSome,
   type NumberedLine,
-  numbered,
+  numberAnswers,
   quote,
   type RankedLine,
   rejectFile,
-  someOf,
+  splitLines,
 } from './rankings.ts'
 
 /** Matches the line that ends the ballots. */
@@ -33,31 +33,34 @@ const END = /^[ \t]*0[ \t,;]*(?:#|$)/m
 /** Whether a text begins with two numbers. If a separator divides them, a line must also have only a zero. */
 export function isBlt(text: string): boolean {
   const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
-  if (!/^\d+ \d+$/.test(wordsOf(first).join(' '))) return false
+  if (!/^\d+ \d+$/.test(splitWords(first).join(' '))) return false
   return /\d[^\S\t]+\d/.test(first) || END.test(text)
 }
 
 /** Reads a BLT file. A fault names the line. */
-export function bltRankings(text: string): FileRankings {
-  const [head, ...lines] = linesOf(text.replace(/^# ALTERNATIVE NAME \d+:/gm, '')).filter(
-    (one) => !/^#|^[\s,;]*$/.test(one.text),
+export function readBlt(text: string): FileRankings {
+  const [head, ...lines] = splitLines(text.replace(/^# ALTERNATIVE NAME \d+:/gm, '')).filter(
+    (line) => !/^#|^[\s,;]*$/.test(line.text),
   )
-  const [size = 0, seats = 0] = wordsOf(head?.text ?? '').map(Number)
+  const [size = 0, seats = 0] = splitWords(head?.text ?? '').map(Number)
   checkSize(size)
   if (seats < 1 || seats > size) rejectFile(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
-  const end = lines.map((one) => END.test(one.text)).lastIndexOf(true)
+
+  const end = lines.map((line) => END.test(line.text)).lastIndexOf(true)
   if (end === -1)
     rejectFile('the line with only a 0, which ends the ballots, is missing; is the file complete?')
-  const start = lines.findIndex((one) => !/^-\d/.test(one.text))
-  const { entries, joined } = entriesOf(lines.slice(start, end), size)
-  const names = namesOf(lines.slice(end + 1), size)
-  const answers = numbered(size).map((number, i) => names[i]?.text || number)
+
+  const start = lines.findIndex((line) => !/^-\d/.test(line.text))
+  const { entries, joined } = parseBallots(lines.slice(start, end), size)
+  const names = parseNames(lines.slice(end + 1), size)
+  const answers = numberAnswers(size).map((number, i) => names[i]?.text || number)
   const title = names[size]?.text
   const withdrawn = lines
     .slice(0, start)
-    .flatMap(({ line, text }) => wordsOf(text).map((word) => answerOf(negated(word), size, line)))
+    .flatMap(({ line, text }) => splitWords(text).map((word) => parseAnswer(negate(word), size, line)))
+
   return {
-    ...ballotsOf(entries, answers),
+    ...expandBallots(entries, answers),
     ...(title !== undefined && { title }),
     kind: 'places',
     isUnnamed: names.length === 0,
@@ -69,40 +72,41 @@ export function bltRankings(text: string): FileRankings {
     warnings: [
       ...(joined.length === 0
         ? []
-        : [`no 0 ends line ${someOf(joined)}, so its ballot goes on in the next line`]),
+        : [`no 0 ends line ${listSome(joined)}, so its ballot goes on in the next line`]),
       ...(names.length === size ? [`it has no title, so ${quote(answers.at(-1)!)} counts as an answer`] : []),
     ],
   }
 }
 
 /** Returns the words of a line of numbers, without a ballot's id and a comment. */
-function wordsOf(text: string): readonly string[] {
+function splitWords(text: string): readonly string[] {
   const bare = text.replace(/^\([^)]*\)|#.*/g, '').replace(/ ?= ?/g, '=')
   // Between blanks, a comma inside a word belongs to a number such as 1,5.
   const words = /[^\s,;] +\d/.test(bare) ? bare.split(/\s|[,;"](?!\d)|^"/) : bare.split(/[\s,;"]/)
   return words.filter((word) => word !== '')
 }
 
-function negated(word: string): string {
+function negate(word: string): string {
   return word.startsWith('-') ? word.slice(1) : `-${word}`
 }
 
-function answerOf(word: string, size: number, line: number): number {
+function parseAnswer(word: string, size: number, line: number): number {
   if (/^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= size) return Number(word) - 1
   return rejectFile(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
 }
 
 /** Reads the ballots. Each ends at its 0, or with its line if the file has no such zeros at all. */
-function entriesOf(
+function parseBallots(
   lines: readonly NumberedLine[],
   size: number,
 ): { readonly entries: readonly RankedLine[]; readonly joined: readonly number[] } {
-  const hasZeros = lines.some(({ text }) => wordsOf(text).at(-1) === '0')
+  const hasZeros = lines.some(({ text }) => splitWords(text).at(-1) === '0')
   const entries: RankedLine[] = []
   const joined = new Set<number>()
   let open: { line: number; count: number; places: (readonly number[])[] } | undefined
+
   for (const { line, text } of lines) {
-    const words = wordsOf(text)
+    const words = splitWords(text)
     if (!hasZeros) open = undefined
     if (open === undefined && words.join() === '0')
       rejectFile(`line ${line} ends the ballots, but more follow`)
@@ -114,7 +118,7 @@ function entriesOf(
         entries.push(open)
       } else if (word === '0') open = undefined
       else {
-        const place = word === '-' ? [] : word.split('=').map((one) => answerOf(one, size, line))
+        const place = word === '-' ? [] : word.split('=').map((number) => parseAnswer(number, size, line))
         if (open.line !== line) {
           joined.add(open.line)
           if (place.some((answer) => open!.places.some((earlier) => earlier.includes(answer))))
@@ -126,6 +130,7 @@ function entriesOf(
     if (hasZeros && open?.line === line && words.includes('0'))
       rejectFile(`line ${line}: there are numbers after the 0 that ends the ballot`)
   }
+
   return { entries, joined: [...joined] }
 }
 
@@ -135,21 +140,25 @@ const QUOTED = /"(?:[^"]|"")*"/g
  * Returns the names of the answers, the title and any further texts. Names in quotation marks can share a
  * line. But Scotland's councils write a line for each answer, with its name and party in quotation marks.
  */
-function namesOf(lines: readonly NumberedLine[], size: number): readonly NumberedLine[] {
-  const parted = lines.map(({ line, text }) => partsOf(text).map((part) => ({ line, text: part })))
+function parseNames(lines: readonly NumberedLine[], size: number): readonly NumberedLine[] {
+  const parted = lines.map(({ line, text }) => splitNames(text).map((part) => ({ line, text: part })))
   const parts = parted.flat()
   if (parts.length > 0 && parts.length < size)
     rejectFile(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
+
   if (parts.length <= size + 1 || parts.length === lines.length) return parts
   if (lines.length < size || parted[0]!.length >= size + Number(parted[1]?.length === size))
     rejectFile(
       `it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`,
     )
-  return parted.map((some) => ({ ...some[0]!, text: some.flatMap(({ text }) => text || []).join(', ') }))
+  return parted.map((lineParts) => ({
+    ...lineParts[0]!,
+    text: lineParts.flatMap(({ text }) => text || []).join(', '),
+  }))
 }
 
 /** Returns the quoted texts of a line, or else the whole line, without a comment. */
-function partsOf(line: string): readonly string[] {
+function splitNames(line: string): readonly string[] {
   const straight = line.includes('"') ? line : line.replace(/[“”„]/g, '"')
   const masked = straight.replace(QUOTED, (name) => '"'.repeat(name.length))
   const comment = masked.search(/(?<="\s*)#|\s#(?!\d)/)

@@ -11,23 +11,23 @@ import {
   type BallotTable,
   type CountColumns,
   columnText,
-  copiesIn,
+  countCopies,
   rowText,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import {
-  ballotsOf,
+  expandBallots,
   type FileRankings,
+  listSome,
   neededKind,
-  numbered,
+  numberAnswers,
   quote,
   type RankingOptions,
   rejectFile,
-  someOf,
 } from './rankings.ts'
 
 /** Reads the columns of the answers. */
-export function byAnswer(
+export function readByAnswer(
   table: BallotTable,
   parts: CountColumns,
   mapping: BallotMapping,
@@ -36,14 +36,17 @@ export function byAnswer(
   const { hasHeading, rows, number } = table
   const { used } = parts
   const isUnnamed = !hasHeading && mapping.answers === undefined
-  const answers = mapping.answers ?? (hasHeading ? used.map((one) => one.heading) : numbered(used.length))
-  const counts = rows.map((row) => copiesIn(row, parts, table))
+  const answers =
+    mapping.answers ?? (hasHeading ? used.map((column) => column.heading) : numberAnswers(used.length))
+  const counts = rows.map((row) => countCopies(row, parts, table))
+
   const twice = answers.findIndex((name, i) => isAmong(name, answers.slice(0, i)))
   if (twice !== -1)
     rejectFile(
       `two columns are headed ${quote(answers[twice]!)}; rename one. ` +
         `To count without the second, give ${columnsOption('--leave-out', used[twice]!)}`,
     )
+
   const ballots = rows.map(({ cells, number: line }) =>
     used.map(
       (column, i) =>
@@ -58,19 +61,20 @@ export function byAnswer(
   )
   refuseCrosses(table, used)
   refuseOtherGrades(table, used, options)
+
   const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(rankIn))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
   const names = isUnnamed ? (options.answers ?? answers) : answers
   return {
-    ...ballotsOf(entries, answers),
+    ...expandBallots(entries, answers),
     ...(used.some(({ texts }) => texts.some(isWord)) && { kind: 'grades', grades: options.grades ?? [] }),
     ...(hasOrdinals && { kind: 'places' }),
     isUnnamed,
     account: [`a row for each ballot, a column for each answer: ${listText(names)}`],
     warnings: [
-      ...(neededKind(options) === 'places' ? runTogether(table, ballots) : []),
-      ...numberedGrades(table, used, options),
+      ...(neededKind(options) === 'places' ? warnOfJoinedPlaces(table, ballots) : []),
+      ...warnOfNumberedGrades(table, used, options),
     ],
   }
 }
@@ -85,13 +89,17 @@ function refuseOtherGrades(
   { grades = [] }: RankingOptions,
 ): void {
   if (isOwnHeading(headingRow?.cells[0])) return
-  const own = grades.map((name) => numberInName(name) ?? name)
+
+  const bareNames = grades.map((name) => numberInName(name) ?? name)
   // A number that several grades have, as in "B1" and "C1", names none of them.
-  const labels = own.map((label, i) => (own.indexOf(label) === own.lastIndexOf(label) ? label : grades[i]!))
+  const labels = bareNames.map((label, i) =>
+    bareNames.indexOf(label) === bareNames.lastIndexOf(label) ? label : grades[i]!,
+  )
   const namedBy = (text: string): number => labelled(labels, `${numberIn(text)}`)
   const numbers = used
     .flatMap(({ texts }) => texts)
     .filter((text) => /\p{Nd}/u.test(text) && numberIn(text) !== undefined)
+
   for (const text of numbers) {
     const named = namedBy(text)
     if (named > 0 && named !== number(text) && !isAmong(text, grades))
@@ -101,6 +109,7 @@ function refuseOtherGrades(
           `If the numbers are the grades, you can give ${optionText('--grades', labels)}`,
       )
   }
+
   const positions = numbers.filter((text) => grades[numberIn(text)! - 1] !== undefined)
   const moved = positions.find((text) => number(text) !== numberIn(text))
   const unnamed = positions.find((text) => namedBy(text) === 0)
@@ -113,12 +122,13 @@ function refuseOtherGrades(
 }
 
 /** Warns of numbers that stand for grades. They can be stars, of which the most are best. */
-function numberedGrades(
+function warnOfNumberedGrades(
   { headingRow }: BallotTable,
   used: readonly BallotColumn[],
   { grades }: RankingOptions,
 ): readonly string[] {
   if (grades === undefined || isOwnHeading(headingRow?.cells[0])) return []
+
   const [best = 0, worst = 0] = [grades[0], grades.at(-1)].map((name = '') =>
     rankIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
   )
@@ -127,9 +137,11 @@ function numberedGrades(
       `${grades[0]} counts as the best grade, and ${grades.at(-1)} as the worst. ` +
         `If the highest number is best, give ${optionText('--grades', [...grades].reverse())}`,
     ]
+
   const isPosition = (text: string): boolean =>
     /^[1-9]/.test(text) && !isAmong(text, grades) && !grades.map(Number).includes(numberIn(text)!)
   if (!used.some(({ texts }) => texts.some(isPosition))) return []
+
   const falling = optionText(
     '--grades',
     grades.map((_, i) => `${grades.length - i}`),
@@ -138,25 +150,28 @@ function numberedGrades(
 }
 
 /** Warns of ballots whose best place is beyond the last one, such as 213 for 2, 1, 3. */
-function runTogether({ rows }: BallotTable, ballots: readonly NumbersBallot[]): readonly string[] {
+function warnOfJoinedPlaces({ rows }: BallotTable, ballots: readonly NumbersBallot[]): readonly string[] {
   const isBeyond = (ballot: NumbersBallot): boolean =>
     ballot.some((place) => place > 0) && ballot.every((place) => place === 0 || place > ballot.length)
   const odd = rows.filter((_, i) => isBeyond(ballots[i]!)).map(rowText)
   if (odd.length === 0) return []
-  return [`the best place exceeds the number of answers in ${someOf(odd)}. Write each place in its own cell`]
+  return [
+    `the best place exceeds the number of answers in ${listSome(odd)}. Write each place in its own cell`,
+  ]
 }
 
 /** Refuses a cross beside a tick or a first place. There, it can mean "no". */
 function refuseCrosses({ rows, number }: BallotTable, used: readonly BallotColumn[]): void {
   const isCross = (cell: string): boolean => /^[x×]$/.test(wordKey(cell))
   if (!used.some(({ texts }) => texts.some(isCross))) return
+
   for (const row of rows) {
     const marked = used.filter(({ at }) => number(row.cells[at] ?? '') === 1)
-    const other = marked.find(({ at }) => !isCross(row.cells[at]!))
-    if (other !== undefined && marked.some(({ at }) => isCross(row.cells[at]!)))
+    const notCrossed = marked.find(({ at }) => !isCross(row.cells[at]!))
+    if (notCrossed !== undefined && marked.some(({ at }) => isCross(row.cells[at]!)))
       rejectFile(
         `${rowText(row)} has a cross that can mean yes or no; write 1 for yes, and nothing for no. ` +
-          `If ${columnText(other)} is no answer, give ${columnsOption('--leave-out', other)}`,
+          `If ${columnText(notCrossed)} is no answer, give ${columnsOption('--leave-out', notCrossed)}`,
       )
   }
 }

@@ -4,13 +4,13 @@
  */
 
 import { isAmong, memoizeCells } from './cells.ts'
-import { type BallotTable, type CountColumns, columnText, copiesIn } from './layout.ts'
+import { type BallotTable, type CountColumns, columnText, countCopies } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import { namedBallots } from './names.ts'
-import { type FileRankings, type RankingOptions, someOf } from './rankings.ts'
+import { resolveNames } from './names.ts'
+import { type FileRankings, listSome, type RankingOptions } from './rankings.ts'
 
 /** Reads the columns of the places. Without known answers, each name in them is an answer. */
-export function byRank(
+export function readByRank(
   table: BallotTable,
   parts: CountColumns,
   mapping: Omit<BallotMapping, 'columns'>,
@@ -19,26 +19,32 @@ export function byRank(
   const { used } = parts
   const { nameSeparator, namesAre = 'names' } = mapping
   const answers = options.answers ?? mapping.answers
-  const divided = memoizeCells((cell: string) =>
-    nameSeparator === undefined ? [cell] : namesIn(cell, nameSeparator, answers),
+  const divide = memoizeCells((cell: string) =>
+    nameSeparator === undefined ? [cell] : splitNames(cell, nameSeparator, answers),
   )
+
   const entries = table.rows.map((row) => ({
     line: row.number,
-    count: copiesIn(row, parts, table),
-    cells: used.flatMap(({ at }) => divided(row.cells[at] ?? '')),
+    count: countCopies(row, parts, table),
+    cells: used.flatMap(({ at }) => divide(row.cells[at] ?? '')),
   }))
-  const read = namedBallots(entries, answers)
+
+  const read = resolveNames(entries, answers)
   return {
     ...read,
     kind: namesAre,
-    account: [`a row for each ballot, with its answers in ${someOf(used.map(columnText))}`, ...read.account],
+    account: [
+      `a row for each ballot, with its answers in ${listSome(used.map(columnText))}`,
+      ...read.account,
+    ],
   }
 }
 
 /** Divides a cell at a separator, but not within the name of a known answer. */
-function namesIn(cell: string, separator: string, answers: readonly string[] = []): readonly string[] {
+function splitNames(cell: string, separator: string, answers: readonly string[] = []): readonly string[] {
   const parts = cell.split(separator)
   const max = Math.max(1, ...answers.map((name) => name.split(separator).length))
+
   const names: string[] = []
   for (let at = 0; at < parts.length; ) {
     let length = max

@@ -51,8 +51,10 @@ export function numberIn(cell: string, grades: readonly string[] = []): number |
   if (grade !== -1) return grade + 1
   if (EMPTY.test(key) || NO_MARK.test(key)) return 0
   if (MARK.test(key)) return grades.length === 0 ? 1 : undefined
-  const [, digits] = NUMBER.exec(withDigits(key)) ?? []
+
+  const [, digits] = NUMBER.exec(replaceOrdinals(key)) ?? []
   if (digits === undefined) return undefined
+
   // If the grades are numbers such as 5, 4 and 3, a number is the name of a grade and not its position.
   // A spreadsheet stores +2 and 2.0 as 2.
   const number = Number(digits)
@@ -64,11 +66,12 @@ export function numberIn(cell: string, grades: readonly string[] = []): number |
 /** Returns the place that a heading such as "2nd choice" names, and the rest of the heading. */
 export function rankIn(heading: string): { readonly place: number; readonly rest: string } | undefined {
   const [, before = '', inner = heading] = /^([^[]*)\[([^\]]+)\]$/.exec(heading) ?? []
-  const key = withDigits(wordKey(inner.replace(/[_-]/g, ' ')))
-  const found = PLACE_IN_HEADING.exec(key)
-  if (found === null) return undefined
-  const rest = (before + key.replace(found[0], '')).replace(/\([^()]*\)|[^\p{L}]/gu, '')
-  return { place: Number(found[1] ?? found[2] ?? found[3]), rest }
+  const key = replaceOrdinals(wordKey(inner.replace(/[_-]/g, ' ')))
+  const match = PLACE_IN_HEADING.exec(key)
+  if (match === null) return undefined
+
+  const rest = (before + key.replace(match[0], '')).replace(/\([^()]*\)|[^\p{L}]/gu, '')
+  return { place: Number(match[1] ?? match[2] ?? match[3]), rest }
 }
 
 /** Ordinals that only put headings in order, because they also occur in the names of answers. */
@@ -81,11 +84,11 @@ const HEADING_ORDINALS = [
 ].map((words) => new RegExp(words))
 
 /** Returns the last number in any heading, and the rest of the heading. "1 of 3" has the number 1. */
-export function numberedHeading(heading: string): ReturnType<typeof rankIn> {
+export function splitHeadingNumber(heading: string): ReturnType<typeof rankIn> {
   const key = wordKey(heading).replace(/(?<=\d) (?:of|von|de|sur|из) \d+/, '')
   const text = /\d/.test(key)
     ? key
-    : HEADING_ORDINALS.reduce((all, word, i) => all.replace(word, `${i + 1}`), key)
+    : HEADING_ORDINALS.reduce((replaced, word, i) => replaced.replace(word, `${i + 1}`), key)
   const [, before, digits, after] = /^(.*?)(\d{1,3})(?:st|nd|rd|th|[rdt][ao])?(\D*)$/.exec(text) ?? []
   return digits === undefined ? undefined : { place: Number(digits), rest: `${before} ${after}` }
 }
@@ -94,7 +97,7 @@ const PLACE_WORD = new RegExp(`${CHOICE}|priori|приоритет|stimme|vot[eo
 
 /** Whether a heading such as "Priority 2" can stand for a place. */
 export function canBeRank(heading: string): boolean {
-  return PLACE_WORD.test(numberedHeading(heading)?.rest ?? '')
+  return PLACE_WORD.test(splitHeadingNumber(heading)?.rest ?? '')
 }
 
 /** Whether a text is a clerk's word for an invalid ballot. */
@@ -104,7 +107,7 @@ export function isInvalidWord(text: string): boolean {
   )
 }
 
-function withDigits(key: string): string {
+function replaceOrdinals(key: string): string {
   return ORDINALS.reduce((text, word, i) => text.replace(word, `${i + 1}th`), key)
 }
 
@@ -145,9 +148,9 @@ export function isAmong(name: string, names: readonly string[] = []): boolean {
 
 /** Caches the results of a function, because long lists repeat the same cells and ballots. */
 export function memoizeCells<K, T>(read: (key: K) => T): (key: K) => T {
-  const known = new Map<K, T>()
+  const cache = new Map<K, T>()
   return (key) => {
-    if (!known.has(key)) known.set(key, read(key))
-    return known.get(key) as T
+    if (!cache.has(key)) cache.set(key, read(key))
+    return cache.get(key) as T
   }
 }

@@ -13,9 +13,9 @@ import type { CountNote } from './count-note.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
-import { type UnreachedQuorum, unreachedQuorum } from './quorum.ts'
+import { findUnreachedQuorum, type UnreachedQuorum } from './quorum.ts'
 import { catchRejection, checkSize, type Lack } from './rankings.ts'
-import { type CountOptions, type CountPlan, planOf } from './settings.ts'
+import { type CountOptions, type CountPlan, planCount } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
   readonly file: string
@@ -35,10 +35,11 @@ export interface FileCount extends CountedNumbers, Pick<CountNote, 'hasLot' | 'e
 
 /** Counts the ballots of files together. Each file of the result says how it was read. */
 export async function countFiles(paths: readonly string[], options: CountOptions): Promise<FileCount> {
-  const read = await loadFiles(paths, options)
-  const plan = planOf(read, options)
+  const loaded = await loadFiles(paths, options)
+  const plan = planCount(loaded, options)
   const { method, answers, grades, settings } = plan
   const { mistakes, most: max, withdrawn = [] } = settings
+
   const known = {
     ...options,
     method,
@@ -48,38 +49,41 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     ...(mistakes !== undefined && { mistakes }),
     ...(max !== undefined && { points: max }),
   }
-  const general = unusedOptions(read, plan, options)
-  const files = read.map((one, i) => {
-    const { seats = settings.seats } = one
+  const general = checkUnusedOptions(loaded, plan, options)
+  const files = loaded.map((loadedFile, i) => {
+    const { seats = settings.seats } = loadedFile
     const note =
       seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
-    const warnings = [...(i === 0 ? general : []), ...(one.warnings ?? [])]
+    const warnings = [...(i === 0 ? general : []), ...(loadedFile.warnings ?? [])]
     const ballots = catchRejection(() =>
-      prepareKnownBallots({ ...one, account: [...one.account, ...note], warnings }, known),
+      prepareKnownBallots({ ...loadedFile, account: [...loadedFile.account, ...note], warnings }, known),
     )
-    return { ...ofFile(one.file, ballots), file: one.file }
+    return { ...ofFile(loadedFile.file, ballots), file: loadedFile.file }
   })
+
   const ballots = files.flatMap((file) => file.ballots)
   orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
   const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
   const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
 
-  const missing = lackingVotes(read, options)
-  const quorum = missing.length > 0 ? undefined : unreachedQuorum(read, ballots.length + spoiled.length)
-  const isQuorumOpen = read.some(
+  const missing = findLackingVotes(loaded, options)
+  const quorum = missing.length > 0 ? undefined : findUnreachedQuorum(loaded, ballots.length + spoiled.length)
+  const isQuorumOpen = loaded.some(
     ({ lacks, companion }) => lacks?.includes('quorum') || (missing.length > 0 && companion?.rules?.quorum),
   )
   const lacks: readonly Lack[] = quorum || isQuorumOpen ? [...missing, 'quorum'] : missing
+
   const isDecided = lacks.length === 0
-  const hasLot = settings.tieOrder === undefined && read.some((one) => one.hasLot)
+  const hasLot = settings.tieOrder === undefined && loaded.some((file) => file.hasLot)
   const tie = isDecided && hasLot ? findDecisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : untilTie(plain, tie)
   const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
+
   const { title } = files[0]!
   return {
     ...counted,
     lacks,
-    elections: read.flatMap(({ elections = [] }) => elections),
+    elections: loaded.flatMap(({ elections = [] }) => elections),
     ...(hasLot && { hasLot }),
     ...(quorum && { quorum }),
     ...(title !== undefined && { title }),
@@ -90,7 +94,7 @@ export async function countFiles(paths: readonly string[], options: CountOptions
 }
 
 /** Names the votes that a file lacks, unless the other files can have them. */
-function lackingVotes(files: readonly LoadedFile[], options: CountOptions): readonly Lack[] {
+function findLackingVotes(files: readonly LoadedFile[], options: CountOptions): readonly Lack[] {
   const lacksPaper =
     !options.noPaper &&
     files.every(({ elections = [] }) => elections.length > 0) &&
@@ -125,12 +129,12 @@ function isPartOfPoll({ electorate, pollSize, lacks = [] }: LoadedFile): boolean
 }
 
 /** Returns the number of ballots in a file, valid or not. */
-export function sizeOf({ ballots, spoiled }: CountedFile): number {
+export function countFileBallots({ ballots, spoiled }: CountedFile): number {
   return ballots.length + spoiled.length
 }
 
 /** Returns a warning for each option that the count ignores. Refuses `--marks` if it means other marks. */
-function unusedOptions(
+function checkUnusedOptions(
   files: readonly LoadedFile[],
   { method }: CountPlan,
   options: CountOptions,
@@ -154,6 +158,7 @@ function unusedOptions(
       none(({ archived }) => !archived) &&
       'an archive names its answers; to omit one, give --withdraw',
     '--sheet': sheet && none(({ isWorkbook }) => isWorkbook) && 'no file is a workbook',
+
     '--encoding':
       encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
     '--no-paper': noPaper && none(({ elections }) => elections?.length) && 'no file is from an election',
@@ -161,6 +166,7 @@ function unusedOptions(
     '--none-withdrawn':
       noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',
   }
+
   return Object.entries(reasons).flatMap(([flag, reason]) =>
     reason ? `${flag} is not used, because ${reason}` : [],
   )

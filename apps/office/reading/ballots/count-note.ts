@@ -46,6 +46,7 @@ export function formatNote({ method, settings, grades, hasLot, elections, lacks 
     elections,
     lacks,
   }
+
   const words = Object.entries(fields).flatMap(([name, value]) => {
     const items = [value ?? []].flat().map((item) => `${item}`.replace(/[\s%/=,;|"]/g, encodeURIComponent))
     return items.length === 0 ? [] : `${name}=${items.join('/')}`

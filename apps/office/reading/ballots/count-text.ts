@@ -9,7 +9,7 @@ import type {
 import { count, oneLine } from '../../format/text.ts'
 import { partsText } from '../../terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
-import { type FileCount, sizeOf } from './count-file.ts'
+import { countFileBallots, type FileCount } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'
 
 const NO_WINNER = {
@@ -56,17 +56,19 @@ export function fileCountView(counted: FileCount): object {
   const { title, quorum, openTie, answers } = counted
   const [lack] = counted.lacks
   const withheld = lack !== 'quorum' ? lack : quorum?.isCertain ? 'no-quorum' : 'changes'
-  const files = counted.files.map((one) => {
-    const { file, account, leftOut, warnings, table } = one
+
+  const files = counted.files.map((countedFile) => {
+    const { file, account, leftOut, warnings, table } = countedFile
     return {
       file,
-      ballots: sizeOf(one),
+      ballots: countFileBallots(countedFile),
       understood: account,
       leftOut,
       warnings,
       ...(table && { mapping: table.mapping }),
     }
   })
+
   return {
     ...(title !== undefined && { title }),
     ...countView(counted),
@@ -79,7 +81,8 @@ export function fileCountView(counted: FileCount): object {
 /** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */
 function invalidText({ files, answers, method, settings, outcome }: FileCount): readonly string[] {
   const invalid = new Set(outcome.invalid)
-  const reason = memoizeCells((ballot: readonly number[]) => faultOf(ballot, method, settings, answers))
+  const reason = memoizeCells((ballot: readonly number[]) => explainFault(ballot, method, settings, answers))
+
   let index = 0
   const faults = files.flatMap(({ file, ballots, lines, spoiled }) => {
     const reasons = new Map(spoiled.map((line) => [line, 'an overvote, or too many empty places']))
@@ -87,9 +90,10 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
       if (invalid.has(index++) && lines !== undefined) reasons.set(lines[i]!, reason(ballot))
     if (lines === undefined) return []
     const where = files.length === 1 ? 'line' : `${file}, line`
-    return [...reasons].sort(([one], [other]) => one - other).map(([line, why]) => `${where} ${line}: ${why}`)
+    return [...reasons].sort(([a], [b]) => a - b).map(([line, why]) => `${where} ${line}: ${why}`)
   })
   if (faults.length === 0) return []
+
   const text = ['Invalid ballots:', ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`)]
   if (faults.length > LISTED_MAX) text.push(`  and ${count(faults.length - LISTED_MAX, 'more line')}`)
   if (settings.mistakes === undefined && mistakesOf(method) === 'invalid')
@@ -98,24 +102,27 @@ function invalidText({ files, answers, method, settings, outcome }: FileCount): 
 }
 
 /** Says why a ballot is invalid, such as `place 2 is missing`. */
-function faultOf(
+function explainFault(
   ballot: NumbersBallot,
   method: CountingMethod,
   { grades = 0, most: max, withdrawn = [] }: CountSettings,
   answers: readonly string[],
 ): string {
   const stands = (answer: number): boolean => !withdrawn.includes(answer)
+
   if (method.startsWith('majority-judgment')) {
     const at = ballot.findIndex((grade, answer) => stands(answer) && (grade < 1 || grade > grades))
     return ballot[at] === 0
       ? `${answers[at]} has no grade`
       : `${answers[at]} has ${ballot[at]}, which is none of the grades`
   }
+
   if (method === 'score' || method === 'approval') {
     const limit = method === 'approval' ? 1 : (max ?? 0)
     const at = ballot.findIndex((points, answer) => stands(answer) && points > limit)
     return `${answers[at]} has ${ballot[at]} points, more than ${limit}`
   }
+
   for (let place = 1; ; place++) {
     if (!ballot.includes(place)) return `place ${place} is missing`
     const equal = answers.filter((_, answer) => stands(answer) && ballot[answer] === place)

@@ -3,8 +3,8 @@
  * `Ann > Bob = Cy * 12` as in the Condorcet Election Format. That format's weights are refused.
  */
 import { wholeNumberIn } from '../tables/numbers.ts'
-import { type NamedEntry, namedBallots } from './names.ts'
-import { type FileRankings, linesOf, lineText, type RankingOptions, rejectFile } from './rankings.ts'
+import { type NamedEntry, resolveNames } from './names.ts'
+import { type FileRankings, lineText, type RankingOptions, rejectFile, splitLines } from './rankings.ts'
 
 /** A sign between the digits of a number: a separator, a fraction bar or an exponent. */
 const INNER_SIGN = String.raw`(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)`
@@ -31,17 +31,18 @@ export function isCountedLines(text: string): boolean {
 const HASH_IN_NAME = /^[^#*]+# ?(?:\d[^>:]*)?>/
 
 /** Reads such a text. A fault names the line. */
-export function countedLinesRankings(text: string, options: RankingOptions): FileRankings {
+export function readCountedLines(text: string, options: RankingOptions): FileRankings {
   const entries: NamedEntry[] = []
   const leftOut: string[] = []
   let { answers } = options
   let seats: number | undefined
-  const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
+
+  const lines = splitLines(text.replace(/[^\S\n]+/g, ' '))
   const ranksHash = lines.some((line) => HASH_IN_NAME.test(line.text))
   for (const line of lines) {
     const hasHash = answers?.some((name) => name.includes('#')) ?? ranksHash
     const [content, comment] = splitComment(line.text, hasHash)
-    const [, parameter = '', value = ''] = /^#\/([^:]*):(.*)/.exec(content)?.map((one) => one.trim()) ?? []
+    const [, parameter = '', value = ''] = /^#\/([^:]*):(.*)/.exec(content)?.map((part) => part.trim()) ?? []
     if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
     else if (/^number of seats$/i.test(parameter))
       seats = /^[1-9]\d?\d?$/.test(value)
@@ -55,7 +56,7 @@ export function countedLinesRankings(text: string, options: RankingOptions): Fil
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
       if (ballot.includes('^'))
         rejectFile(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
-      const [written = '', amount = '1'] = countIn(ballot, answers) ?? []
+      const [written = '', amount = '1'] = findCount(ballot, answers) ?? []
       const count =
         wholeNumberIn(amount) ??
         rejectFile(`${lineText(line)} has no clear number of ballots; write it with digits only`)
@@ -63,11 +64,13 @@ export function countedLinesRankings(text: string, options: RankingOptions): Fil
       entries.push({ line: line.line, count: Number(count), cells })
     }
   }
-  const read = namedBallots(entries, answers)
+
+  const read = resolveNames(entries, answers)
   const isNumbered = entries.length > 2 && entries.every(({ count }, i) => count === i + 1)
   const doubt =
     `the numbers 1 to ${entries.length} count as numbers of ballots. ` +
     'If they only number the lines, replace each with 1'
+
   return {
     ...read,
     ...(isNumbered && { warnings: [...(read.warnings ?? []), doubt] }),
@@ -79,10 +82,10 @@ export function countedLinesRankings(text: string, options: RankingOptions): Fil
 }
 
 /** Finds the count of a line. An unclear number that is a part of a known answer is no count. */
-function countIn(ballot: string, answers: readonly string[] = []): RegExpExecArray | undefined {
-  const found = COUNTS.map((pattern) => pattern.exec(ballot)).find((one) => one !== null)
-  if (found === undefined || wholeNumberIn(found[1]!) !== undefined) return found
-  return answers.some((name) => name.includes(found[0])) ? undefined : found
+function findCount(ballot: string, answers: readonly string[] = []): RegExpExecArray | undefined {
+  const match = COUNTS.map((pattern) => pattern.exec(ballot)).find((match) => match !== null)
+  if (match === undefined || wholeNumberIn(match[1]!) !== undefined) return match
+  return answers.some((name) => name.includes(match[0])) ? undefined : match
 }
 
 /** Cuts off the comment at the end of a line. If names have a #, only one that stands alone begins it. */

@@ -51,10 +51,10 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
   }
   if (kind === 'grades') {
     if (needed === 'points') wrong(kind)
-    return needed === 'marks' ? approved(read, options) : regraded(read, options)
+    return needed === 'marks' ? convertToMarks(read, options) : matchGrades(read, options)
   }
   if (needed === 'marks' && (kind === 'names' || (kind === 'marks' && read.method === undefined)))
-    return renumbered(read, () => 1)
+    return renumber(read, () => 1)
   if (kind === needed || (kind === 'names' && needed === 'places')) return read
   // Ballots with only ones mean the same as first places, as marks and as points.
   if (needed !== 'grades' && ballots.every((ballot) => ballot.every((number) => number <= 1))) return read
@@ -70,29 +70,32 @@ function showsKind(ballot: NumbersBallot): boolean {
 }
 
 /** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */
-function approved(read: FileRankings, options: FitOptions): FileRankings {
+function convertToMarks(read: FileRankings, options: FitOptions): FileRankings {
   const { grades = [] } = read
   const evident = grades.filter((grade) => grades.length === 1 || (grades.length === 2 && isMark(grade)))
   const { marks = evident } = options
   if (marks.length === 0 || marks.some((mark) => !isAmong(mark, grades)))
     rejectFile(`it has the grades ${listText(grades)}; name those that count as a mark with --marks`)
+
   return {
-    ...renumbered(read, (grade) => Number(isAmong(grades[grade - 1] ?? '', marks))),
+    ...renumber(read, (grade) => Number(isAmong(grades[grade - 1] ?? '', marks))),
     account: [...read.account, `counted as a mark: ${listText(marks.map(quote))}`],
   }
 }
 
 /** Matches the grades of a file with those of the count by name. All new names only rename the grades. */
-function regraded(read: FileRankings, { grades = [] }: FitOptions): FileRankings {
-  const own = read.grades ?? []
-  const numbers = own.map((grade) => grades.map(wordKey).indexOf(wordKey(grade)) + 1)
-  if (grades.length === 0 || own.every((grade, i) => grade === grades[i])) return read
-  if (own.length === grades.length && numbers.every((number) => number === 0)) return read
-  if (numbers.includes(0)) rejectFile(`it has the grades ${listText(own)}, not ${listText(grades)}`)
-  return renumbered(read, (grade) => numbers[grade - 1] ?? grades.length + 1)
+function matchGrades(read: FileRankings, { grades = [] }: FitOptions): FileRankings {
+  const fileGrades = read.grades ?? []
+  const numbers = fileGrades.map((grade) => grades.map(wordKey).indexOf(wordKey(grade)) + 1)
+
+  if (grades.length === 0 || fileGrades.every((grade, i) => grade === grades[i])) return read
+  if (fileGrades.length === grades.length && numbers.every((number) => number === 0)) return read
+  if (numbers.includes(0)) rejectFile(`it has the grades ${listText(fileGrades)}, not ${listText(grades)}`)
+
+  return renumber(read, (grade) => numbers[grade - 1] ?? grades.length + 1)
 }
 
-function renumbered(read: FileRankings, change: (number: number) => number): FileRankings {
+function renumber(read: FileRankings, change: (number: number) => number): FileRankings {
   const changed = memoizeCells(change)
   const convert = memoizeCells(
     (ballot: NumbersBallot): NumbersBallot => ballot.map((number) => number && changed(number)),

@@ -2,23 +2,25 @@
 import { kindOf } from '../tables/headings.ts'
 import { wordKey } from './cells.ts'
 
-const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}\p{M}]+|#/gu) ?? []
+const splitWords = (text: string): readonly string[] => text.match(/[\p{L}\p{M}]+|#/gu) ?? []
 
 const IDS =
-  wordsOf(`# ballot paper row line response respondent submission entry record cvr serial index id no
+  splitWords(`# ballot paper row line response respondent submission entry record cvr serial index id no
   nr number voter unnamed stimmzettel bulletin papeleta бюллетень`)
-const REMARKS = wordsOf(`precinct ward district station polling batch box tabulator scanner style type group
+const REMARKS =
+  splitWords(`precinct ward district station polling batch box tabulator scanner style type group
   region county zip postcode age year class department time timestamp date start completion comment comments
   note notes remarks overvote undervote duplicate skipped valid invalid spoiled status username login
   total sum score contest portion position modified zeitpunkt änderung bezirk unit klasse
   wahlbezirk wahlkreis urne zeitstempel bemerkung bureau distrito mesa участок 投票区`)
-const FILLERS = wordsOf('has is of cast vote rank name code your last der letzten')
+const FILLERS = splitWords('has is of cast vote rank name code your last der letzten')
 
 /** Says whether a heading stands for something that identifies a ballot or voter, or for another remark. */
-export function subjectOf(heading: string): 'id' | 'remark' | undefined {
+export function classifyHeading(heading: string): 'id' | 'remark' | undefined {
   if (kindOf(heading) === 'id' || kindOf(heading) === 'person') return 'id'
+
   const spaced = heading.replace(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
-  const words = wordsOf(wordKey(spaced)).filter((word) => !FILLERS.includes(word))
+  const words = splitWords(wordKey(spaced)).filter((word) => !FILLERS.includes(word))
   if (words.length === 0) return undefined
   if (words.every((word) => IDS.includes(word))) return 'id'
   return words.every((word) => IDS.includes(word) || REMARKS.includes(word)) ? 'remark' : undefined
@@ -26,13 +28,17 @@ export function subjectOf(heading: string): 'id' | 'remark' | undefined {
 
 /** Whether a heading is a usual label for facts about a ballot or its voter, such as "Ward" or "E-mail". */
 export function isLabel(heading: string): boolean {
-  return subjectOf(heading) !== undefined || (kindOf(heading.replace(/^your /i, '')) ?? 'weight') !== 'weight'
+  return (
+    classifyHeading(heading) !== undefined ||
+    (kindOf(heading.replace(/^your /i, '')) ?? 'weight') !== 'weight'
+  )
 }
 
 /** Whether a heading stands for an id and cannot be an answer, as "Key", "No" or "Line 5" can. */
 export function isOnlyId(heading: string): boolean {
   return (
-    subjectOf(heading) === 'id' && /^(?:nr\.?|member|voter|\D+ \D{2,}|\D*(?:#|id|nummer))$/i.test(heading)
+    classifyHeading(heading) === 'id' &&
+    /^(?:nr\.?|member|voter|\D+ \D{2,}|\D*(?:#|id|nummer))$/i.test(heading)
   )
 }
 

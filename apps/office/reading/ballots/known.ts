@@ -7,10 +7,10 @@ import { type FitOptions, fitToMethod } from './fit.ts'
 import {
   catchRejection,
   type FileRankings,
+  listSome,
   quote,
   type RankingsRejection,
   rejectFile,
-  someOf,
 } from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 import { type IrregularMarkOptions, type SettledBallots, settleBallots } from './scanned.ts'
@@ -35,6 +35,7 @@ export function readKnownBallots(
   const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
   const read = readRankings(bytes, options)
   if (!read.ok) return read
+
   return catchRejection(() => {
     const { answers, withdrawn = [], isUnnamed } = read.value
     if (isUnnamed) rejectFile(`it does not name its answers; they are ${listText(options.answers)}`)
@@ -47,23 +48,23 @@ export function readKnownBallots(
 /** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */
 export function prepareKnownBallots(read: FileRankings, options: KnownOptions): KnownBallots {
   const { answers } = options
-  const sources = sourcesOf(read.answers, answers)
+  const sources = matchAnswers(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
-  const own = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
+  const fileOptions = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
+
   const {
     ballots,
     account,
     leftOut = [],
     warnings = [],
     ...rest
-  } = settleBallots(fitToMethod(read, options), own)
-  const reordered = memoizeCells(
-    (ballot: NumbersBallot): NumbersBallot => sources.map((at) => ballot[at] ?? 0),
-  )
+  } = settleBallots(fitToMethod(read, options), fileOptions)
+
+  const reorder = memoizeCells((ballot: NumbersBallot): NumbersBallot => sources.map((at) => ballot[at] ?? 0))
   return {
     ...rest,
     answers,
-    ballots: sources.every((at, answer) => at === answer) ? ballots : ballots.map(reordered),
+    ballots: sources.every((at, answer) => at === answer) ? ballots : ballots.map(reorder),
     account: leftOut.length === 0 ? account : [...account, `left out: ${leftOutText(leftOut)}`],
     leftOut,
     warnings: missing.length === 0 ? warnings : [...warnings, `it has nothing for ${listText(missing)}`],
@@ -74,17 +75,22 @@ export function prepareKnownBallots(read: FileRankings, options: KnownOptions): 
 function leftOutText(parts: readonly string[]): string {
   const lines = parts.filter((part) => part.startsWith('line'))
   const columns = parts.filter((part) => !part.startsWith('line'))
-  return [...(lines.length === 0 ? [] : [someOf(lines)]), ...columns].join(', ')
+  return [...(lines.length === 0 ? [] : [listSome(lines)]), ...columns].join(', ')
 }
 
-/** Returns the index in `own` of each answer, or -1 if the file does not have it. */
-function sourcesOf(own: readonly string[], answers: readonly string[]): readonly number[] {
-  if (own.length === answers.length && own.every((name, i) => name === answers[i])) return [...own.keys()]
-  const keys = own.map(wordKey)
+/** Returns the index in `fileAnswers` of each answer, or -1 if the file does not have it. */
+function matchAnswers(fileAnswers: readonly string[], answers: readonly string[]): readonly number[] {
+  if (fileAnswers.length === answers.length && fileAnswers.every((name, i) => name === answers[i]))
+    return [...fileAnswers.keys()]
+
+  const keys = fileAnswers.map(wordKey)
   const sources = answers.map((name) => keys.indexOf(wordKey(name)))
-  const twice = [keys, answers.map(wordKey)].flatMap((all) => all.filter((key, i) => all.indexOf(key) !== i))
+  const twice = [keys, answers.map(wordKey)].flatMap((names) =>
+    names.filter((key, i) => names.indexOf(key) !== i),
+  )
   if (twice.length > 0) rejectFile(`two answers are called ${quote(twice[0]!)}; rename one`)
-  const unknown = own.find((_, at) => !sources.includes(at))
+
+  const unknown = fileAnswers.find((_, at) => !sources.includes(at))
   if (unknown !== undefined)
     rejectFile(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
   return sources

@@ -1,13 +1,13 @@
 /** Divides a sheet of ballots into its heading, its rows and its columns, as a mapping says. */
 
-import { headingsOf, mappedColumns, type RoleColumns, typedColumn } from '../tables/mapping.ts'
-import { plainSigns, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
+import { findMappedColumns, findTypedColumn, listHeadings, type RoleColumns } from '../tables/mapping.ts'
+import { expandExponent, normaliseSigns, wholeNumberIn } from '../tables/numbers.ts'
 import type { TableRow } from '../tables/table.ts'
 import { columnsOption } from './advice.ts'
 import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
-import { lineText, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
+import { lineText, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
 
 export interface BallotColumn {
   readonly at: number
@@ -39,23 +39,32 @@ export interface BallotTable {
 export type RowMapping = Pick<BallotMapping, 'headingRow' | 'skippedRows' | 'hiddenRows'>
 
 /** Returns the function that reads the numbers in the cells of a sheet. */
-export function numbersOf(all: readonly TableRow[], options: RankingOptions): BallotTable['number'] {
+export function createNumberReader(
+  sheetRows: readonly TableRow[],
+  options: RankingOptions,
+): BallotTable['number'] {
   // A list that psephos wrote has the position of each grade, whatever the grades are called.
-  const grades = isOwnHeading(all[0]?.cells[0]) ? [] : options.grades
+  const grades = isOwnHeading(sheetRows[0]?.cells[0]) ? [] : options.grades
   return memoizeCells((cell: string) => numberIn(cell, grades))
 }
 
 /** Divides rows into title, heading and ballots. */
-export function tableOf(all: readonly TableRow[], mapping: RowMapping, options: RankingOptions): BallotTable {
+export function layOutTable(
+  sheetRows: readonly TableRow[],
+  mapping: RowMapping,
+  options: RankingOptions,
+): BallotTable {
   const { headingRow: top = 0, hiddenRows } = mapping
-  const headingRow = all.find(({ number }) => number === top)
+  const headingRow = sheetRows.find(({ number }) => number === top)
   const skipped = new Set(mapping.skippedRows)
   const isBallot = ({ number, isHidden }: TableRow): boolean =>
     number > top && !skipped.has(number) && !(isHidden && hiddenRows === 'skip')
-  const rows = all.filter(isBallot)
+
+  const rows = sheetRows.filter(isBallot)
   if (rows.length === 0)
     rejectFile(headingRow ? 'there is a heading, but no ballot below it' : 'every row is left out')
-  const headings = headingsOf(headingRow, rows)
+
+  const headings = listHeadings(headingRow, rows)
   const columns = headings.map((_, at) => columnAt({ headings, rows }, at))
   return {
     hasHeading: headingRow !== undefined,
@@ -63,8 +72,8 @@ export function tableOf(all: readonly TableRow[], mapping: RowMapping, options: 
     headings,
     rows,
     columns: columns.filter((column) => column.heading !== '' || column.texts.length > 0),
-    leftOut: all.filter((row) => row !== headingRow && !isBallot(row)).map(rowText),
-    number: numbersOf(all, options),
+    leftOut: sheetRows.filter((row) => row !== headingRow && !isBallot(row)).map(rowText),
+    number: createNumberReader(sheetRows, options),
   }
 }
 
@@ -77,7 +86,7 @@ function columnAt({ headings, rows }: Pick<BallotTable, 'headings' | 'rows'>, at
     heading,
     name: isUnique ? heading : `column ${at + 1}`,
     cells,
-    texts: filled([...new Set(cells)]),
+    texts: dropEmpty([...new Set(cells)]),
   }
 }
 
@@ -90,24 +99,31 @@ export interface CountColumns {
 }
 
 /** Finds the columns of a mapping. Refuses a mapping whose roles contradict each other. */
-export function partsOf(table: BallotTable, { columns, answers, headings }: BallotMapping): CountColumns {
-  const columnsOf = (role: BallotRole): readonly BallotColumn[] => {
-    const found = mappedColumns(columns[role] ?? [], table.headings, headings)
-    if (!found.ok) rejectFile(found.error.detail)
-    return found.value.map((at) => table.columns.find((one) => one.at === at) ?? columnAt(table, at))
+export function findCountColumns(
+  table: BallotTable,
+  { columns, answers, headings }: BallotMapping,
+): CountColumns {
+  const findColumns = (role: BallotRole): readonly BallotColumn[] => {
+    const indexes = findMappedColumns(columns[role] ?? [], table.headings, headings)
+    if (!indexes.ok) rejectFile(indexes.error.detail)
+    return indexes.value.map((at) => table.columns.find((column) => column.at === at) ?? columnAt(table, at))
   }
-  const [answer, place, copies] = [columnsOf('answer'), columnsOf('place'), columnsOf('copies')]
+
+  const answer = findColumns('answer')
+  const place = findColumns('place')
+  const copies = findColumns('copies')
   if (answer.length > 0 === place.length > 0)
     rejectFile('the mapping must have columns either under "answer" or under "place"')
   if (copies.length > 1) rejectFile('the mapping has several columns under "copies"; name only one')
   const twice = [...answer, ...place, ...copies].find(
-    ({ at }, i, all) => all.findIndex((one) => one.at === at) < i,
+    ({ at }, i, mapped) => mapped.findIndex((column) => column.at === at) < i,
   )
   if (twice !== undefined) rejectFile(`the mapping has ${columnText(twice)} twice; name each column once`)
+
   if (place.length > 0) return { role: 'place', used: place, copies: copies[0] }
   const isNamed = answers
     ? answers.length === answer.length
-    : !table.hasHeading || answer.every((one) => one.heading)
+    : !table.hasHeading || answer.every((column) => column.heading)
   if (!isNamed)
     rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
   return { role: 'answer', used: answer, copies: copies[0] }
@@ -119,15 +135,17 @@ export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<Ballo
 }
 
 /** Returns the number of ballots that a row stands for. */
-export function copiesIn(
+export function countCopies(
   { number: line, cells }: TableRow,
   { copies }: CountColumns,
   { number }: BallotTable,
 ): number {
   if (copies === undefined) return 1
+
   const cell = cells[copies.at] ?? ''
-  const whole = wholeNumberIn(withoutExponent(plainSigns(cell)) ?? '')
+  const whole = wholeNumberIn(expandExponent(normaliseSigns(cell)) ?? '')
   if (whole !== undefined) return Number(whole)
+
   return (
     (/^\p{Nd}/u.test(cell) ? number(cell) : undefined) ??
     rejectFile(
@@ -138,13 +156,13 @@ export function copiesIn(
 }
 
 /** Returns the cells that are not empty. */
-export function filled(cells: readonly string[]): readonly string[] {
+export function dropEmpty(cells: readonly string[]): readonly string[] {
   return cells.filter((cell) => cell !== '')
 }
 
 /** Names a row and quotes it. */
 export function rowText({ number, cells }: TableRow): string {
-  return lineText({ line: number, text: filled(cells).join(', ') })
+  return lineText({ line: number, text: dropEmpty(cells).join(', ') })
 }
 
 /** Names a column in a message. */
@@ -166,7 +184,7 @@ export function columnIndex(name: string, headings: readonly string[]): number |
   const typed = wordKey(name)
   // Beside the answers A, B and D, the name C means a missing answer rather than the third column.
   if (isLetter(typed) && headings.some(isLetter)) return undefined
-  return typedColumn(
+  return findTypedColumn(
     typed.replace(/^column ?/, ''),
     headings.map(() => ''),
   )
@@ -178,9 +196,9 @@ export function isLetter(text: string): boolean {
 }
 
 /** Finds a column like {@link findColumn}, or refuses the sheet. */
-export function columnNamed(table: BallotTable, name: string): BallotColumn {
+export function requireColumn(table: BallotTable, name: string): BallotColumn {
   return (
     findColumn(table, name) ??
-    rejectFile(`it has no column ${quote(name)}, only ${someOf(table.columns.map(columnText))}`)
+    rejectFile(`it has no column ${quote(name)}, only ${listSome(table.columns.map(columnText))}`)
   )
 }

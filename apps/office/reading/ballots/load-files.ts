@@ -15,7 +15,7 @@ import { companionNote, readCompanion } from '../archives/companion.ts'
 import { requireUnpacked } from '../archives/file-source.ts'
 import { loadPollSize } from '../archives/poll-size.ts'
 import { isZip } from '../tables/workbook.ts'
-import { archivedElection, isArchive } from './archive.ts'
+import { findArchivedElection, isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
 import { applyNote } from './count-note.ts'
 import { columnIndex } from './layout.ts'
@@ -55,19 +55,21 @@ export async function loadFiles(
   files: readonly string[],
   options: BallotLoadOptions,
 ): Promise<readonly LoadedFile[]> {
-  const given: Input[] = []
+  const opened: Input[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
     requireUnpacked(file, bytes)
     const path = await realpath(file).catch(() => file)
-    if (given.some((input) => input.path === path))
+    if (opened.some((input) => input.path === path))
       throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)
-    given.push({ file, path, bytes })
+    opened.push({ file, path, bytes })
   }
-  const inputs = (await withoutCorrected(given)).toSorted(
-    (one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)),
+
+  const inputs = (await dropCorrected(opened)).toSorted(
+    (a, b) => Number(isArchive(b.bytes)) - Number(isArchive(a.bytes)),
   )
-  const all: LoadedFile[] = []
+
+  const loaded: LoadedFile[] = []
   const hasOnlyArchives = inputs.every(({ bytes }) => isArchive(bytes))
   let known: BallotLoadOptions = {
     ...options,
@@ -78,17 +80,18 @@ export async function loadFiles(
     const { file, bytes } = input
     const bare = ofFile(file, readRankings(bytes, known))
     const read = bare.archived
-      ? await withRules(input, bare, options, options.noPaper === true || !hasOnlyArchives)
-      : withNote(file, bare, all[0]?.archived !== undefined)
-    refuseSameBallots(file, read, all)
+      ? await addRules(input, bare, options, options.noPaper === true || !hasOnlyArchives)
+      : addNote(file, bare, loaded[0]?.archived !== undefined)
+    refuseSameBallots(file, read, loaded)
 
     const { method, grades, isUnnamed, warnings = [] } = read
-    const twin = all.find((_, i) => Buffer.compare(inputs[i]!.bytes, bytes) === 0)
+    const twin = loaded.find((_, i) => Buffer.compare(inputs[i]!.bytes, bytes) === 0)
     const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
     if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
       throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
+
     const isMapped = options.mapping?.answers ?? options.mapping?.columns.answer
-    all.push({
+    loaded.push({
       ...read,
       file,
       isWorkbook: isZip(bytes),
@@ -99,13 +102,14 @@ export async function loadFiles(
     })
     known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
   }
-  checkSheetOptions(all.filter(({ table }) => table).length, options)
-  for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, all)
-  return all
+
+  checkSheetOptions(loaded.filter(({ table }) => table).length, options)
+  for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, loaded)
+  return loaded
 }
 
 /** Adds what a file's note states. Beside an archive, the archive's rules apply instead. */
-function withNote(file: string, read: FileRankings, hasArchive: boolean): FileRankings {
+function addNote(file: string, read: FileRankings, hasArchive: boolean): FileRankings {
   const noted = ofFile(
     file,
     catchRejection(() => applyNote(read)),
@@ -121,14 +125,14 @@ function refuseSameBallots(
   earlier: readonly LoadedFile[],
 ): void {
   const isShared = (id: string): boolean =>
-    elections.some((own) => own === id || pollIdIn(own) === id || own === pollIdIn(id))
-  const twin = earlier.find((one) => one.elections?.some(isShared))
+    elections.some((election) => election === id || pollIdIn(election) === id || election === pollIdIn(id))
+  const twin = earlier.find((earlierFile) => earlierFile.elections?.some(isShared))
   if (twin !== undefined)
     throw usageError(`${twin.file} and ${file} have the ballots of the same election; give only one`)
 }
 
 /** Leaves out each archive that a copy among the others corrects. An export of a poll writes both. */
-async function withoutCorrected(inputs: readonly Input[]): Promise<readonly Input[]> {
+async function dropCorrected(inputs: readonly Input[]): Promise<readonly Input[]> {
   const archives = inputs.filter(({ bytes }) => isArchive(bytes))
   if (archives.length < 2) return inputs
 
@@ -139,26 +143,28 @@ async function withoutCorrected(inputs: readonly Input[]): Promise<readonly Inpu
     electorate: string | undefined
   }[] = []
   for (const input of archives) {
-    const election = archivedElection(input.bytes)
+    const election = findArchivedElection(input.bytes)
     if (election === undefined) continue
     const { companion } = checkCompanion(election, await readCompanion(input.file))
     const electorate = archivedElectorate(election, companion)
     links.push({ input, uuid: election.uuid, corrects: companion?.corrects, electorate })
   }
 
-  const originalsOf = (input: Input): typeof links => {
+  const findOriginals = (input: Input): typeof links => {
     const chain = links.filter((link) => link.input === input)
     for (const { corrects } of chain)
       chain.push(...links.filter((link) => link.uuid === corrects && !chain.includes(link)))
     return chain.slice(1).toReversed()
   }
-  const corrected = new Set(archives.flatMap(originalsOf).map(({ input }) => input))
+
+  const corrected = new Set(archives.flatMap(findOriginals).map(({ input }) => input))
   const current = inputs.filter((input) => !corrected.has(input))
   if (!current.some((input) => archives.includes(input)))
     throw usageError('the archives correct each other; export them again')
+
   return current.map((input) => ({
     ...input,
-    replaces: originalsOf(input).map(({ input: { file }, electorate }) => ({ file, electorate })),
+    replaces: findOriginals(input).map(({ input: { file }, electorate }) => ({ file, electorate })),
   }))
 }
 
@@ -195,7 +201,7 @@ function inferredText(answers: readonly string[]): string {
 }
 
 /** Adds an archive's rule for mistakes and the votes that it lacks, by its companion. Asks for withdrawals. */
-async function withRules(
+async function addRules(
   { file, replaces = [] }: Input,
   read: FileRankings,
   options: BallotLoadOptions,
@@ -212,6 +218,7 @@ async function withRules(
 
   const { status, companion } = checkCompanion(archived, await readCompanion(file))
   const note = companionNote(status)
+
   const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
   const counting = options.method ?? method
   const unstated = [
@@ -232,6 +239,7 @@ async function withRules(
   // A copy of a copy does not name its poll.
   const named = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
   const { electorate = named, electorates: pollSize = electorates } = (await loadPollSize(file, named)) ?? {}
+
   const part = {
     ...read,
     lacks,
@@ -246,6 +254,7 @@ async function withRules(
         : []),
     ],
   }
+
   if (method === undefined || settings === undefined) return part
   const rule = companion?.rules?.questions[archived.index]
   return {

@@ -5,7 +5,7 @@ import { listText } from '../../terminal/figures.ts'
 import { isDitto } from '../tables/table.ts'
 import { optionText } from './advice.ts'
 import { isEmptyRank, isInvalidWord, isOvervote, memoizeCells, rankIn, wordKey } from './cells.ts'
-import { ballotsOf, checkSize, type FileRankings, quote, type RankGroup, rejectFile } from './rankings.ts'
+import { checkSize, expandBallots, type FileRankings, quote, type RankGroup, rejectFile } from './rankings.ts'
 
 export interface NamedEntry {
   readonly line: number
@@ -28,41 +28,45 @@ const NAME_OR_EMPTY = /^\s*(?:Blank|Null|0)\s*$/
 const NOBODY = /^(?:none|abstain|abstention|abstención|enthaltung|棄権|write[ -]?ins?)$/i
 
 /** Reads the ballots. Without `known` answers, each name is an answer, in the order of the alphabet. */
-export function namedBallots(entries: readonly NamedEntry[], known?: readonly string[]): FileRankings {
+export function resolveNames(entries: readonly NamedEntry[], known?: readonly string[]): FileRankings {
   const knownKeys = new Set(known?.map(wordKey))
-  const namesIn = memoizeCells((cell: string): readonly string[] | 'overvote' => {
+  const splitNames = memoizeCells((cell: string): readonly string[] | 'overvote' => {
     if (knownKeys.has(wordKey(cell))) return [cell]
     if (isOvervote(cell)) return 'overvote'
     const names = cell.split(/[=|]/).map((name) => name.trim().replace(/^(\d+)[.,]00?$/, '$1'))
     return names.filter((name) => knownKeys.has(wordKey(name)) || !isNoName(name))
   })
+
   const key = memoizeCells(wordKey)
-  const found = new Map<string, Found>()
+  const seen = new Map<string, SeenName>()
   for (const { line, cells, count } of entries)
-    for (const [place, names] of cells.map(namesIn).entries())
+    for (const [place, names] of cells.map(splitNames).entries())
       for (const name of names === 'overvote' ? [] : names) {
         if (known !== undefined && !knownKeys.has(key(name)))
           rejectFile(`line ${line}: ${quote(name)} is none of the answers ${listText(known)}`)
-        const before = found.get(key(name))
+        const before = seen.get(key(name))
         const best = before !== undefined && before.place <= place ? before : { name, line, place }
-        found.set(key(name), { ...best, times: (before?.times ?? 0) + count })
+        seen.set(key(name), { ...best, times: (before?.times ?? 0) + count })
       }
-  const guessed = known === undefined ? [...found.values()] : []
+
+  const guessed = known === undefined ? [...seen.values()] : []
   if (known === undefined) {
     refuseBars(entries)
     refuseUnclear(guessed, entries.length)
     refuseRankedBlanks(entries, guessed)
   }
-  const answers = known ?? [...found.keys()].sort().map((one) => found.get(one)!.name)
+
+  const answers = known ?? [...seen.keys()].sort().map((nameKey) => seen.get(nameKey)!.name)
   const numbers = new Map(answers.map((name, answer) => [key(name), answer]))
-  const placeOf = memoizeCells((cell: string): RankGroup => {
-    const names = namesIn(cell)
+  const resolvePlace = memoizeCells((cell: string): RankGroup => {
+    const names = splitNames(cell)
     return names === 'overvote' ? names : names.map((name) => numbers.get(key(name))!)
   })
-  const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(placeOf) }))
-  const blanks = known === undefined ? firstBlanks(entries) : []
+  const rankings = entries.map(({ line, count, cells }) => ({ line, count, places: cells.map(resolvePlace) }))
+
+  const blanks = known === undefined ? warnOfBlanks(entries) : []
   return {
-    ...ballotsOf(rankings, answers),
+    ...expandBallots(rankings, answers),
     account: [`${count(answers.length, 'different answer')}: ${listText(answers)}`],
     warnings: [
       ...blanks,
@@ -77,7 +81,7 @@ export function namedBallots(entries: readonly NamedEntry[], known?: readonly st
 }
 
 /** A name, with the spelling and the line of its best place. */
-interface Found {
+interface SeenName {
   readonly name: string
   readonly line: number
   readonly place: number
@@ -88,42 +92,48 @@ interface Found {
 const FEW_ROWS = 4
 
 /** Refuses names that may be no answers, or two spellings of one answer. */
-function refuseUnclear(found: readonly Found[], rows: number): void {
-  if (rows > FEW_ROWS && found.reduce((sum, { times }) => sum + times, 0) < 1.5 * found.length)
+function refuseUnclear(names: readonly SeenName[], rows: number): void {
+  if (rows > FEW_ROWS && names.reduce((sum, { times }) => sum + times, 0) < 1.5 * names.length)
     rejectFile('nearly every row has other texts, so these are no rankings; if they are, give --answers')
-  checkSize(found.length)
-  const letters = found.map(({ name }) => lettersOf(name))
-  const words = found.map(({ name }) =>
+  checkSize(names.length)
+
+  const letters = names.map(({ name }) => reduceToLetters(name))
+  const words = names.map(({ name }) =>
     name
       .split(/[\s、]+/)
-      .map(lettersOf)
+      .map(reduceToLetters)
       .sort()
       .join(),
   )
-  for (const [i, { name, line }] of found.entries()) {
+
+  for (const [i, { name, line }] of names.entries()) {
     if (NOTATION.test(name) || isDitto(name) || rankIn(name)?.rest === '')
-      rejectFile(`line ${line}: ${quote(name)} does not look like the name of an answer; ${remedy(found)}`)
+      rejectFile(
+        `line ${line}: ${quote(name)} does not look like the name of an answer; ${describeRemedy(names)}`,
+      )
     if (BLANK.test(name) || isInvalidWord(name))
       rejectFile(
         `line ${line}: ${quote(name)} would count as an answer; write - for an empty place, delete ` +
-          `an invalid ballot, or ${remedy(found)}`,
+          `an invalid ballot, or ${describeRemedy(names)}`,
       )
-    const last = lettersOf(name.split(/[,/<、，،]/).at(-1)!)
+
+    const last = reduceToLetters(name.split(/[,/<、，،]/).at(-1)!)
     if (last !== letters[i] && letters.includes(last))
-      rejectFile(`line ${line}: ${quote(name)} can be one name or several; ${remedy(found)}`)
+      rejectFile(`line ${line}: ${quote(name)} can be one name or several; ${describeRemedy(names)}`)
+
     const bare = letters[i]!.replace(/^\d+x?|x?\d+$/, '')
-    const twin = found.find(
+    const twin = names.find(
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
     if (twin !== undefined)
       rejectFile(
-        `line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`,
+        `line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${describeRemedy(names)}`,
       )
   }
 }
 
-function remedy(found: readonly Pick<Found, 'name'>[]): string {
-  const names = found.map(({ name }) => name).sort()
+function describeRemedy(seen: readonly Pick<SeenName, 'name'>[]): string {
+  const names = seen.map(({ name }) => name).sort()
   return `correct it. If all of these are answers, give ${optionText('--answers', names)}`
 }
 
@@ -133,11 +143,13 @@ function refuseBars(entries: readonly NamedEntry[]): void {
   const alone = new Set(texts.map(wordKey))
   const barred = texts.find((text) => !text.split('|').some((part) => alone.has(wordKey(part))))
   if (barred !== undefined)
-    rejectFile(`${quote(barred)} can be one name or several; ${remedy(texts.map((name) => ({ name })))}`)
+    rejectFile(
+      `${quote(barred)} can be one name or several; ${describeRemedy(texts.map((name) => ({ name })))}`,
+    )
 }
 
 /** Warns of each word or number that makes ballots blank, because it can be an answer. */
-function firstBlanks(entries: readonly NamedEntry[]): readonly string[] {
+function warnOfBlanks(entries: readonly NamedEntry[]): readonly string[] {
   const firsts = new Set(entries.map(({ cells }) => cells[0]?.trim() ?? ''))
   return [...firsts]
     .filter((text) => NAME_OR_EMPTY.test(text))
@@ -149,19 +161,19 @@ function isNoName(text: string): boolean {
 }
 
 /** Refuses a sign for an empty place that can be a surname or an answer's number, if an answer follows it. */
-function refuseRankedBlanks(entries: readonly NamedEntry[], found: readonly Found[]): void {
+function refuseRankedBlanks(entries: readonly NamedEntry[], names: readonly SeenName[]): void {
   for (const { line, cells } of entries) {
     const at = cells.findIndex((cell) => NAME_OR_EMPTY.test(cell))
     if (at !== -1 && !cells.slice(at).every(isNoName))
       rejectFile(
         `line ${line}: ${quote(cells[at]!.trim())} can be a name or an empty place; ` +
-          remedy([...found, { name: cells[at]!.trim() }]),
+          describeRemedy([...names, { name: cells[at]!.trim() }]),
       )
   }
 }
 
 /** Removes accents, leading zeros, blanks and punctuation from a name. */
-function lettersOf(name: string): string {
+function reduceToLetters(name: string): string {
   return wordKey(name)
     .normalize('NFD')
     .replace(/(?<!\d[.,]?)0+(?=\d)/g, '')

@@ -58,7 +58,7 @@ export type TotalsRow = { readonly key: string } & (
 )
 
 /** Returns the rows of a sheet in their order, with a row for each of the given piles of each question. */
-export function rowsOf(
+export function listTotalsRows(
   { questions, hasDetails, isWeighted }: CountingSheet,
   piles: readonly (readonly PaperPile[])[] = [],
 ): readonly TotalsRow[] {
@@ -67,7 +67,7 @@ export function rowsOf(
   for (const [question, asked] of questions.entries()) {
     for (let choice = 0; choice < choiceCount(asked); choice++)
       rows.push({ key: `votes-${question + 1}-${choice + 1}`, kind: 'votes', question, choice })
-    for (const { numbers } of (piles[question] ?? []).toSorted((one, other) => other.count - one.count))
+    for (const { numbers } of (piles[question] ?? []).toSorted((a, b) => b.count - a.count))
       rows.push({ key: pileKey(question, numbers), kind: 'pile', question, numbers })
     if (hasDetails) rows.push({ key: `invalid-${question + 1}`, kind: 'invalid', question })
   }
@@ -82,10 +82,10 @@ function pileKey(question: number, numbers: readonly number[]): string {
 export type PaperFigure = TotalsRow & { readonly value: bigint | undefined }
 
 /** Returns every figure that a registrar signs with these totals. */
-export function figuresOf(sheet: CountingSheet, totals: PaperTotals): readonly PaperFigure[] {
+export function listPaperFigures(sheet: CountingSheet, totals: PaperTotals): readonly PaperFigure[] {
   const { details } = totals
-  const valueAt = valuesOf(totals)
-  const rows = rowsOf({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
+  const valueAt = indexTotals(totals)
+  const rows = listTotalsRows({ ...sheet, hasDetails: details !== undefined }, details?.numbers)
   return rows.map((row) => ({ ...row, value: valueAt(row) }))
 }
 
@@ -93,23 +93,25 @@ export function figuresOf(sheet: CountingSheet, totals: PaperTotals): readonly P
 export type FigureDifference = PaperFigure & { readonly other: bigint | undefined }
 
 /** Returns the figures in which two totals differ. */
-export function differencesOf(
+export function comparePaperTotals(
   sheet: CountingSheet,
   own: PaperTotals,
   other: PaperTotals,
 ): readonly FigureDifference[] {
   const details = [own, other].flatMap((totals) => totals.details ?? [])
   const piles = sheet.questions.map((_, i) => pilesOf(details.flatMap(({ numbers }) => numbers[i] ?? [])))
-  const [ownAt, otherAt] = [valuesOf(own), valuesOf(other)]
-  return rowsOf({ ...sheet, hasDetails: details.length > 0 }, piles)
+  const ownAt = indexTotals(own)
+  const otherAt = indexTotals(other)
+  return listTotalsRows({ ...sheet, hasDetails: details.length > 0 }, piles)
     .map((row) => ({ ...row, value: ownAt(row), other: otherAt(row) }))
     .filter((row) => row.value !== row.other)
 }
 
-function valuesOf({ ballots, counts, details }: PaperTotals): (row: TotalsRow) => bigint | undefined {
+function indexTotals({ ballots, counts, details }: PaperTotals): (row: TotalsRow) => bigint | undefined {
   const piles = new Map<string, number>()
   for (const [question, row] of details?.numbers.entries() ?? [])
     for (const { numbers, count } of row) piles.set(pileKey(question, numbers), count)
+
   return (row) => {
     switch (row.kind) {
       case 'ballots':
@@ -138,6 +140,7 @@ export function labelParts(
   words: RowLabels,
 ): readonly string[] {
   if (row.question === undefined) return [words[row.kind]]
+
   const question = questions[row.question]!
   if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]
   if (row.kind === 'pile') return ballotParts(question as NumbersQuestion, row.numbers, words.blank)
@@ -150,7 +153,7 @@ export function choiceLabels(question: AnyQuestion, blank: string): readonly str
   if (!isLists(question)) return choiceNames(question, blank)
   return question.answers.flatMap(([list = '', ...names]) => [
     list,
-    ...names.map((one) => `${one} (${list})`),
+    ...names.map((name) => `${name} (${list})`),
   ])
 }
 
@@ -170,15 +173,15 @@ export function ballotParts(
     .map((name, i) => ({ name, number: numbers[i]! }))
     .filter(({ number }) => number > 0)
   if (marked.length === 0) return [blank]
+
   if (kindOf(question) === 'places')
-    return marked
-      .sort((one, other) => one.number - other.number)
-      .map(({ name, number }) => `${number}. ${name}`)
+    return marked.sort((a, b) => a.number - b.number).map(({ name, number }) => `${number}. ${name}`)
+
   const grades = statedMethod(question)?.grades ?? []
   return marked.map(({ name, number }) => `${name}: ${grades[number - 1] ?? number}`)
 }
 
 /** Returns the number of ballots in these piles. */
-export function ballotsIn(piles: readonly PaperPile[]): number {
+export function countPiledBallots(piles: readonly PaperPile[]): number {
   return piles.reduce((sum, { count }) => sum + count, 0)
 }

@@ -35,10 +35,10 @@ import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import { readStructured } from '../tables/yaml-or-json.ts'
 import { totalIn } from '../voters/weights.ts'
-import { withSentence } from './advice.ts'
+import { appendSentence } from './advice.ts'
 import { readKnownBallots } from './known.ts'
 import { BALLOT_MAPPING, type BallotMapping } from './mapping.ts'
-import { ballotsIn, choiceLabels, sheetOf } from './paper-figures.ts'
+import { choiceLabels, countPiledBallots, sheetOf } from './paper-figures.ts'
 
 /** The content of a count file. */
 export interface PaperCountFile extends Pick<PaperTotals, 'ballots' | 'counts'> {
@@ -70,7 +70,7 @@ const FILE = z.strictObject({
 })
 
 /** Returns the schema of a count whose votes are in the unit of a list with decimals. */
-function scaledFile(scale: bigint): z.ZodType<z.infer<typeof FILE>> {
+function createScaledSchema(scale: bigint): z.ZodType<z.infer<typeof FILE>> {
   const error = `expected a number of votes in steps of ${votesText(1, scale)} (write 1.250 as 1250 or as 1.2500)`
   const votes = z.preprocess((typed) => totalIn(typed, scale) ?? '', z.int({ error }))
   return FILE.extend({
@@ -88,13 +88,16 @@ export function readPaperCount(
 ): Result<PaperCountFile, CodedError<'totals-invalid'>> {
   const invalid = (detail: string): ReturnType<typeof readPaperCount> =>
     refuse('totals-invalid', `${detail}; write it like {"ballots": 312, "result": [[200, 100]]}`)
+
   const json = readStructured(bytes, warn)
   if (!json.ok) return invalid(json.error.detail)
-  const parsed = (scale === undefined ? FILE : scaledFile(scale)).safeParse(json.value)
+
+  const parsed = (scale === undefined ? FILE : createScaledSchema(scale)).safeParse(json.value)
   if (!parsed.success) {
     const [issue] = parsed.error.issues
     return invalid(`${issue?.path.join('.') || 'the file'}: ${issue?.message ?? 'wrong'}`)
   }
+
   const { result, ...rest } = parsed.data
   return ok({ ...rest, counts: result.map((row) => row.map(BigInt)) })
 }
@@ -123,7 +126,8 @@ export function readPaperRankings(
   // Schulze's method takes any numbers as they are, so it serves a question without a method.
   const { method = 'schulze', grades = [], settings } = statedMethod(question) ?? {}
   const rule = companionOf(record).rules?.questions[index]
-  const withdrawals = withdrawalsOf(record).filter((one) => one.question === index)
+  const withdrawals = withdrawalsOf(record).filter((withdrawal) => withdrawal.question === index)
+
   const read = readKnownBallots(bytes, {
     answers: question.answers,
     method,
@@ -133,7 +137,8 @@ export function readPaperRankings(
     ...(settings?.most !== undefined && { points: settings.most }),
     ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
   })
-  if (!read.ok) return refuse(read.error.code, withOptionsNote(read.error.detail))
+  if (!read.ok) return refuse(read.error.code, addOptionsNote(read.error.detail))
+
   const { ballots, spoiled, account, warnings } = read.value
   const piles = pilesOf(ballots.map((numbers) => ({ numbers, count: 1 })))
   const wrong = piles.flatMap(({ numbers }) => numbers).find((number) => number > PAPER_NUMBER_MAX)
@@ -142,21 +147,23 @@ export function readPaperRankings(
       'totals-invalid',
       `a ballot has the number ${wrong}, at most ${PAPER_NUMBER_MAX}; correct it`,
     )
+
   const max = maxPaperPiles(question)
   if (piles.length > max)
     return refuse(
       'totals-invalid',
       `it has ${piles.length} different ballots, but the network takes at most ${max}`,
     )
-  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(withOptionsNote) })
+
+  return ok({ piles, spoiled: spoiled.length, account, warnings: warnings.map(addOptionsNote) })
 }
 
 /** Adds the remedy for paper totals to a reader's message that names an option. */
-function withOptionsNote(message: string): string {
+function addOptionsNote(message: string): string {
   const note =
     'Only psephos count has such options; for paper totals, change the file itself, ' +
     'or give psephos election paper a saved mapping'
-  return / --\w/.test(message) ? withSentence(message, note) : message
+  return / --\w/.test(message) ? appendSentence(message, note) : message
 }
 
 /** Totals, and lines that say how they were read from files. */
@@ -166,24 +173,27 @@ export interface ReadTotals {
 }
 
 /** Completes the count from `file` with its details. Fails if a figure is missing and does not follow. */
-export async function totalsFrom(
+export async function loadTotalsDetails(
   file: string,
-  given: PaperCountFile,
+  countFile: PaperCountFile,
   record: ElectionRecord,
   reporter: Reporter,
 ): Promise<ReadTotals> {
-  const { ballots, counts, rankings = {}, mappings = {} } = given
-  const isDetailed = (given.weight ?? given.invalid ?? given.rankings ?? given.mappings) !== undefined
+  const { ballots, counts, rankings = {}, mappings = {} } = countFile
+  const isDetailed =
+    (countFile.weight ?? countFile.invalid ?? countFile.rankings ?? countFile.mappings) !== undefined
   const fail = (detail: string): never => {
     throw new OfficeError('totals-invalid', `${file}: ${detail}`)
   }
+
   const misfit = describeWrongLength(counts, record)
   if (misfit !== undefined) fail(misfit)
   if (!isDetailed && !needsDetails(record)) return { totals: { ballots, counts }, account: [] }
 
-  const fault = faultOfCount(given, record)
+  const fault = findCountFault(countFile, record)
   if (fault !== undefined) fail(fault)
-  const weight = BigInt(given.weight ?? ballots)
+
+  const weight = BigInt(countFile.weight ?? ballots)
   const account: string[] = []
   const invalid: bigint[] = []
   const numbers: (readonly PaperPile[])[] = []
@@ -198,22 +208,25 @@ export async function totalsFrom(
         : await readBytesAs(resolve(dirname(file), name), ARCHIVE_BYTES_MAX, (bytes) =>
             readPaperRankings(bytes, record, i, mapping),
           )
+
     const { piles = [], spoiled = 0 } = read ?? {}
     for (const line of read?.account ?? []) account.push(oneLine(`${name}: ${line}`))
     for (const line of read?.warnings ?? []) reporter.warn(oneLine(`${name}: ${line}`))
-    const inFile = ballotsIn(piles) + spoiled
-    const stated = given.invalid?.[i]
+
+    const inFile = countPiledBallots(piles) + spoiled
+    const stated = countFile.invalid?.[i]
     if (inFile > ballots) fail(`"ballots" is ${ballots}, but ${name} has ${inFile}; count again`)
     if (stated !== undefined) invalid.push(BigInt(stated))
     else if (!isNumbers(question))
       invalid.push(
-        invalidOf(question, counts[i]!, weight) ??
+        deriveInvalid(question, counts[i]!, weight) ??
           fail(`the votes of question ${i + 1} do not show how many ballots are invalid; ${ADD_INVALID}`),
       )
     else if (inFile === ballots) invalid.push(BigInt(spoiled))
     else fail(`${name} has ${inFile} of the ${ballots} ballots; if the others are invalid, ${ADD_INVALID}`)
     numbers.push(piles)
   }
+
   return { totals: { ballots, counts, details: { weight, invalid, numbers } }, account }
 }
 
@@ -223,8 +236,10 @@ const ADD_INVALID = 'add "invalid", a list with the number of invalid ballots of
 function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionRecord): string | undefined {
   if (counts.length !== draft.questions.length) return undefined
   for (const [i, question] of draft.questions.entries()) {
-    const [given, needed] = [counts[i]?.length ?? 0, choiceCount(question)]
+    const given = counts[i]?.length ?? 0
+    const needed = choiceCount(question)
     if (given === needed) continue
+
     const start = `question ${i + 1}: ${given} counts, there are ${needed} choices`
     if (needed === 0) return `${start}; write [] for a ranked or graded question`
     const names = choiceLabels(question, 'blank').map((name) => `"${oneLine(name)}"`)
@@ -234,8 +249,8 @@ function describeWrongLength(counts: PaperTotals['counts'], { draft }: ElectionR
 }
 
 /** Describes a field that a count with details lacks, or must not have. */
-function faultOfCount(given: PaperCountFile, record: ElectionRecord): string | undefined {
-  const { ballots, counts, weight, invalid, rankings = {} } = given
+function findCountFault(countFile: PaperCountFile, record: ElectionRecord): string | undefined {
+  const { ballots, counts, weight, invalid, rankings = {} } = countFile
   const { questions, hasDetails, isWeighted } = sheetOf(record)
   if (!hasDetails) {
     const reason = questions.some(isNumbers)
@@ -243,18 +258,21 @@ function faultOfCount(given: PaperCountFile, record: ElectionRecord): string | u
       : 'the election has no rules, rankings or grades'
     return `${reason}, so give only "ballots" and "result"`
   }
+
   for (const [name, list] of Object.entries({ result: counts, invalid }))
     if (list !== undefined && list.length !== questions.length)
       return `"${name}" needs one entry for each question: it has ${list.length} for ${count(questions.length, 'question')}`
   if (isWeighted && ballots > 0 && weight === undefined)
     return 'voters have weights; add "weight", the total weight of all paper ballots, invalid ones included'
+
   const ranked = questions.flatMap((question, i) => (isNumbers(question) ? [i + 1] : []))
   const unknown = Object.keys(rankings).find((key) => !ranked.map(String).includes(key))
   if (unknown !== undefined)
     return `"rankings" has "${oneLine(unknown)}", which is not the number of a ranked or graded question; count from 1`
-  const unused = Object.keys(given.mappings ?? {}).find((key) => !Object.hasOwn(rankings, key))
+  const unused = Object.keys(countFile.mappings ?? {}).find((key) => !Object.hasOwn(rankings, key))
   if (unused !== undefined)
     return `"mappings" has "${oneLine(unused)}", but "rankings" has no such file; use the same number`
+
   const missing = ranked.find((number) => !(number in rankings) && (invalid?.[number - 1] ?? 0) !== ballots)
   if (missing === undefined) return undefined
   return `question ${missing} needs a file with its paper ballots; add "rankings": {"${missing}": "ballots.csv"}`
@@ -264,12 +282,13 @@ function faultOfCount(given: PaperCountFile, record: ElectionRecord): string | u
  * Returns the weight of a question's invalid ballots, if each marked ballot has the same number of votes.
  * Votes that cannot add up give a value that the ledger refuses.
  */
-function invalidOf(
+function deriveInvalid(
   question: Exclude<AnyQuestion, NumbersQuestion>,
   row: readonly bigint[],
   weight: bigint,
 ): bigint | undefined {
   if (weight === 0n) return 0n
+
   const rest = [...row]
   let valid = 0n
   if (isLists(question)) {
@@ -279,5 +298,6 @@ function invalidOf(
     const blank = question.blank ? (rest.shift() ?? 0n) : 0n
     valid = blank + rest.reduce((sum, votes) => sum + votes, 0n) / BigInt(question.max)
   }
+
   return valid > weight ? 0n : weight - valid
 }

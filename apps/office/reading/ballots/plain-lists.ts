@@ -4,30 +4,31 @@ import { jsonOf } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import {
-  ballotsOf,
+  expandBallots,
   type FileRankings,
-  linesOf,
   lineText,
-  numbered,
+  numberAnswers,
   type RankedLine,
   rejectFile,
+  splitLines,
 } from './rankings.ts'
 
 /** Reads `[[1,2,0],[2,1,3]]`: a row for each ballot, with a number for each answer. */
-export function jsonRankings(text: string): FileRankings {
+export function readJsonBallots(text: string): FileRankings {
   const ballots =
-    rowsOf(jsonOf(text)) ??
+    asBallots(jsonOf(text)) ??
     rejectFile(
       'it is not a list of ballots in JSON, such as [[1,2,0],[2,1,3]]: a row for each ballot, ' +
         'with a whole number for each answer',
     )
-  const answers = numbered(ballots[0]!.length)
+  const answers = numberAnswers(ballots[0]!.length)
   return { answers, ballots, isUnnamed: true, account: ['ballots in JSON, without names'] }
 }
 
 /** Returns parsed JSON as ballots; undefined if the JSON is not a list of ballots. */
-export function rowsOf(json: unknown): readonly NumbersBallot[] | undefined {
+export function asBallots(json: unknown): readonly NumbersBallot[] | undefined {
   if (!Array.isArray(json) || json.length === 0 || json.length > ROWS_MAX) return undefined
+
   const answers = Array.isArray(json[0]) ? json[0].length : 0
   const isBallot = (row: unknown): boolean =>
     Array.isArray(row) &&
@@ -48,12 +49,13 @@ export function isTallySheet(text: string): boolean {
  * Reads the tally sheet of a Debian vote. Places after the ninth are written as A, B, C and so on. Lines
  * above the ballots name the answers: `Option 2--->: Ann`.
  */
-export function tallyRankings(text: string): FileRankings {
+export function readTallySheet(text: string): FileRankings {
   const entries: RankedLine[] = []
   const names = new Map<number, string>()
   const leftOut: string[] = []
   let size: number | undefined
-  for (const line of linesOf(text)) {
+
+  for (const line of splitLines(text)) {
     const [, places] = /(?:^[Vv]:|(?<![A-Z])V:\s)\s*(\S*)/.exec(line.text) ?? []
     const [, option, name = ''] = /Option\s+(\w)-*>:(.+)$/i.exec(line.text) ?? []
     if (places !== undefined && option === undefined) {
@@ -65,9 +67,10 @@ export function tallyRankings(text: string): FileRankings {
     } else if (option !== undefined) names.set(Number.parseInt(option, 36) - 1, name.trim())
     else if (/[\p{L}\p{N}]/u.test(line.text)) leftOut.push(lineText(line))
   }
-  const answers = numbered(size ?? 0).map((number, i) => names.get(i) ?? number)
+
+  const answers = numberAnswers(size ?? 0).map((number, i) => names.get(i) ?? number)
   return {
-    ...ballotsOf(entries, answers),
+    ...expandBallots(entries, answers),
     kind: 'places',
     isUnnamed: names.size === 0,
     account: ['a tally sheet of Debian; the words after each ballot only say who cast it'],

@@ -8,7 +8,14 @@
  * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
-import { ballotsOf, type FileRankings, linesOf, lineText, type NumberedLine, rejectFile } from './rankings.ts'
+import {
+  expandBallots,
+  type FileRankings,
+  lineText,
+  type NumberedLine,
+  rejectFile,
+  splitLines,
+} from './rankings.ts'
 
 /** Whether a text is in one of PrefLib's formats. */
 export function isPrefLib(text: string): boolean {
@@ -24,11 +31,14 @@ function isOld(text: string): boolean {
 }
 
 /** Reads a PrefLib file, and compares its ballots with the number that it states. A fault names the line. */
-export function prefLibRankings(text: string): FileRankings {
-  const lines = linesOf(text.replace(/[^\S\n]+/g, ' '))
-  const { names, title, grades, type, voters, data } = isOld(text) ? oldHeader(lines) : newHeader(lines)
+export function readPrefLib(text: string): FileRankings {
+  const lines = splitLines(text.replace(/[^\S\n]+/g, ' '))
+  const { names, title, grades, type, voters, data } = isOld(text)
+    ? parseOldHeader(lines)
+    : parseNewHeader(lines)
   if (type !== undefined && !/^(?:[st]o[ci]|cat)$/.test(type))
     rejectFile(`PrefLib's files of the type "${type}" have no ballots`)
+
   const numbers = new Map(names.map(([id], answer) => [id, answer]))
   const entries = data.map((line) => {
     const wrong = (): never =>
@@ -42,17 +52,20 @@ export function prefLibRankings(text: string): FileRankings {
     )
     return { line: line.line, count: Number(count), places }
   })
-  const sum = entries.reduce((all, { count }) => all + count, 0)
+
+  const sum = entries.reduce((total, { count }) => total + count, 0)
   if (voters !== undefined && Number(voters) !== sum)
     rejectFile(`it states ${voters} voters, but has ${sum} ballots; is the file complete?`)
+
   const isGraded = type === 'cat' || grades.length > 0
   const isComplete = entries.every(({ places }) => places.flat().length === names.length)
   // PrefLib completes a ranking by giving all unranked answers one last place.
   const isToc = type === 'toc' || (type === undefined && !isGraded && isComplete)
   const completed = isToc ? entries.filter(({ places }) => (places.at(-1)?.length ?? 0) > 1) : []
   for (const { places } of completed) places.pop()
+
   return {
-    ...ballotsOf(
+    ...expandBallots(
       entries,
       names.map(([, name]) => name),
     ),
@@ -79,10 +92,10 @@ interface Header {
   readonly data: readonly NumberedLine[]
 }
 
-function newHeader(lines: readonly NumberedLine[]): Header {
+function parseNewHeader(lines: readonly NumberedLine[]): Header {
   const comments = lines.filter(({ text }) => text.startsWith('#'))
   const fields = (name: string): readonly Numbered[] =>
-    numberedIn(comments, new RegExp(`^# ?${name} ?(\\d*) ?:(.*)$`, 'i'))
+    matchNumbered(comments, new RegExp(`^# ?${name} ?(\\d*) ?:(.*)$`, 'i'))
   return {
     names: fields('ALTERNATIVE NAME'),
     grades: fields('CATEGORY NAME').map(([, name]) => name),
@@ -93,10 +106,10 @@ function newHeader(lines: readonly NumberedLine[]): Header {
   }
 }
 
-function oldHeader(lines: readonly NumberedLine[]): Header {
+function parseOldHeader(lines: readonly NumberedLine[]): Header {
   const answers = Number(lines[0]!.text)
   return {
-    names: numberedIn(lines.slice(1, answers + 1), /^(\d+),(.*)$/),
+    names: matchNumbered(lines.slice(1, answers + 1), /^(\d+),(.*)$/),
     grades: [],
     voters: lines[answers + 1]?.text.split(',')[1] ?? 'no',
     data: lines.slice(answers + 2),
@@ -104,11 +117,11 @@ function oldHeader(lines: readonly NumberedLine[]): Header {
 }
 
 /** Returns the number and the text of each line that matches, sorted by number. */
-function numberedIn(lines: readonly NumberedLine[], pattern: RegExp): readonly Numbered[] {
+function matchNumbered(lines: readonly NumberedLine[], pattern: RegExp): readonly Numbered[] {
   return lines
     .flatMap(({ text }): readonly Numbered[] => {
       const [, number, name] = pattern.exec(text) ?? []
       return name === undefined ? [] : [[Number(number), name.trim()]]
     })
-    .sort(([one], [other]) => one - other)
+    .sort(([a], [b]) => a - b)
 }

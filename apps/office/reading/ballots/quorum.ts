@@ -12,7 +12,7 @@ export interface UnreachedQuorum {
 }
 
 /** Returns the quorum unless `reached` ballots are enough for it. Ranked and graded ballots have no weights. */
-export function unreachedQuorum(
+export function findUnreachedQuorum(
   files: readonly FileRankings[],
   reached: number,
 ): UnreachedQuorum | undefined {
@@ -20,9 +20,12 @@ export function unreachedQuorum(
   const rules = archives.find(({ companion }) => companion?.rules?.quorum)?.companion?.rules
   if (rules?.quorum === undefined) return undefined
 
-  const voters = archives.reduce((sum, one) => sum + Math.max(one.voters ?? 0, one.ballots.length), 0)
+  const voters = archives.reduce(
+    (sum, archive) => sum + Math.max(archive.voters ?? 0, archive.ballots.length),
+    0,
+  )
   const roll = { voters, totalWeight: BigInt(voters), isWeighted: false }
-  const voted = archives.reduce((sum, one) => sum + one.ballots.length, 0)
+  const voted = archives.reduce((sum, archive) => sum + archive.ballots.length, 0)
   // In each election, the ledger allows as many removals as spares.
   const removed = Math.min(voters - voted, archives.length * MAX_SPARES)
   const { needs } = rules.quorum

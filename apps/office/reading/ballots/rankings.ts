@@ -131,7 +131,7 @@ export type RankedLine = { readonly line: number; readonly count: number } & (
  * Returns one ballot for each voter. The copies of a ballot share one array, so that a million ballots fit in
  * memory.
  */
-export function ballotsOf(
+export function expandBallots(
   entries: readonly RankedLine[],
   answers: readonly string[],
 ): Pick<FileRankings, 'answers' | 'ballots' | 'lines' | 'irregular'> {
@@ -139,11 +139,12 @@ export function ballotsOf(
     answers.length,
     entries.reduce((sum, { count }) => sum + count, 0),
   )
+
   const ballots: NumbersBallot[] = []
   const lines: number[] = []
   const irregular = new Map<NumbersBallot, readonly RankGroup[]>()
   for (const entry of entries) {
-    const ballot = 'ballot' in entry ? entry.ballot : ballotOf(entry.places, answers.length)
+    const ballot = 'ballot' in entry ? entry.ballot : placesToBallot(entry.places, answers.length)
     if ('places' in entry && entry.places.flat().length !== ballot.filter((place) => place > 0).length)
       irregular.set(ballot, entry.places)
     for (let copy = 0; copy < entry.count; copy++) {
@@ -162,7 +163,7 @@ export function checkSize(answers: number, ballots = 0): void {
 }
 
 /** Gives each answer its best place. An overvote leaves its place empty. */
-export function ballotOf(places: readonly RankGroup[], answers: number): NumbersBallot {
+export function placesToBallot(places: readonly RankGroup[], answers: number): NumbersBallot {
   const ballot = new Array<number>(answers).fill(0)
   for (const [i, place] of places.entries())
     if (place !== 'overvote') for (const answer of place) ballot[answer] ||= i + 1
@@ -170,7 +171,7 @@ export function ballotOf(places: readonly RankGroup[], answers: number): Numbers
 }
 
 /** Returns default names for answers: "answer 1", "answer 2" and so on. */
-export function numbered(answers: number): readonly string[] {
+export function numberAnswers(answers: number): readonly string[] {
   return Array.from({ length: answers }, (_, i) => `answer ${i + 1}`)
 }
 
@@ -180,8 +181,8 @@ export interface NumberedLine {
 }
 
 /** Returns the lines of a text that are not empty, trimmed and with their numbers. */
-export function linesOf(text: string): readonly NumberedLine[] {
-  return text.split('\n').flatMap((one, i) => (one.trim() === '' ? [] : { line: i + 1, text: one.trim() }))
+export function splitLines(text: string): readonly NumberedLine[] {
+  return text.split('\n').flatMap((line, i) => (line.trim() === '' ? [] : { line: i + 1, text: line.trim() }))
 }
 
 /** Maximum length of a text that a message quotes from a file. */
@@ -201,7 +202,7 @@ export function lineText({ line, text }: NumberedLine): string {
 export const LISTED_MAX = 10
 
 /** Lists the first items, and says how many more there are. */
-export function someOf(items: readonly (string | number)[]): string {
+export function listSome(items: readonly (string | number)[]): string {
   const listed = items.slice(0, LISTED_MAX).join(', ')
   return items.length > LISTED_MAX ? `${listed} and ${items.length - LISTED_MAX} more` : listed
 }

@@ -10,13 +10,13 @@ import { readDelimited } from '../tables/delimited.ts'
 import { readList } from '../tables/read.ts'
 import { isZip } from '../tables/workbook.ts'
 import { isArchive, readArchivedRankings } from './archive.ts'
-import { bltRankings, isBlt } from './blt.ts'
+import { isBlt, readBlt } from './blt.ts'
 import { OWN_HEADING } from './count-note.ts'
-import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
-import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
-import { isPrefLib, prefLibRankings } from './preflib.ts'
+import { isCountedLines, readCountedLines } from './counted-lines.ts'
+import { isTallySheet, readJsonBallots, readTallySheet } from './plain-lists.ts'
+import { isPrefLib, readPrefLib } from './preflib.ts'
 import { catchRejection, type FileRankings, type RankingOptions, type RankingsRejection } from './rankings.ts'
-import { sheetRankings } from './sheet.ts'
+import { readBallotSheet } from './sheet.ts'
 
 export interface ReadRankingsOptions extends RankingOptions {
   /** Selects a question in an archive by its number, counting from 1. */
@@ -31,39 +31,42 @@ export function readRankings(
   if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
   if (isZip(bytes)) {
     const list = readList(bytes)
-    return list.ok ? catchRejection(() => sheetRankings({ ...list.value, bytes }, options)) : list
+    return list.ok ? catchRejection(() => readBallotSheet({ ...list.value, bytes }, options)) : list
   }
+
   const { mapping } = options
   const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
   if (!decoded.ok) return decoded
   const { text, encoding } = decoded.value
+
   const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}`)
   const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
   if (format !== undefined) return catchRejection(() => format.read(text, options))
-  const separator = mapping?.separator ?? separatorOf(text)
+
+  const separator = mapping?.separator ?? guessSeparator(text)
   const rows = readDelimited(text, separator)
   if (!rows.ok) return rows
   const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
   const file = { bytes, text, separator, sheets, ...(encoding !== 'utf-8' && { encoding }) }
-  return catchRejection(() => sheetRankings(file, options))
+  return catchRejection(() => readBallotSheet(file, options))
 }
 
 const FORMATS = [
   {
     is: (text: string): boolean => /^\s*(?:\{|\[(?![\d. ]*\p{L}|[^[\],]+\].*\S))|\[\s*\[\s*\d/u.test(text),
-    read: jsonRankings,
+    read: readJsonBallots,
   },
-  { is: isBlt, read: bltRankings },
-  { is: isPrefLib, read: prefLibRankings },
-  { is: isTallySheet, read: tallyRankings },
-  { is: isCountedLines, read: countedLinesRankings },
+  { is: isBlt, read: readBlt },
+  { is: isPrefLib, read: readPrefLib },
+  { is: isTallySheet, read: readTallySheet },
+  { is: isCountedLines, read: readCountedLines },
 ]
 
 /** Maximum number of characters that are read to find the separator. */
 const SAMPLE_LENGTH_MAX = 1 << 16
 
 /** Returns the separator that most lines have outside quotation marks. Cells can contain the other ones. */
-function separatorOf(text: string): '\t' | ';' | ',' | '|' {
+function guessSeparator(text: string): '\t' | ';' | ',' | '|' {
   const lines = text
     .slice(0, SAMPLE_LENGTH_MAX)
     .replace(/"[^"]*"/g, '')

@@ -8,7 +8,7 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { count } from '../../format/text.ts'
-import { ballotOf, type FileRankings, type RankGroup } from './rankings.ts'
+import { type FileRankings, placesToBallot, type RankGroup } from './rankings.ts'
 
 export interface IrregularMarkOptions {
   readonly method: CountingMethod
@@ -30,27 +30,31 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
   const isBlank = (ballot: NumbersBallot): boolean =>
     ballot.every((place, at) => !place || withdrawn.includes(at))
   const rule = mistakesOf(method, mistakes)
+
   const ballots: NumbersBallot[] = []
   const lines: number[] = []
   const spoiled: number[] = []
   let overvotes = 0
   let repeats = 0
+
   for (const [i, ballot] of read.ballots.entries()) {
     const written = read.irregular?.get(ballot)
-    const places = written && withoutWithdrawn(written, withdrawn)
+    const places = written && dropWithdrawn(written, withdrawn)
     let counting: NumbersBallot | undefined = ballot
     if (places !== undefined) {
       const named = places.flat().filter((answer) => answer !== 'overvote')
       overvotes += Number(places.includes('overvote'))
       repeats += Number(new Set(named).size < named.length)
-      if (rule !== undefined) counting = upToOvervote(places, ballot.length, rule)
+      if (rule !== undefined) counting = cutAtOvervote(places, ballot.length, rule)
       else if (places.includes('overvote')) counting = undefined
     }
+
     if (skipAtMost !== undefined) {
       const marked = places?.map((place, at) => (place.length > 0 ? at + 1 : 0))
       const end = marked ? firstAfterGap(marked, skipAtMost) : firstAfterGap(ballot, skipAtMost, withdrawn)
       if (end !== undefined) counting = counting?.map((place) => (place < end ? place : 0))
     }
+
     const line = read.lines?.[i] ?? i + 1
     const isMarked = !isBlank(ballot) || places?.includes('overvote')
     if (counting === undefined || (isMarked && isBlank(counting))) spoiled.push(line)
@@ -59,6 +63,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
       lines.push(line)
     }
   }
+
   const account = [...read.account]
   if (overvotes > 0) account.push(`${count(overvotes, 'ballot')} with an overvote: it is a shared place`)
   if (repeats > 0)
@@ -71,7 +76,7 @@ export function settleBallots(read: FileRankings, options: IrregularMarkOptions)
 }
 
 /** Removes withdrawn answers. If a place had no others, the later places move up. */
-function withoutWithdrawn(places: readonly RankGroup[], withdrawn: readonly number[]): readonly RankGroup[] {
+function dropWithdrawn(places: readonly RankGroup[], withdrawn: readonly number[]): readonly RankGroup[] {
   return places.flatMap((place): readonly RankGroup[] => {
     if (place === 'overvote' || place.length === 0) return [place]
     const standing = place.filter((answer) => !withdrawn.includes(answer))
@@ -79,7 +84,7 @@ function withoutWithdrawn(places: readonly RankGroup[], withdrawn: readonly numb
   })
 }
 
-function upToOvervote(
+function cutAtOvervote(
   written: readonly RankGroup[],
   answers: number,
   rule: MistakeRule,
@@ -89,8 +94,8 @@ function upToOvervote(
     place !== 'overvote' && new Set(place).size > 1 ? 'overvote' : place,
   )
   const first = places.indexOf('overvote')
-  if (first === -1 || rule === 'skip-all') return ballotOf(places, answers)
-  return rule === 'invalid' ? undefined : ballotOf(places.slice(0, first), answers)
+  if (first === -1 || rule === 'skip-all') return placesToBallot(places, answers)
+  return rule === 'invalid' ? undefined : placesToBallot(places.slice(0, first), answers)
 }
 
 /** Returns the first marked place that follows more than `max` empty ones, not counting withdrawn answers. */
@@ -99,10 +104,10 @@ function firstAfterGap(
   max: number,
   withdrawn: readonly number[] = [],
 ): number | undefined {
-  const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((one, other) => one - other)
+  const sorted = marked.filter((_, at) => !withdrawn.includes(at)).sort((a, b) => a - b)
   const vacated = [...new Set(withdrawn.map((answer) => marked[answer] ?? 0))]
   return sorted.find((place, i) => {
     const before = sorted[i - 1] ?? 0
-    return place - before - 1 - vacated.filter((one) => one > before && one < place).length > max
+    return place - before - 1 - vacated.filter((empty) => empty > before && empty < place).length > max
   })
 }

@@ -32,38 +32,48 @@ export interface CountOptions extends BallotLoadOptions {
 export type CountPlan = Omit<CountedNumbers, 'outcome'>
 
 /** Returns how to count. An option overrides the files, and the files must agree with each other. */
-export function planOf(files: readonly LoadedFile[], options: CountOptions): CountPlan {
+export function planCount(files: readonly LoadedFile[], options: CountOptions): CountPlan {
   const first = files[0]!
-  const method = options.method ?? agreed(files, '--method', (file) => file.method)
+  const method = options.method ?? requireAgreement(files, '--method', (file) => file.method)
   if (method === undefined)
     throw usageError('say with --method how to count; psephos count --help explains the methods')
+
   const answers = first.archived === undefined ? (options.answers ?? first.answers) : first.answers
   const twice = options.answers?.map(wordKey).find((key, i, keys) => keys.indexOf(key) !== i)
   if (twice !== undefined) throw usageError(`--answers: "${twice}" stands twice; name every answer once`)
+
   const grades = options.grades ?? files.find((file) => file.grades)?.grades ?? []
   // The grades must be listed explicitly. If they were derived from the ballots, a single typo could add a
   // grade.
   if (KINDS[method] === 'grades' && grades.length === 0)
     throw usageError('name the grades, best first: --grades "Excellent, Good, Fair, Poor"')
+
   const seats =
-    options.seats ?? (method === 'instant-runoff' ? 1 : agreed(files, '--seats', (file) => file.seats)) ?? 1
+    options.seats ??
+    (method === 'instant-runoff' ? 1 : requireAgreement(files, '--seats', (file) => file.seats)) ??
+    1
   if ((options.seats ?? 0) > answers.length)
     throw usageError(`--seats: there are only ${answers.length} answers: ${answers.join(', ')}`)
   if (method === 'instant-runoff' && seats > 1)
     throw usageError(`instant-runoff fills one seat, not ${seats}; give --method stv, or --seats 1`)
+
   const stated = files.find((file) => file.method === method)?.settings
   const mistakes =
     options.mistakes ??
-    agreed(files, '--mistakes', (file) => (file.method === method ? file.settings?.mistakes : undefined))
+    requireAgreement(files, '--mistakes', (file) =>
+      file.method === method ? file.settings?.mistakes : undefined,
+    )
   refuseUnused(method, mistakes, options)
-  const named = numbersOf('--withdraw', options.withdraw ?? [], answers)
+
+  const named = findAnswers('--withdraw', options.withdraw ?? [], answers)
   const withdrawn = [
-    ...new Set([...files.flatMap((file) => indexesIn(file, file.withdrawn ?? [], answers)), ...named]),
+    ...new Set([...files.flatMap((file) => translateIndexes(file, file.withdrawn ?? [], answers)), ...named]),
   ]
   const tieOrder =
     options.tieOrder === undefined
-      ? statedOrder(files, answers)
-      : orderOf(options.tieOrder, answers, withdrawn)
+      ? findStatedOrder(files, answers)
+      : parseTieOrder(options.tieOrder, answers, withdrawn)
+
   const settings = {
     ...stated,
     answers: answers.length,
@@ -79,20 +89,26 @@ export function planOf(files: readonly LoadedFile[], options: CountOptions): Cou
 }
 
 /** Converts a file's indexes of answers into those of the count. Their positions tell namesakes apart. */
-function indexesIn(file: LoadedFile, own: readonly number[], answers: readonly string[]): readonly number[] {
-  return own.flatMap((at) =>
-    file.answers[at] === answers[at] ? at : numbersOf(file.file, [file.answers[at]!], answers),
+function translateIndexes(
+  file: LoadedFile,
+  indexes: readonly number[],
+  answers: readonly string[],
+): readonly number[] {
+  return indexes.flatMap((at) =>
+    file.answers[at] === answers[at] ? at : findAnswers(file.file, [file.answers[at]!], answers),
   )
 }
 
 /** Returns the order for ties that the files state, if any does. Answers that they lack come last. */
-function statedOrder(
+function findStatedOrder(
   files: readonly LoadedFile[],
   answers: readonly string[],
 ): readonly number[] | undefined {
   const [first, ...others] = files.flatMap((file) => {
     const order = file.settings?.tieOrder
-    return order === undefined ? [] : [[...new Set([...indexesIn(file, order, answers), ...answers.keys()])]]
+    return order === undefined
+      ? []
+      : [[...new Set([...translateIndexes(file, order, answers), ...answers.keys()])]]
   })
   if (others.some((order) => order.join() !== first?.join()))
     throw usageError('the files state different orders for ties; choose with --tie-order')
@@ -100,7 +116,7 @@ function statedOrder(
 }
 
 /** Returns the one value that the files state, if any does. */
-function agreed<T>(
+function requireAgreement<T>(
   files: readonly LoadedFile[],
   option: string,
   stated: (file: LoadedFile) => T | undefined,
@@ -133,21 +149,25 @@ function refuseUnused(
   if (options.marks !== undefined && method !== 'approval') throw usageError('--marks is only for approval')
 }
 
-function numbersOf(option: string, names: readonly string[], answers: readonly string[]): readonly number[] {
+function findAnswers(
+  option: string,
+  names: readonly string[],
+  answers: readonly string[],
+): readonly number[] {
   return names.map((name) => {
-    const [answer, other] = [...answers.keys()].filter((one) => wordKey(answers[one]!) === wordKey(name))
-    if (answer !== undefined && other === undefined) return answer
+    const [answer, namesake] = [...answers.keys()].filter((at) => wordKey(answers[at]!) === wordKey(name))
+    if (answer !== undefined && namesake === undefined) return answer
     const fault = answer === undefined ? 'there is no answer' : 'several answers are called'
     throw usageError(`${option}: ${fault} "${name}"; the answers are: ${answers.join('; ')}`)
   })
 }
 
-function orderOf(
+function parseTieOrder(
   names: readonly string[],
   answers: readonly string[],
   withdrawn: readonly number[],
 ): readonly number[] {
-  const named = numbersOf('--tie-order', names, answers)
+  const named = findAnswers('--tie-order', names, answers)
   const order = [...named, ...withdrawn.filter((answer) => !named.includes(answer))]
   const missing = answers.filter((_, answer) => !order.includes(answer))
   if (missing.length === 0 && order.length === answers.length) return order

@@ -5,12 +5,12 @@ import type { Separator } from '../tables/delimited.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 import type { TableFile } from '../tables/read.ts'
 import { rowsAs, type TableRow, type TableSheet, unclearText } from '../tables/table.ts'
-import { tableOf } from './layout.ts'
+import { layOutTable } from './layout.ts'
 import { proposeColumns } from './proposal/propose.ts'
-import { secondHeading } from './proposal/row-warnings.ts'
+import { warnOfSecondHeading } from './proposal/row-warnings.ts'
 import { proposeRows } from './proposal/rows.ts'
 import { catchRejection, type FileRankings, quote, type RankingOptions, rejectFile } from './rankings.ts'
-import { emptyEnd, mappedRankings } from './table.ts'
+import { readMappedBallots, warnOfEmptyEnd } from './table.ts'
 
 interface SheetFile extends TableFile {
   readonly bytes: Uint8Array
@@ -20,12 +20,13 @@ interface SheetFile extends TableFile {
 }
 
 /** Reads the ballots in one sheet of a file. A fault names the line, or an option. */
-export function sheetRankings(file: SheetFile, options: RankingOptions): FileRankings {
+export function readBallotSheet(file: SheetFile, options: RankingOptions): FileRankings {
   const { encoding, separator, text = '' } = file
   const { mapping: stated } = options
-  const shown = sheetOf(file, options.sheet ?? stated?.sheet)
+  const shown = chooseSheet(file, options.sheet ?? stated?.sheet)
   // A format can round places and points.
   const sheet = { ...shown, rows: rowsAs('stored', shown.rows).map(withAsciiNumbers) }
+
   const fileHash = createHash('sha256').update(file.bytes).digest('hex')
   // Another sheet of the same workbook has other rows, too.
   const isOtherFile =
@@ -37,20 +38,21 @@ export function sheetRankings(file: SheetFile, options: RankingOptions): FileRan
     ...(sheet.name && { sheet: sheet.name }),
     fileHash,
   }
+
   const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
   const causes = formulas.slice(0, 1).map(unclearText)
   const read = catchRejection(() => {
     const rows = proposeRows(sheet.rows, options, isOtherFile)
-    const table = tableOf(sheet.rows, rows, options)
-    if (stated?.skippedRows === undefined || isOtherFile) causes.push(...secondHeading(table))
+    const table = layOutTable(sheet.rows, rows, options)
+    if (stated?.skippedRows === undefined || isOtherFile) causes.push(...warnOfSecondHeading(table))
     const { mapping, doubts } = proposeColumns(table, options, isOtherFile)
-    const { warnings = [], ...rest } = mappedRankings(sheet, { ...source, ...rows, ...mapping }, options)
-    return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...emptyEnd(text)] }
+    const { warnings = [], ...rest } = readMappedBallots(sheet, { ...source, ...rows, ...mapping }, options)
+    return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...warnOfEmptyEnd(text)] }
   })
   return read.ok ? read.value : rejectFile([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
 }
 
-function sheetOf({ sheets }: TableFile, wanted: string | undefined): TableSheet {
+function chooseSheet({ sheets }: TableFile, wanted: string | undefined): TableSheet {
   if (sheets.length === 0) rejectFile('there is no ballot in it')
   const [sheet, ...others] = sheets.filter(
     ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),

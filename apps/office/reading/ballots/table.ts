@@ -8,36 +8,43 @@
 
 import { count } from '../../format/text.ts'
 import { kindOf } from '../tables/headings.ts'
-import { endRows } from '../tables/mapping.ts'
-import { commentedRows, extraCells, type TableRow, type TableSheet, unclearText } from '../tables/table.ts'
-import { byAnswer } from './by-answer.ts'
-import { byRank } from './by-rank.ts'
+import { takeEndRows } from '../tables/mapping.ts'
+import {
+  countExtraCells,
+  findCommentedRows,
+  type TableRow,
+  type TableSheet,
+  unclearText,
+} from '../tables/table.ts'
+import { readByAnswer } from './by-answer.ts'
+import { readByRank } from './by-rank.ts'
 import { isEmptyRank, rankIn, wordKey } from './cells.ts'
 import { isOwnHeading } from './count-note.ts'
-import { subjectOf } from './headings.ts'
+import { classifyHeading } from './headings.ts'
 import {
   type BallotColumn,
   type BallotTable,
   columnText,
-  copiesIn,
-  partsOf,
+  countCopies,
+  findCountColumns,
+  layOutTable,
   rolesIn,
   rowText,
-  tableOf,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import { type FileRankings, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
+import { type FileRankings, listSome, quote, type RankingOptions, rejectFile } from './rankings.ts'
 
 /** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
-export function mappedRankings(
+export function readMappedBallots(
   sheet: TableSheet,
   mapping: BallotMapping,
   options: RankingOptions,
 ): FileRankings {
-  const table = tableOf(sheet.rows, mapping, options)
+  const table = layOutTable(sheet.rows, mapping, options)
   const { rows, headings, headingRow } = table
-  const parts = partsOf(table, mapping)
+  const parts = findCountColumns(table, mapping)
   const { role, used, copies } = parts
+
   const counted = new Set([...used, copies].map((column) => column?.at))
   const skipped = new Set(mapping.skippedRows)
   const top = headingRow?.number ?? 0
@@ -46,10 +53,12 @@ export function mappedRankings(
       cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
   )
   if (lost !== undefined) rejectFile(unclearText(lost))
-  const read = (role === 'place' ? byRank : byAnswer)(table, parts, mapping, options)
+
+  const read = (role === 'place' ? readByRank : readByAnswer)(table, parts, mapping, options)
   const isOwn = isOwnHeading(table.columns[0]?.heading)
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
-  const cast = rows.filter((row) => copiesIn(row, parts, table) > 0)
+
+  const cast = rows.filter((row) => countCopies(row, parts, table) > 0)
   const hidden = rows.filter(({ isHidden }) => isHidden).length
   const remarks = [
     ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
@@ -64,6 +73,7 @@ export function mappedRankings(
       : []),
     ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
   ]
+
   const answers = role === 'place' ? read.answers : read.isUnnamed && options.answers
   return {
     ...read,
@@ -71,25 +81,25 @@ export function mappedRankings(
       mapping: { ...mapping, ...(answers && { answers }) },
       headings,
       roles: rolesIn(parts),
-      rows: endRows(rows),
+      rows: takeEndRows(rows),
     },
     account: [...read.account, ...start, ...remarks],
     leftOut: [...table.leftOut, ...others.map(columnText)],
     warnings: [
       ...(read.warnings ?? []),
-      ...emptyRows(sheet.rows.filter(({ number }) => number >= top)),
-      ...blankRows(cast, used, isOwn),
-      ...shiftedRows(table, role === 'place' ? [] : used),
-      ...joinedRows(rows),
-      ...(used.some(({ at }) => at === 0) ? [] : possibleComments(rows)),
-      ...others.flatMap((column) => repeatedVoters(column, rows)),
+      ...warnOfEmptyRows(sheet.rows.filter(({ number }) => number >= top)),
+      ...warnOfBlankRows(cast, used, isOwn),
+      ...warnOfShiftedRows(table, role === 'place' ? [] : used),
+      ...warnOfJoinedRows(rows),
+      ...(used.some(({ at }) => at === 0) ? [] : warnOfComments(rows)),
+      ...others.flatMap((column) => warnOfRepeatedVoters(column, rows)),
     ],
     isDoubtful: read.isDoubtful === true || remarks.length > 0,
   }
 }
 
 /** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
-function emptyRows(rows: readonly TableRow[]): readonly string[] {
+function warnOfEmptyRows(rows: readonly TableRow[]): readonly string[] {
   const gaps = rows.slice(1).flatMap((next, i) => {
     const { number, lineCount = 1 } = rows[i]!
     const from = number + lineCount
@@ -99,14 +109,14 @@ function emptyRows(rows: readonly TableRow[]): readonly string[] {
   const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
   if (empty === 0) return []
   return [
-    `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ${AS_BLANK}`,
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${listSome(lines)}). ${AS_BLANK}`,
   ]
 }
 
 const AS_BLANK = 'To count a row as a blank ballot, write - in it'
 
 /** Warns of the rows at the end of a text that have only separators. They can be blank ballots, too. */
-export function emptyEnd(text: string): readonly string[] {
+export function warnOfEmptyEnd(text: string): readonly string[] {
   let end = text.length
   while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
   const [, ...lines] = text.slice(end).split('\n')
@@ -115,7 +125,7 @@ export function emptyEnd(text: string): readonly string[] {
 }
 
 /** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
-function blankRows(
+function warnOfBlankRows(
   rows: readonly TableRow[],
   used: readonly BallotColumn[],
   isOwn: boolean,
@@ -126,54 +136,59 @@ function blankRows(
     .map(rowText)
   if (blank.length === 0) return []
   return [
-    `counted as blank ballots: ${someOf(blank)}. Delete a line that is a note, or add missing separators`,
+    `counted as blank ballots: ${listSome(blank)}. Delete a line that is a note, or add missing separators`,
   ]
 }
 
 /** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
-function shiftedRows({ rows, headingRow }: BallotTable, answers: readonly BallotColumn[]): readonly string[] {
+function warnOfShiftedRows(
+  { rows, headingRow }: BallotTable,
+  answers: readonly BallotColumn[],
+): readonly string[] {
   const shifted = rows.filter((row) => {
-    const extra = extraCells(row, headingRow)
+    const extra = countExtraCells(row, headingRow)
     const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
     return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyRank(row.cells[at] ?? '')))
   })
   if (shifted.length === 0) return []
   return [
-    `more or fewer cells than the heading: ${someOf(shifted.map(rowText))}. ` +
+    `more or fewer cells than the heading: ${listSome(shifted.map(rowText))}. ` +
       'Check that each vote is in its column',
   ]
 }
 
 /** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
-function joinedRows(rows: readonly TableRow[]): readonly string[] {
+function warnOfJoinedRows(rows: readonly TableRow[]): readonly string[] {
   const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
   if (joined.length === 0) return []
   return [
-    `a ballot with several lines begins on line ${someOf(joined.map(({ number }) => number))}. ` +
+    `a ballot with several lines begins on line ${listSome(joined.map(({ number }) => number))}. ` +
       'If these lines are several ballots, remove the quotation marks that join them',
   ]
 }
 
 /** Warns of rows that someone may have tried to take out of the count. */
-function possibleComments(rows: readonly TableRow[]): readonly string[] {
-  const marked = commentedRows(rows).map(rowText)
+function warnOfComments(rows: readonly TableRow[]): readonly string[] {
+  const marked = findCommentedRows(rows).map(rowText)
   if (marked.length === 0) return []
-  return [`counted despite # or //: ${someOf(marked)}. Delete a line that must not count`]
+  return [`counted despite # or //: ${listSome(marked)}. Delete a line that must not count`]
 }
 
 /** Warns if a column of addresses, names or ids has the same voter in several rows. */
-function repeatedVoters(column: BallotColumn, rows: readonly TableRow[]): readonly string[] {
+function warnOfRepeatedVoters(column: BallotColumn, rows: readonly TableRow[]): readonly string[] {
   const { heading, cells, texts } = column
-  const hasNames = (subjectOf(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
+  const hasNames = (classifyHeading(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
   if (!hasNames && !texts.some((text) => text.includes('@'))) return []
+
   const lines = new Map<string, number[]>()
   for (const [i, key] of cells.map(wordKey).entries()) {
     if (!lines.has(key)) lines.set(key, [])
     lines.get(key)!.push(rows[i]!.number)
   }
+
   const repeated = [...lines]
-    .filter(([key, some]) => key !== '' && some.length > 1)
-    .map(([key, some]) => `${quote(key)} (lines ${someOf(some)})`)
+    .filter(([key, numbers]) => key !== '' && numbers.length > 1)
+    .map(([key, numbers]) => `${quote(key)} (lines ${listSome(numbers)})`)
   if (repeated.length === 0) return []
-  return [`${columnText(column)} has several rows for ${someOf(repeated)}. Each of these rows is counted`]
+  return [`${columnText(column)} has several rows for ${listSome(repeated)}. Each of these rows is counted`]
 }

@@ -19,7 +19,7 @@ export interface BallotsToWrite extends NamedBallots, CountNote {
  * Writes a row for each ballot, valid or not, and a column for each answer. This is the layout that RCTab
  * calls generic CSV.
  */
-export function ballotsCsv(content: NamedBallots | BallotsToWrite): string {
+export function formatBallotsCsv(content: NamedBallots | BallotsToWrite): string {
   const { answers, ballots } = content
   const heading = 'method' in content ? formatNote(content) : OWN_HEADING
   const rows = ballots.map((ballot, i) => [i + 1, ...ballot.map((number) => number || '')].join(','))
@@ -30,30 +30,32 @@ export function ballotsCsv(content: NamedBallots | BallotsToWrite): string {
  * Writes a BLT file; undefined if the method does not count rankings. BLT cannot state a rule for mistakes,
  * so the file has each ballot as far as it counts, and no invalid ballots.
  */
-export function ballotsBlt(content: BallotsToWrite): string | undefined {
+export function formatBallotsBlt(content: BallotsToWrite): string | undefined {
   const { title, answers, ballots, method, settings } = content
   if (KINDS[method] !== 'places') return undefined
+
   const { mistakes: _, withdrawn = [], ...rules } = settings
   const counts = new Map<string, number>()
   for (const ballot of ballots) {
-    const places = countingPlaces(ballot, content)
+    const places = listCountingPlaces(ballot, content)
     if (places === undefined) continue
     const line = [...places.map((equal) => equal.map((answer) => answer + 1).join('=')), 0].join(' ')
     counts.set(line, (counts.get(line) ?? 0) + 1)
   }
+
   return [
     `${answers.length} ${settings.seats ?? 1}`,
     ...(withdrawn.length === 0 ? [] : [withdrawn.map((answer) => -answer - 1).join(' ')]),
     ...[...counts.keys()].sort().map((line) => `${counts.get(line)} ${line}`),
     '0',
-    ...[...answers, title || 'Ballots'].map(quoted),
+    ...[...answers, title || 'Ballots'].map(quoteName),
     `# ${formatNote({ ...content, settings: rules })}`,
     '',
   ].join('\n')
 }
 
 /** Returns the answers in each place that counts, best first; undefined for an invalid ballot. */
-function countingPlaces(
+function listCountingPlaces(
   ballot: NumbersBallot,
   { method, settings: { mistakes, withdrawn = [] } }: BallotsToWrite,
 ): readonly (readonly number[])[] | undefined {
@@ -61,11 +63,11 @@ function countingPlaces(
   const rule = mistakesOf(method, mistakes)
   if (rule !== undefined && ranked.length > 0)
     return listPreferences(ballot, rule, withdrawn)?.map((answer) => [answer])
-  const places = [...new Set(ranked.map((answer) => ballot[answer]!))].sort((one, other) => one - other)
+  const places = [...new Set(ranked.map((answer) => ballot[answer]!))].sort((a, b) => a - b)
   return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
 }
 
 /** Quotes a name. BLT has no way to write a line break or a straight quotation mark inside it. */
-function quoted(name: string): string {
+function quoteName(name: string): string {
   return `"${name.replace(/\s+/g, ' ').replaceAll('"', '”')}"`
 }

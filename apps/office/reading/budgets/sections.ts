@@ -5,7 +5,7 @@
 import { csvLine } from '../../../../core/base/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { readDelimited } from '../tables/delimited.ts'
-import { commentedRows, type TableRow } from '../tables/table.ts'
+import { findCommentedRows, type TableRow } from '../tables/table.ts'
 import { NUMBER_MAX } from './limits.ts'
 
 const SECTIONS = ['META', 'PROJECTS', 'VOTES'] as const
@@ -42,7 +42,7 @@ export function sectionsOf(text: string): PabulibSections {
     else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
   const [meta = [], projects = [], votes = []] = parts
-  const [comment] = [projects, votes].flatMap((part) => commentedRows(part.slice(1)))
+  const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
   if (comment !== undefined)
     throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
   const sections = {

@@ -21,15 +21,15 @@ export function readDelimited(
   text: string,
   separator?: Separator,
 ): Result<readonly TableRow[], CodedError<'csv-malformed'>> {
-  const [marked, given] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
+  const [marked, stated] = /^sep=([\t;,|])\r?\n/i.exec(text) ?? []
   if (marked !== undefined) {
-    const rows = split(text.slice(marked.length), given as Separator)
+    const rows = split(text.slice(marked.length), stated as Separator)
     return rows.ok ? ok(rows.value.map((row) => ({ ...row, number: row.number + 1 }))) : rows
   }
-  return split(text, separator ?? separatorOf(text))
+  return split(text, separator ?? guessSeparator(text))
 }
 
-function separatorOf(text: string): Separator | undefined {
+function guessSeparator(text: string): Separator | undefined {
   const present = SEPARATORS.filter((separator) => text.includes(separator))
   const readings = present.flatMap((separator) => {
     const rows = split(text, separator, SAMPLE_LINES)
@@ -38,6 +38,7 @@ function separatorOf(text: string): Separator | undefined {
   // If splitting fails with every separator, return the first one. The caller then splits with it and reports
   // the error.
   if (readings.length === 0) return present[0]
+
   // Pick the separator whose heading row is nearest to the top, because with a wrong separator, a row of
   // names further down can look like a heading.
   const [headed] = readings
@@ -47,6 +48,7 @@ function separatorOf(text: string): Separator | undefined {
     })
     .sort((a, b) => a.line - b.line || b.width - a.width)
   if (headed !== undefined) return headed.separator
+
   // Even in a file with a single column, lines can end in a separator. Spreadsheet programs write one if a
   // neighbouring cell once contained text.
   const [start = ''] = /^.*\S/m.exec(text) ?? []
@@ -54,6 +56,7 @@ function separatorOf(text: string): Separator | undefined {
     ({ separator, rows }) => start.endsWith(separator) && rows.every(({ cells }) => cells.length === 1),
   )
   if (atEnd !== undefined) return atEnd.separator
+
   // No separator gives a heading with several cells. Take a separator that gives several columns, but not a
   // comma that occurs only inside names such as "Weiß, Jörg".
   const columns = readings.filter(({ separator, rows }) => {
@@ -64,6 +67,7 @@ function separatorOf(text: string): Separator | undefined {
       rows.some(({ cells }) => cells.length === 1 && !isHeading(cells))
     return wide.length > 0 && !(separator === ',' && wide.every(isNameWithComma) && !hasEmptyCell)
   })
+
   // A semicolon in one cell must not win against commas that give every line the same three or more cells.
   const isRegular = (rows: readonly TableRow[]): boolean =>
     rows.every(({ width = 1 }) => width > 2 && width === rows[0]!.width)
@@ -108,18 +112,18 @@ function split(
     const start = at
     while (text[at] === ' ') at++
     if (text[at] === '"') {
-      const end = closingQuote(text, at + 1)
+      const end = findClosingQuote(text, at + 1)
       if (end === -1) return fail(`line ${line}: a quotation mark opens a cell and is never closed`)
       cell = text.slice(at + 1, end).replaceAll('""', '"')
       at = end + 1
       // Text can follow the closing quotation mark, as in the name `"Mimi" Rot`.
-      const rest = endOfCell(text, at, separator)
+      const rest = findCellEnd(text, at, separator)
       const hasRest = text.slice(at, rest).trim() !== ''
       if (cell.length <= CELL_LENGTH_MAX) line += quoted.addCell(cell, line, cells.length, hasRest)
       if (hasRest) cell = text.slice(start, rest)
       at = rest
     } else {
-      at = endOfCell(text, at, separator)
+      at = findCellEnd(text, at, separator)
       cell = text.slice(start, at)
     }
     if (cell.length > CELL_LENGTH_MAX)
@@ -148,13 +152,13 @@ function split(
   return fault === undefined ? ok(rows) : refuse('csv-malformed', fault)
 }
 
-function closingQuote(text: string, from: number): number {
+function findClosingQuote(text: string, from: number): number {
   let at = text.indexOf('"', from)
   while (at !== -1 && text[at + 1] === '"') at = text.indexOf('"', at + 2)
   return at
 }
 
-function endOfCell(text: string, from: number, separator: Separator | undefined): number {
+function findCellEnd(text: string, from: number, separator: Separator | undefined): number {
   let at = from
   while (at < text.length && text[at] !== separator && text[at] !== '\n' && text[at] !== '\r') at++
   return at

@@ -28,6 +28,7 @@ export function loadShown(path: string, warn?: (line: string) => void): Promise<
 function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<object, CodedError> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
+
   const json = unicodeJson(bytes)
   if (typeof json === 'object' && json !== null && 'sheets' in json) return ok(json)
   if (bytes.length > DRAFT_BYTES_MAX)
@@ -35,6 +36,7 @@ function readShown(bytes: Uint8Array, warn: (line: string) => void): Result<obje
       'file-malformed',
       'it is too large for a draft; save the whole output of "psephos election show UUID --json" again',
     )
+
   const fields = readStructured(bytes, warn)
   return fields.ok ? ok({ ...(fields.value as object), sheets: undefined }) : fields
 }

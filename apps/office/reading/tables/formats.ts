@@ -6,7 +6,7 @@
  * Times use the 24-hour clock, digits of other scripts become 0 to 9, and conditional formats are ignored.
  */
 import { format, getFormatInfo, isValidFormat, tokenize } from 'numfmt'
-import { isoTime, numberCell, plainNumber } from './numbers.ts'
+import { formatIsoTime, numberCell, plainNumber } from './numbers.ts'
 import type { TableCell } from './table.ts'
 
 /** Shows the values of the cells that have one format. */
@@ -65,14 +65,17 @@ const IGNORED = /^(?:\[(?:DBNum|NatNum)|\[\$[^-]*-(?!(?:0?[\da-f]|1[0-3])[\da-f]
 /** Matches a "t" that can be a letter, or ask for Thai digits. */
 const THAI = /^t[0#]/
 
-/** Returns a style's format. `own` is its code, unless it is built in. */
-export function formatFor(id: number, own: string | undefined, is1904: boolean): CellFormat {
-  const code = own ?? Object.keys(BUILT_IN).find((one) => BUILT_IN[one]!.includes(id)) ?? ''
+/** Returns a style's format. `customCode` is its code, unless it is built in. */
+export function createCellFormat(id: number, customCode: string | undefined, is1904: boolean): CellFormat {
+  const code = customCode ?? Object.keys(BUILT_IN).find((builtIn) => BUILT_IN[builtIn]!.includes(id)) ?? ''
   if (PLAIN.test(code)) return GENERAL
   if (!isValidFormat(code) || WORD.test(code.replace(DECORATION, ''))) {
-    const simpler = simplified(code)
-    return simpler === code ? { ...GENERAL, number: unsupported(code) } : formatFor(id, simpler, is1904)
+    const simpler = simplify(code)
+    return simpler === code
+      ? { ...GENERAL, number: showUnsupported(code) }
+      : createCellFormat(id, simpler, is1904)
   }
+
   const changesTexts = format(code, 'a').trim() !== 'a'
   const text = (stored: string): TableCell => {
     const shown = format(code, stored).trim()
@@ -81,13 +84,13 @@ export function formatFor(id: number, own: string | undefined, is1904: boolean):
   return {
     isDate: getFormatInfo(code).isDate,
     isNumeric: /[0#]/.test(code) || getFormatInfo(code).isDate,
-    number: numbersIn(code, is1904),
+    number: createNumberFormat(code, is1904),
     text: changesTexts ? text : GENERAL.text,
   }
 }
 
 /** Rewrites a format that the library rejects. A date needs only its parts, because it follows ISO 8601. */
-function simplified(code: string): string {
+function simplify(code: string): string {
   const untagged = code.replace(LANGUAGE_OR_TEXT, '$1')
   if (untagged !== code) return untagged
   const bare = code.replace(DECORATION, '').split(';')[0]!
@@ -97,7 +100,7 @@ function simplified(code: string): string {
 }
 
 /** Returns unclear cells with the plain number. It keeps its leading zeros, which belong to a postcode. */
-function unsupported(code: string): CellFormat['number'] {
+function showUnsupported(code: string): CellFormat['number'] {
   const [zeros = ''] = /^0+(?=;|$)/.exec(code.replace(DECORATION, '').trim()) ?? []
   return (value) => ({
     text: plainNumber(value).replace(/^\d+$/, (digits) => digits.padStart(zeros.length, '0')),
@@ -110,24 +113,25 @@ const DAYS_END = 2_958_466
 /** Excel's number for 29 February 1900, a day that did not exist. */
 const FALSE_LEAP_DAY = 60
 
-function numbersIn(code: string, is1904: boolean): CellFormat['number'] {
+function createNumberFormat(code: string, is1904: boolean): CellFormat['number'] {
   const tokens = tokenize(code)
   const { type, isDate } = getFormatInfo(code)
   if (tokens.some((token) => token.type === 'DURATION'))
     return (days) => ({ text: format(code, days).trim(), stored: plainNumber(days) })
   if (!isDate)
     return THAI.test(code) || tokens.some(({ raw }) => IGNORED.test(raw))
-      ? unsupported(code)
+      ? showUnsupported(code)
       : (value) => numberCell(value, format(code, value).trim())
+
   const hasSeconds = tokens.some((token) => token.type === 'DATETIME' && /^s/i.test(token.raw))
   const parts = { hasDate: type !== 'time', hasTime: type !== 'date', hasSeconds, is1904 }
   return (days, isIso) => {
     const isHidden = days <= 0 && code.includes(';') && !/[\d#]/.test(format(code, days))
     if (isHidden || Math.abs(days) >= DAYS_END) return { text: plainNumber(days), fault: 'format' }
     if (isIso || is1904 || !parts.hasDate || days < 0 || days >= FALSE_LEAP_DAY + 1)
-      return { text: isoTime(days, parts) }
+      return { text: formatIsoTime(days, parts) }
     // LibreOffice shows these dates one day earlier than Excel, which shows 0 as 0 January 1900.
     const isShifted = days >= 1 && days < FALSE_LEAP_DAY
-    return { text: isoTime(isShifted ? days + 1 : days, parts), fault: 'ambiguous' }
+    return { text: formatIsoTime(isShifted ? days + 1 : days, parts), fault: 'ambiguous' }
   }
 }

@@ -18,6 +18,7 @@ export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promis
       'mapping-invalid',
       `${path}: ${detail}. A mapping has the form {"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}`,
     )
+
   const text = await readText(path, MAPPING_BYTES_MAX)
   let json: unknown
   try {
@@ -25,6 +26,7 @@ export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promis
   } catch {
     throw invalid('this is no valid JSON')
   }
+
   const parsed = schema.safeParse(json)
   if (parsed.success) return parsed.data
   const { path: field, message } = parsed.error.issues[0]!

@@ -7,7 +7,7 @@ import { columnLetter, type TableRow } from './table.ts'
 const SHOWN_LENGTH_MAX = 22
 
 /** Returns the lines of a table with each column's letter, heading and roles, and its first and last cells. */
-export function mappingTable(
+export function drawMappingTable(
   headings: readonly string[],
   roles: RoleColumns<string>,
   rows: readonly TableRow[],
@@ -19,7 +19,7 @@ export function mappingTable(
     Object.keys(roles)
       .filter((role) => roles[role]?.includes(column))
       .join(', ') || '-',
-    ...shown.map(({ cells }) => shortened(cells[column] ?? '')),
+    ...shown.map(({ cells }) => shorten(cells[column] ?? '')),
   ])
   return table([
     ['column', 'heading', 'read as', ...shown.map(({ number }) => `line ${number}`)],
@@ -27,7 +27,7 @@ export function mappingTable(
   ]).split('\n')
 }
 
-function shortened(text: string): string {
+function shorten(text: string): string {
   const characters = [...text]
   return characters.length <= SHOWN_LENGTH_MAX
     ? text

@@ -51,13 +51,13 @@ export function mappingSchema(roles: readonly string[]): z.ZodObject {
 }
 
 /** Returns the heading of every column; it is empty for a column that has none. */
-export function headingsOf(heading: TableRow | undefined, rows: readonly TableRow[]): readonly string[] {
+export function listHeadings(heading: TableRow | undefined, rows: readonly TableRow[]): readonly string[] {
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), heading?.cells.length ?? 0)
   return Array.from({ length: width }, (_, i) => heading?.cells[i] ?? '')
 }
 
 /** Names each column by its heading if that is unique, so that the mapping also fits another order. */
-export function namedColumns<Role extends string>(
+export function nameColumns<Role extends string>(
   roles: RoleColumns<Role>,
   headings: readonly string[],
 ): TableMapping<Role>['columns'] {
@@ -73,71 +73,76 @@ export function namedColumns<Role extends string>(
   ) as Partial<Record<Role, ColumnName[]>>
 }
 
-type Found = Result<readonly number[], CodedError<'column-missing'>>
+type FoundColumns = Result<readonly number[], CodedError<'column-missing'>>
 
 /** Finds the columns that a mapping names. A heading must match exactly one column, apart from its case. */
-export function mappedColumns(
+export function findMappedColumns(
   names: readonly ColumnName[],
   headings: readonly string[],
   madeFor: readonly string[] = headings,
-): Found {
+): FoundColumns {
   const number = names.find((name) => typeof name === 'number')
   if (number !== undefined && madeFor.join('\n') !== headings.join('\n'))
     return refuse(
       'column-missing',
       `the mapping names column ${number} of a file with other columns; make a new mapping`,
     )
+
   const columns: number[] = []
   for (const name of names) {
     const matching = (keyOf: (text: string) => string): readonly number[] =>
-      headings.flatMap((one, i) =>
-        name === i + 1 || (typeof name === 'string' && keyOf(one) === keyOf(name)) ? [i] : [],
+      headings.flatMap((heading, i) =>
+        name === i + 1 || (typeof name === 'string' && keyOf(heading) === keyOf(name)) ? [i] : [],
       )
     const exact = matching(String)
-    const found = exact.length > 0 ? exact : matching((text) => text.normalize('NFC').toLowerCase())
-    if (found.length === 0) return missing(name, headings)
-    if (found.length > 1)
+    const matches = exact.length > 0 ? exact : matching((text) => text.normalize('NFC').toLowerCase())
+    if (matches.length === 0) return refuseMissing(name, headings)
+    if (matches.length > 1)
       return refuse(
         'column-missing',
-        `${found.length} columns have the heading "${name}"; give the column's number`,
+        `${matches.length} columns have the heading "${name}"; give the column's number`,
       )
-    columns.push(...found)
+    columns.push(...matches)
   }
   return ok(columns)
 }
 
 /** Finds the columns of an option: `none`, or headings, numbers or letters that are joined by + or commas. */
-export function typedColumns(typed: string, headings: readonly string[]): Found {
+export function findTypedColumns(typed: string, headings: readonly string[]): FoundColumns {
   if (headings.includes(typed.trim())) return ok([headings.indexOf(typed.trim())])
   if (typed.trim().toLowerCase() === 'none') return ok([])
+
   const parts = typed.split(/[+,]/)
-  const columns = parts.map((part) => typedColumn(part.trim(), headings))
+  const columns = parts.map((part) => findTypedColumn(part.trim(), headings))
   if (columns.every((column) => column !== undefined)) return ok(columns)
-  const whole = typedColumn(typed, headings)
-  return whole === undefined ? missing(parts[columns.indexOf(undefined)]!, headings) : ok([whole])
+  const whole = findTypedColumn(typed, headings)
+  return whole === undefined ? refuseMissing(parts[columns.indexOf(undefined)]!, headings) : ok([whole])
 }
 
 /** Returns what an option must say for a column: its letter, or its number if that letter is a heading. */
 export function optionValue(column: number, headings: readonly string[]): string {
   const ways = [columnLetter(column), `${column + 1}`]
-  return ways.find((way) => typedColumn(way, headings) === column) ?? `0${column + 1}`
+  return ways.find((way) => findTypedColumn(way, headings) === column) ?? `0${column + 1}`
 }
 
 /** Finds one column by its heading, or else by its letter or number. */
-export function typedColumn(typed: string, headings: readonly string[]): number | undefined {
+export function findTypedColumn(typed: string, headings: readonly string[]): number | undefined {
   if (typed === '') return undefined
   const exact = headings.indexOf(typed)
   const named =
-    exact >= 0 ? exact : headings.findIndex((one) => one !== '' && headingKey(one) === headingKey(typed))
+    exact >= 0
+      ? exact
+      : headings.findIndex((heading) => heading !== '' && headingKey(heading) === headingKey(typed))
   if (named >= 0) return named
+
   const number = /^[A-Z]{1,2}$/i.test(typed)
     ? [...typed.toUpperCase()].reduce((sum, letter) => 26 * sum + letter.charCodeAt(0) - 64, 0)
     : Number(/^\d+$/.exec(typed))
   return number >= 1 && number <= headings.length ? number - 1 : undefined
 }
 
-function missing(name: ColumnName, headings: readonly string[]): Found {
-  const known = headings.filter((one) => one !== '').map((one) => `"${one}"`)
+function refuseMissing(name: ColumnName, headings: readonly string[]): FoundColumns {
+  const known = headings.filter((heading) => heading !== '').map((heading) => `"${heading}"`)
   const has = known.length === 0 ? `no heading, and ${headings.length} columns` : known.join(', ')
   return refuse('column-missing', `there is no column "${name}"; the list has ${has}`)
 }
@@ -146,6 +151,6 @@ function missing(name: ColumnName, headings: readonly string[]): Found {
 const END_ROWS = 3
 
 /** Returns the first and the last rows, in which titles and sums usually stand. */
-export function endRows(rows: readonly TableRow[]): readonly TableRow[] {
+export function takeEndRows(rows: readonly TableRow[]): readonly TableRow[] {
   return rows.length <= 2 * END_ROWS ? rows : [...rows.slice(0, END_ROWS), ...rows.slice(-END_ROWS)]
 }

@@ -30,9 +30,9 @@ export function numberCell(value: number, text: string): TableCell {
 /** Whether a text has all digits of a number in their order, perhaps with other characters between them. */
 function hasDigitsOf(number: string, text: string): boolean {
   const digits = number.replace(/^[-0.]+|\./g, '')
-  let found = 0
-  for (const character of asciiDigits(text)) if (character === digits[found]) found++
-  return found === digits.length
+  let matched = 0
+  for (const character of asciiDigits(text)) if (character === digits[matched]) matched++
+  return matched === digits.length
 }
 
 interface TimeParts {
@@ -43,15 +43,15 @@ interface TimeParts {
 }
 
 /** Writes Excel's number of days as 2027-05-02, as 18:00, or as both. */
-export function isoTime(days: number, { hasDate, hasTime, hasSeconds, is1904 }: TimeParts): string {
+export function formatIsoTime(days: number, { hasDate, hasTime, hasSeconds, is1904 }: TimeParts): string {
   const time = new Date(Math.round((days * DAY_MS + (is1904 ? DAY_ZERO_1904 : DAY_ZERO_1900)) / 1000) * 1000)
   if (Number.isNaN(time.getTime())) return String(days)
   const [date = '', clock = ''] = time.toISOString().split('T')
   return [...(hasDate ? [date] : []), ...(hasTime ? [clock.slice(0, hasSeconds ? 8 : 5)] : [])].join(' ')
 }
 
-/** Returns the days for {@link isoTime} of a date or a time of day in the form of ISO 8601, or else NaN. */
-export function daysOf(iso: string, is1904: boolean): number {
+/** Returns the days for {@link formatIsoTime} of a date or a time of day in the form of ISO 8601, or else NaN. */
+export function isoToDays(iso: string, is1904: boolean): number {
   const [whole, date, clock = '00:00'] = /^(\d{4}-\d\d-\d\d)?T?(\d\d:[\d:.]+)?Z?$/.exec(iso) ?? []
   if (whole === undefined) return Number.NaN
   if (date === undefined) return Date.parse(`1970-01-01T${clock}Z`) / DAY_MS
@@ -62,7 +62,7 @@ export function daysOf(iso: string, is1904: boolean): number {
 const GROUPED = /^(?:\d+|(?!0+\D)\d{1,3}(?:(?:,\d\d)*(?:,\d{3})+|(?:\.\d{3})+|(?: \d{3})+))$/
 
 /** Writes a number with the digits 0 to 9, and with only dots, commas and spaces between them. */
-export function plainSigns(text: string): string {
+export function normaliseSigns(text: string): string {
   // NFKC would turn the footnote of 1² into a digit.
   if (/\p{No}/u.test(text)) return text
   return asciiDigits(normalised(text, 'NFKC'))
@@ -72,22 +72,22 @@ export function plainSigns(text: string): string {
 }
 
 /** Returns each whole number that a text means in some region: 1000 and 1 for 1.000, and none for 0.333. */
-export function wholeReadings(text: string): readonly bigint[] {
-  const plain = plainSigns(text)
+export function listWholeReadings(text: string): readonly bigint[] {
+  const plain = normaliseSigns(text)
   const beforeZeros = /^[^.]+(?=\.0+$)|^[^,]+(?=,0+$)/.exec(plain) ?? []
   return [plain, ...beforeZeros]
-    .filter((one) => GROUPED.test(one))
-    .map((one) => BigInt(one.replace(/\D/g, '')))
+    .filter((candidate) => GROUPED.test(candidate))
+    .map((candidate) => BigInt(candidate.replace(/\D/g, '')))
 }
 
 /** Whether a number has one dot or comma, which can begin three decimals as well as a group, as in 1.250. */
 export function hasAmbiguousSign(text: string): boolean {
-  return /^\d{1,3}[.,]\d{3}$/.test(plainSigns(text))
+  return /^\d{1,3}[.,]\d{3}$/.test(normaliseSigns(text))
 }
 
 /** Reads a whole number, perhaps with groups and zero decimals. Undefined if the text can mean anything else. */
 export function wholeNumberIn(text: string): bigint | undefined {
-  return hasAmbiguousSign(text) ? undefined : wholeReadings(text)[0]
+  return hasAmbiguousSign(text) ? undefined : listWholeReadings(text)[0]
 }
 
 /** Replaces the digits of all scripts by 0 to 9. */
@@ -110,7 +110,7 @@ function asciiDigit(digit: string): string {
  * Converts scientific notation, such as 2E+00 or 1.001E+03, to a plain number. Spreadsheets sometimes write
  * numbers that way. Returns undefined if digits were lost, as in 1.2E+11. Returns any other text unchanged.
  */
-export function withoutExponent(text: string): string | undefined {
+export function expandExponent(text: string): string | undefined {
   const [, whole, fraction = '', exponent] = /^(\d)(?:[.,](\d+))?E\+?(\d{1,2})$/i.exec(text) ?? []
   if (whole === undefined) return text
   return Number(exponent) <= fraction.length ? String(Number(text.replace(',', '.'))) : undefined

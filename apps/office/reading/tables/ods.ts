@@ -1,5 +1,5 @@
 /** Reads the sheets of an OpenDocument spreadsheet from its `content.xml`. */
-import { earlierOdsNumber } from './legacy-cells.ts'
+import { formatEarlierNumber } from './legacy-cells.ts'
 import { numberCell, plainNumber } from './numbers.ts'
 import { SheetBuilder, type TableCell, type TableSheet } from './table.ts'
 import { readXml } from './xml.ts'
@@ -21,6 +21,7 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
   let paragraphs: string[] = []
   /** The parser's nesting depth inside notes and drawings. Their text is not part of the cell. */
   let aside = 0
+
   readXml(content, {
     open: (tag, attributes) => {
       if (tag === 'annotation' || tag === 'frame') aside++
@@ -48,7 +49,7 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
       if (tag === 'annotation' || tag === 'frame') aside--
       else if (tag === 'table-cell' || tag === 'covered-table-cell') {
         const times = Number(cell?.['table:number-columns-repeated'] ?? 1)
-        const content = cellOf(cell ?? {}, paragraphs)
+        const content = convertCell(cell ?? {}, paragraphs)
         // A hidden sheet is not skipped, because an election of release 0.5 may rely on it.
         const isHidden = isSheetHidden && content.text !== ''
         cells.push({ content: isHidden ? { ...content, fault: 'hidden' } : content, times })
@@ -60,6 +61,7 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
       }
     },
   })
+
   return sheets
 
   function add(chunk: string): void {
@@ -73,6 +75,7 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
       const isFilled = content.text !== '' || content.fault !== undefined
       return isFilled && times > 0 ? [{ content, times, column: width - times }] : []
     })
+
     const times = Number(rowAttributes['table:number-rows-repeated'] ?? 1)
     const isHidden = (rowAttributes['table:visibility'] ?? 'visible') !== 'visible'
     // Do not expand repeated empty rows, because a sheet ends with an empty row that is repeated up to the
@@ -87,20 +90,23 @@ export function readOds(content: Uint8Array): readonly TableSheet[] {
 }
 
 /** Returns what a cell shows. The file has this text beside the value, so no format needs to be applied. */
-function cellOf(cell: Attributes, paragraphs: readonly string[]): TableCell {
+function convertCell(cell: Attributes, paragraphs: readonly string[]): TableCell {
   const { 'office:value-type': type = '', 'office:value': value, 'office:date-value': date } = cell
   const shown = paragraphs.join('\n')
   const text = shown.trim()
+
   if (type === 'date') {
     const isHidden = date !== undefined && paragraphs.length > 0 && text === ''
-    return { ...dateCell(date ?? text, text), ...(isHidden && { fault: 'format' }) }
+    return { ...convertDate(date ?? text, text), ...(isHidden && { fault: 'format' }) }
   }
+
   if (NUMBER_TYPES.includes(type) && value && Number.isFinite(Number(value))) {
-    const earlier = earlierOdsNumber(type, value, shown).trim()
+    const earlier = formatEarlierNumber(type, value, shown).trim()
     // Some programs write no text, and a narrow cell shows only ###.
     const isPlain = paragraphs.length === 0 || /^#+$/.test(text)
     return { ...numberCell(Number(value), isPlain ? plainNumber(Number(value)) : text), earlier }
   }
+
   const stored = cell['office:string-value']?.trim()
   if (paragraphs.length > 0)
     return stored && !text.replace(/\s/g, '').includes(stored.replace(/\s/g, ''))
@@ -111,7 +117,7 @@ function cellOf(cell: Attributes, paragraphs: readonly string[]): TableCell {
 }
 
 /** Writes a date in the form of ISO 8601, with its time of day only if the cell shows one. */
-function dateCell(stored: string, shown: string): TableCell {
+function convertDate(stored: string, shown: string): TableCell {
   const earlier = stored.replace(/T00:00:00$/, '').replace('T', ' ')
   const [, day, time = '00:00:00'] = /^(\d{4}-\d\d-\d\d)(?:T(.+))?$/.exec(stored) ?? []
   const numbers = shown.match(/\d+/g)?.length

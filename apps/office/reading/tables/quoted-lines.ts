@@ -35,6 +35,7 @@ export class QuotedLines {
   addCell(cell: string, from: number, column: number, hasTextAfterMark: boolean): number {
     if (cell.replaceAll(' ', '') === this.#separator) this.#pairLine = from
     if (!/[\r\n]/.test(cell)) return 0
+
     const lines = cell.split(/\r\n?|\n/)
     // Count columns only in lines with an e-mail address. Any other line may be part of a postal address,
     // which can have as many commas as a row of the table.
@@ -42,6 +43,7 @@ export class QuotedLines {
       this.#separator !== undefined && line.includes('@') ? line.split(this.#separator).length : 1
     const whole = lines.slice(1, -1).filter((line) => line.trim() !== '')
     const span = { from, to: from + lines.length - 1 }
+
     const dittoColumn = this.#dittoColumn(lines[0]!, lines.at(-1)!)
     if (dittoColumn !== undefined) this.#doubtful ??= span
     const isStray = hasTextAfterMark || dittoColumn === column
@@ -65,8 +67,10 @@ export class QuotedLines {
     if (this.#doubtful !== undefined && width !== this.#widest)
       this.#keepFirst(Number.POSITIVE_INFINITY, this.#doubtful)
     this.#doubtful = undefined
+
     if (width < this.#widest) this.#shiftedLine ??= this.#pairLine
     this.#pairLine = undefined
+
     this.#widest = Math.max(this.#widest, width)
     this.#widths.set(width, (this.#widths.get(width) ?? 0) + 1)
   }
@@ -78,6 +82,7 @@ export class QuotedLines {
   fault(): string | undefined {
     if (this.#shiftedLine !== undefined)
       return `line ${this.#shiftedLine}: two ditto marks (") make one cell; write out what they stand for`
+
     const [usual = 1] = [...this.#widths].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0] ?? []
     const [, cell] = [...this.#cells].find(([width]) => width >= usual) ?? []
     return (

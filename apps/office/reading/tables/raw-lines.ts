@@ -10,7 +10,7 @@
  * Splits bytes into lines. ASCII characters are preserved in any encoding, even if the file switches to
  * UTF-16 in the middle.
  */
-export function rawLines(bytes: Uint8Array): readonly string[] {
+export function splitRawLines(bytes: Uint8Array): readonly string[] {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)
     .toString('latin1')
     .replace(/\0+|\xef\xbb\xbf|\xff\xfe|\xfe\xff/g, '')
@@ -22,7 +22,7 @@ export function rawLines(bytes: Uint8Array): readonly string[] {
  * none. `read` holds the values that the parser found, and `valuesIn` finds the values in a raw line. A value
  * that occurs twice in `lines` must also occur twice in `read`. Case is ignored.
  */
-export function firstUnread(
+export function findUnreadLine(
   lines: readonly string[],
   valuesIn: (line: string) => readonly string[],
   read: readonly string[],
@@ -34,6 +34,7 @@ export function firstUnread(
     left.set(key, count)
     return count
   }
+
   for (const value of read) add(value, 1)
   const at = lines.findIndex((line) => valuesIn(line).some((value) => add(value, -1) < 0))
   return at === -1 ? undefined : at + 1

@@ -38,9 +38,11 @@ export function readList(
     const sheets = readWorkbook(bytes)
     return sheets.ok ? ok({ sheets: sheets.value }) : sheets
   }
+
   const binary = binaryKind(bytes)
   if (binary !== undefined)
     return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
+
   const text = readTextBytes(bytes, encoding)
   if (!text.ok) return text
   const rows = readDelimited(text.value.text, separator)

@@ -79,13 +79,13 @@ export function rowsAs(reading: 'stored' | 'earlier', rows: readonly TableRow[])
 }
 
 /** Returns the rows that begin with # or //. If all do, it is part of their ids, and none is returned. */
-export function commentedRows(rows: readonly TableRow[]): readonly TableRow[] {
+export function findCommentedRows(rows: readonly TableRow[]): readonly TableRow[] {
   const marked = rows.filter(({ cells }) => /^(?:#|\/\/)/.test(cells[0] ?? ''))
   return marked.length === rows.length ? [] : marked
 }
 
 /** Returns how many more cells than the heading a CSV row has; 0 in other files, or without a heading. */
-export function extraCells({ width }: TableRow, heading: TableRow | undefined): number {
+export function countExtraCells({ width }: TableRow, heading: TableRow | undefined): number {
   return width === undefined || heading?.width === undefined ? 0 : width - heading.width
 }
 
@@ -126,11 +126,13 @@ export class SheetBuilder {
     const length = Math.max(text.length, stored.length, earlier.length)
     if (length > CELL_LENGTH_MAX)
       throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+
     this.#take(length / CELL_CHARACTERS)
     if (fault !== undefined && column < COLUMNS_MAX) {
       this.#take(FAULT_CELLS)
       this.#faults.push({ column, fault })
     }
+
     if (text === '') return
     if (column >= COLUMNS_MAX) throw new TooManyCellsError(`a sheet has more than ${COLUMNS_MAX} columns`)
     this.#take(Math.max(1, column + 1 - this.#cells.length))
@@ -145,7 +147,8 @@ export class SheetBuilder {
       if (this.#rows.length >= ROWS_MAX) throw new TooManyCellsError(`a sheet has more than ${ROWS_MAX} rows`)
       this.#take(ROW_CELLS)
       const cells = this.#cells.map((cell) => cell?.text ?? '')
-      const [stored, earlier] = [this.#reading('stored'), this.#reading('earlier')]
+      const stored = this.#reading('stored')
+      const earlier = this.#reading('earlier')
       this.#rows.push({
         number,
         cells,

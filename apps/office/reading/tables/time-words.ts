@@ -47,7 +47,7 @@ export const PARTS_BEFORE: readonly DayPart[] = [
 export const NIGHT = 'midnight|at night|mitternacht|nachts|minuit|medianoche|полночь|ночи'
 
 /** Maps each name of a month or weekday to the numbers that it has in any language, counted from 0. */
-function namesOf(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<number>> {
+function indexNames(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<number>> {
   const names = new Map<string, Set<number>>()
   // Format each name with and without a day, because some languages inflect it beside a day.
   for (const language of LANGUAGES)
@@ -65,12 +65,12 @@ function namesOf(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<num
   return names
 }
 
-let months: ReturnType<typeof namesOf> | undefined
-let weekdays: ReturnType<typeof namesOf> | undefined
+let months: ReturnType<typeof indexNames> | undefined
+let weekdays: ReturnType<typeof indexNames> | undefined
 
 /** Returns the months that a word can mean. January is 1. */
-export function monthsCalled(word: string): readonly number[] {
-  months ??= namesOf('month')
+export function findMonths(word: string): readonly number[] {
+  months ??= indexNames('month')
   return [...(months.get(word) ?? [])].map((month) => month + 1)
 }
 
@@ -82,10 +82,10 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
 ])
 
 /** Returns the weekdays that a word can mean. Sunday is 0. */
-export function weekdaysCalled(word: string): readonly number[] {
+export function findWeekdays(word: string): readonly number[] {
   // "PT" is Pacific Time more often than the Polish Friday.
   if (word === 'pt') return []
-  weekdays ??= namesOf('weekday')
+  weekdays ??= indexNames('weekday')
   return [...(weekdays.get(SPELLINGS.get(word) ?? word.replace(/^(tue|wed|thu)r?s?$/, '$1')) ?? [])]
 }
 
@@ -102,6 +102,7 @@ const MORE_NAMES: Readonly<Record<string, readonly string[]>> = {
 export function isNameOfZone(words: readonly string[], timeZone: string, ms: number): boolean {
   const isSame = (name = ''): boolean => tokenizeTime(name).join() === words.join()
   if ([...LOCAL, timeZone.split('/').at(-1), ...(MORE_NAMES[timeZone] ?? [])].some(isSame)) return true
+
   // A name such as "PST" states an offset, which the zone may have left since the data of Node.js was made.
   const withOffset = zoneForIntl(ms, timeZone)
   return [...LANGUAGES, 'en-AU', 'en-CA', 'en-IE', 'en-IN', 'en-SG', 'en-ZA'].some((language) =>

@@ -10,13 +10,13 @@ import { asciiDigits } from './numbers.ts'
 import {
   ANTE_MERIDIEM,
   type DayPart,
+  findMonths,
+  findWeekdays,
   isNameOfZone,
-  monthsCalled,
   NIGHT,
   PARTS_AFTER,
   PARTS_BEFORE,
   tokenizeTime,
-  weekdaysCalled,
 } from './time-words.ts'
 
 /** A number of milliseconds, or what is wrong with the text. */
@@ -39,14 +39,16 @@ export function readTime(
 ): Result<number, CodedError<'time-unclear'>> {
   if (text.length > TIME_LENGTH_MAX)
     return refuse('time-unclear', `a text of more than ${TIME_LENGTH_MAX} characters ${NO_TIME}`)
+
   const [, amount, unit] = /^\+([0-9]{1,6})([smhd])$/.exec(text.trim()) ?? []
   if (unit !== undefined) return ok(now + Number(amount) * UNIT_MS[unit as keyof typeof UNIT_MS])
+
   const plain = asciiDigits(normalised(text, 'NFKC'))
     .replace(/\p{Cf}/gu, '')
     .replace(/[\s|]+/g, ' ')
     .replaceAll('’', "'")
     .replace(/[−‐]/g, '-')
-  const time = timeIn(plain.trim(), timeZone)
+  const time = parseTime(plain.trim(), timeZone)
   return typeof time === 'number' ? ok(time) : refuse('time-unclear', `${JSON.stringify(text)} ${time}`)
 }
 
@@ -56,33 +58,34 @@ const ZONE = /\b(?:[a-z]{3,}|US)(?:\/[a-z][\w+-]*)+/i
 const DATE =
   /(?<![\d:])(\d{1,4}) ?([-/.年년]) ?(\d{1,2}) ?(?:\2|[月월]) ?(\d{1,4})(?![\d:])(?:T(?=\d)| ?[日일号])?/i
 
-function timeIn(text: string, timeZone: string | undefined): Reading {
+function parseTime(text: string, timeZone: string | undefined): Reading {
   // The German "am 5. Mai" means "on 5 May", and "a" is a word in several languages.
   if (/(?<![\d:.])12(?:[:.]\d\d)?(?: am (?:\d\d?\.|\w+tag|mittwoch|sonnabend)| ?a$)/i.test(text))
     return 'can be at noon or at midnight; write for example 2027-05-02 12:00'
+
   let unread = text
   const take: Take = (pattern, mark = ' ') => {
     const match = pattern.exec(unread) ?? []
     unread = unread.replace(pattern, mark)
     return match
   }
+
   const [named] = take(ZONE)
   const numbers = take(DATE)
   const clock = takeClock(take)
   const offset = takeOffset(take, ISO.test(text))
-  const date = numbers.length > 0 ? dateInNumbers(numbers) : takeDateInWords(take, tokenizeTime(unread))
+  const date = numbers.length > 0 ? parseNumericDate(numbers) : takeDateInWords(take, tokenizeTime(unread))
   if (typeof date === 'string') return date
   if (typeof clock === 'string') return clock
   if (typeof offset === 'string') return offset
-  const rest = tokenizeTime(unread).filter(
-    (word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()),
-  )
-  if (rest.length > 0 && rest.every((word) => weekdaysCalled(word).length > 0))
+
+  const rest = tokenizeTime(unread).filter((word) => !findWeekdays(word).includes(new Date(date).getUTCDay()))
+  if (rest.length > 0 && rest.every((word) => findWeekdays(word).length > 0))
     return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
   if (offset === 0 && /\bGMT\b(?! ?[+-])/i.test(text) && hasLeftGmt(timeZone, date + clock))
     return `says GMT, but ${timeZone} has summer time on that day; leave out "GMT", or write UTC`
   if (offset !== undefined && named === undefined && rest.length === 0) return date + clock - offset
-  return momentIn(named ?? timeZone, date + clock, offset, rest)
+  return resolveMoment(named ?? timeZone, date + clock, offset, rest)
 }
 
 /** Whether a zone has GMT in January, but not at this local time. People there often say "GMT" all year. */
@@ -93,7 +96,7 @@ function hasLeftGmt(zone: string | undefined, local: number): boolean {
 }
 
 /** Returns the moment at which a zone has the time `local`. The offset and the words must fit this zone. */
-function momentIn(
+function resolveMoment(
   zone: string | undefined,
   local: number,
   offset: number | undefined,
@@ -103,6 +106,7 @@ function momentIn(
     return 'does not say in which time zone; add for example "timeZone": "Europe/Athens" to the file'
   if (!isTimeZone(zone))
     return `cannot be read: there is no time zone ${JSON.stringify(zone)}; write for example Europe/Athens`
+
   const moments = momentsOf(local, zone)
   if (moments.length === 0)
     return `does not exist in ${zone}: the clocks skip this hour when summer time begins`
@@ -112,6 +116,7 @@ function momentIn(
       `has "${words.join(' ')}", which psephos cannot read as a part of a time in ${zone} on that day; ` +
       'write for example 2027-05-02 20:00, and for another zone add UTC, +09:00 or Asia/Tokyo'
     )
+
   const [moment, second] = fitting.filter((ms) => offset === undefined || ms === local - offset)
   if (moment === undefined)
     return `names an offset that ${zone} does not have on that day; name only one zone`
@@ -123,11 +128,14 @@ function momentIn(
 }
 
 /** Returns midnight (UTC) of a date that matches {@link DATE}. */
-function dateInNumbers([, a = '', sign, b = '', c = '']: ReturnType<Take>): Reading {
-  if (a.length === 4) return dateOf(Number(a), Number(b), Number(c))
+function parseNumericDate([, a = '', sign, b = '', c = '']: ReturnType<Take>): Reading {
+  if (a.length === 4) return makeDate(Number(a), Number(b), Number(c))
   if (c.length !== 4) return 'has a year of two digits; write all four'
-  const [first, second, year] = [Number(a), Number(b), Number(c)]
-  const [dayFirst, monthFirst] = [dateOf(year, second, first), dateOf(year, first, second)]
+  const first = Number(a)
+  const second = Number(b)
+  const dayFirst = makeDate(Number(c), second, first)
+  const monthFirst = makeDate(Number(c), first, second)
+
   // If dots separate the numbers, the day always comes first.
   if (sign === '.' || first === second || first > 12) return dayFirst
   if (typeof dayFirst === 'string' || typeof monthFirst === 'string') return monthFirst
@@ -136,20 +144,22 @@ function dateInNumbers([, a = '', sign, b = '', c = '']: ReturnType<Take>): Read
 
 /** Takes a date whose month is one of `words`, and returns its midnight (UTC). */
 function takeDateInWords(take: Take, words: readonly string[]): Reading {
-  const names = words.filter((word) => monthsCalled(word).length > 0)
+  const names = words.filter((word) => findMonths(word).length > 0)
   // "mar." is March only if no other word is a month, because it is also Tuesday.
-  const name = names.find((word) => weekdaysCalled(word).length === 0) ?? names[0]
+  const name = names.find((word) => findWeekdays(word).length === 0) ?? names[0]
+
   const [year] = take(/(?<!\d)[1-9]\d{3}(?!\d)/)
   const [, day] = take(/(?<!\d)(\d{1,2})(?!\d)(?:(?:st|nd|rd|th|er|°|-?го)(?!\p{L}))?/iu)
   if (name === undefined || year === undefined || day === undefined) return NO_TIME
+
   take(new RegExp(`(?<!\\p{L})${name}(?!\\p{L})`, 'iu'))
-  const [month, other] = monthsCalled(name)
-  if (other !== undefined)
-    return `has "${name}", which can be month ${month} or ${other}; write the whole name`
-  return dateOf(Number(year), month!, Number(day))
+  const [month, otherMonth] = findMonths(name)
+  if (otherMonth !== undefined)
+    return `has "${name}", which can be month ${month} or ${otherMonth}; write the whole name`
+  return makeDate(Number(year), month!, Number(day))
 }
 
-function dateOf(year: number, month: number, day: number): Reading {
+function makeDate(year: number, month: number, day: number): Reading {
   const date = new Date(Date.UTC(year, month - 1, day))
   if (date.getUTCMonth() === month - 1 && date.getUTCDate() === day) return date.getTime()
   return `has no such day: there is no ${day} in month ${month} of ${year}`
@@ -176,24 +186,27 @@ function takeClock(take: Take): Reading {
     (group) => group !== undefined,
   )
   if (written === undefined) return 'has no time of day; add it, for example 08:00'
+
   const isTaken = (pattern: string): boolean => take(new RegExp(pattern, 'iu'), '|').length > 0
   const part =
     PARTS_BEFORE.find(([names]) => isTaken(`(?:${names}) ?\\|`)) ??
     PARTS_AFTER.find(([names]) => isTaken(`\\|[ ,(]*(?:${names})(?![\\p{L}\\p{M}])\\.?`))
-  const hour = part === undefined ? Number(written) : hourIn(part, Number(written))
+
+  const hour = part === undefined ? Number(written) : resolveHour(part, Number(written))
   const minute = /\d/.test(minutes) ? Number(minutes) : 30
   const ms = Number(seconds) * UNIT_MS.s + Number(fraction.padEnd(3, '0').slice(0, 3))
   const clock = (hour ?? 0) * UNIT_MS.h + minute * UNIT_MS.m + ms
   if (hour === undefined || minute > 59 || ms >= UNIT_MS.m || clock > UNIT_MS.d)
     return 'has no such time of day; write one from 00:00 to 24:00'
+
   if (clock === 0 || hour >= 20) isTaken(`\\|[ ,(]*(?:${NIGHT})(?!\\p{L})`)
   return clock
 }
 
-function hourIn(part: DayPart, hour: number): number | undefined {
+function resolveHour(part: DayPart, hour: number): number | undefined {
   const [, first, last] = part
   if (part === ANTE_MERIDIEM && hour === 12) return 0
-  return [hour, hour + 12].find((one) => one >= first && one <= last)
+  return [hour, hour + 12].find((candidate) => candidate >= first && candidate <= last)
 }
 
 /** Takes "UTC" or an offset after the time of day, and returns how far the clocks are ahead of UTC. */

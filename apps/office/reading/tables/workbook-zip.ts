@@ -33,6 +33,7 @@ export class WorkbookZip {
         if (!wanted.has(partName(name))) return false
         if (seen.has(partName(name))) throw new Error('two parts have one name')
         seen.add(partName(name))
+
         this.#packed += size
         if (this.#packed > this.#bytes.length) throw new Error('parts overlap')
         this.#unpacked += Math.max(size, originalSize)
@@ -43,6 +44,7 @@ export class WorkbookZip {
         )
       },
     })
+
     const parts = new Map(Object.entries(files).map(([name, part]) => [partName(name), part]))
     return names.map((name) => parts.get(name))
   }

@@ -13,7 +13,7 @@ import { readOds } from './ods.ts'
 import { type TableSheet, TooManyCellsError, unclearText } from './table.ts'
 import { UnreadableWorkbookError, WorkbookZip } from './workbook-zip.ts'
 import { readXlsx } from './xlsx.ts'
-import { xlsxPartsIn } from './xlsx-parts.ts'
+import { findXlsxParts } from './xlsx-parts.ts'
 
 export type WorkbookRejection = CodedError<'file-unreadable' | 'file-too-large'>
 
@@ -25,7 +25,7 @@ export function isZip(bytes: Uint8Array): boolean {
 /** Reads all visible sheets that are not empty. */
 export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], WorkbookRejection> {
   try {
-    const sheets = sheetsIn(new WorkbookZip(bytes))
+    const sheets = readSheets(new WorkbookZip(bytes))
     const filled = sheets.filter(({ rows }) => rows.length > 0)
     const [formula] = filled.length > 0 ? [] : sheets.flatMap(({ unclear = [] }) => unclear)
     return formula === undefined ? ok(filled) : refuse('file-unreadable', unclearText(formula))
@@ -36,9 +36,10 @@ export function readWorkbook(bytes: Uint8Array): Result<readonly TableSheet[], W
   }
 }
 
-function sheetsIn(archive: WorkbookZip): readonly TableSheet[] {
-  const book = xlsxPartsIn(archive)
+function readSheets(archive: WorkbookZip): readonly TableSheet[] {
+  const book = findXlsxParts(archive)
   if (book !== undefined) return readXlsx(book)
+
   const [type = '', manifest = ''] = archive
     .unpack(['mimetype', 'meta-inf/manifest.xml'])
     .map((part) => new TextDecoder().decode(part))
@@ -50,6 +51,7 @@ function sheetsIn(archive: WorkbookZip): readonly TableSheet[] {
     const [content] = archive.unpack(['content.xml'])
     if (content !== undefined) return readOds(content)
   }
+
   const isOfApple = [...archive.names].some((name) => name.startsWith('index/'))
   const kind = isOfApple ? 'a file of Apple Numbers' : 'no spreadsheet'
   throw new UnreadableWorkbookError(`this is ${kind}; save the list as .xlsx or "CSV UTF-8"`)

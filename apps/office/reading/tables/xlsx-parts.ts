@@ -17,13 +17,14 @@ export interface XlsxParts {
 }
 
 /** Returns the parts of the workbook in a zip; undefined if it has none. */
-export function xlsxPartsIn(archive: WorkbookZip): XlsxParts | undefined {
-  const path = targetOf(relationsOf(archive, ''), 'officeDocument') ?? 'xl/workbook.xml'
+export function findXlsxParts(archive: WorkbookZip): XlsxParts | undefined {
+  const path = targetOf(readRelations(archive, ''), 'officeDocument') ?? 'xl/workbook.xml'
   if (path.endsWith('.bin'))
     throw new UnreadableWorkbookError('this is a binary workbook (.xlsb); open it, and save it as .xlsx')
   const [main] = archive.unpack([path])
   if (main === undefined) return undefined
-  const relations = relationsOf(archive, path)
+
+  const relations = readRelations(archive, path)
   const names = new Map<string, string>()
   // Excel adds a second `workbookPr` from another namespace, which says nothing about dates.
   const from1904: boolean[] = []
@@ -41,6 +42,7 @@ export function xlsxPartsIn(archive: WorkbookZip): XlsxParts | undefined {
     },
   })
   if (root !== 'workbook') return undefined
+
   const [strings, styles, ...parts] = archive.unpack([
     targetOf(relations, 'sharedStrings') ?? 'xl/sharedstrings.xml',
     targetOf(relations, 'styles') ?? 'xl/styles.xml',
@@ -53,14 +55,15 @@ export function xlsxPartsIn(archive: WorkbookZip): XlsxParts | undefined {
       `the workbook is damaged: its sheet "${name}" is missing; export it again`,
     )
   })
-  const [is1904, was1904] = [from1904.includes(true), from1904.at(-1) === true]
+  const is1904 = from1904.includes(true)
+  const was1904 = from1904.at(-1) === true
   return { sheets, strings, styles, is1904, was1904, isUncalculated }
 }
 
 type Relations = ReadonlyMap<string, { readonly type: string; readonly target: string }>
 
 /** Returns the relationships of a part by their ids. The empty name stands for the whole file. */
-function relationsOf(archive: WorkbookZip, name: string): Relations {
+function readRelations(archive: WorkbookZip, name: string): Relations {
   const folder = posix.dirname(name)
   const [part] = archive.unpack([posix.join(folder, '_rels', `${posix.basename(name)}.rels`)])
   const relations = new Map<string, { type: string; target: string }>()
@@ -75,5 +78,5 @@ function relationsOf(archive: WorkbookZip, name: string): Relations {
 }
 
 function targetOf(relations: Relations, type: string): string | undefined {
-  return [...relations.values()].find((one) => one.type === type)?.target
+  return [...relations.values()].find((relation) => relation.type === type)?.target
 }

@@ -1,8 +1,8 @@
 /** Reads the cells of an .xlsx file. */
 import { FORMATS_MAX } from '../../limits.ts'
-import { type CellFormat, FORMAT_LENGTH_MAX, formatFor } from './formats.ts'
-import { earlierDate, earlierFormat } from './legacy-cells.ts'
-import { daysOf } from './numbers.ts'
+import { type CellFormat, createCellFormat, FORMAT_LENGTH_MAX } from './formats.ts'
+import { createEarlierFormat, formatEarlierDate } from './legacy-cells.ts'
+import { isoToDays } from './numbers.ts'
 import { cellName, SheetBuilder, type TableCell, type TableSheet } from './table.ts'
 import { UnreadableWorkbookError } from './workbook-zip.ts'
 import type { XlsxParts } from './xlsx-parts.ts'
@@ -14,7 +14,7 @@ export function readXlsx(book: XlsxParts): readonly TableSheet[] {
   const builder = new SheetBuilder()
   return book.sheets.map(({ name, part }) => {
     readSheet(builder, part, tables)
-    return builder.end(unescaped(name))
+    return builder.end(decodeEscapes(name))
   })
 }
 
@@ -63,7 +63,7 @@ class RunReader {
 }
 
 /** Decodes escapes such as `_x000D_` (ECMA-376, 22.9.2.19). Every line break becomes a line feed. */
-function unescaped(text: string): string {
+function decodeEscapes(text: string): string {
   return text
     .replace(/_x([\dA-Fa-f]{4})_/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
     .replace(/\r\n?/g, '\n')
@@ -97,12 +97,16 @@ function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['style
         if (name === list) list = undefined
       },
     })
+
   const styles = new Map<string | number, Style>()
   return (index) => {
     const id = ids[index] ?? 0
     const code = codes.get(id)
     if (!styles.has(code ?? id))
-      styles.set(code ?? id, { ...formatFor(id, code, is1904), earlier: earlierFormat(id, code, was1904) })
+      styles.set(code ?? id, {
+        ...createCellFormat(id, code, is1904),
+        earlier: createEarlierFormat(id, code, was1904),
+      })
     if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
     throw new UnreadableWorkbookError(
       `it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`,
@@ -129,10 +133,11 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
   let isRepeated = false
   const usedRows = new Set<number>()
   const runs = new RunReader()
+
   readXml(part, {
     open: (name, attributes) => {
       if (name === 'c') {
-        const named = columnOf(attributes.r)
+        const named = parseColumn(attributes.r)
         // A repeated row that begins again is another row, so that it overwrites no voter.
         if (isRepeated && (named ?? 0) < Math.max(column, 1)) endRow()
         column = named ?? column + 1
@@ -173,11 +178,12 @@ function readSheet(sheet: SheetBuilder, part: Uint8Array, tables: Tables): void 
 
   function endCell(): void {
     const inline = runs.take()
-    const cell = cellOf(written, inline, tables)
+    const cell = convertCell(written, inline, tables)
     if (cell === undefined)
       throw new UnreadableWorkbookError(
         `the workbook is damaged: the text of cell ${cellName({ row, column })} is missing; export it again`,
       )
+
     if (lacksResult(written, cell, tables)) sheet.set(column, { ...cell, fault: 'formula' })
     else if (cell.text !== '' && isAmbiguous(written, inline, tables))
       sheet.set(column, { ...cell, fault: 'ambiguous' })
@@ -200,40 +206,46 @@ function lacksResult({ hasFormula, type, value }: Written, { text }: TableCell, 
 }
 
 /** Returns what a cell shows; undefined if it refers to a shared text that is missing. */
-function cellOf(written: Written, inline: Runs, { texts, styleOf, is1904 }: Tables): TableCell | undefined {
+function convertCell(
+  written: Written,
+  inline: Runs,
+  { texts, styleOf, is1904 }: Tables,
+): TableCell | undefined {
   const { type } = written
   const value = written.value?.trim() ?? ''
   if (value === '' && inline === '') return { text: '' }
+
   const style = styleOf(written.style)
-  if (inline !== '') return textCell(inline, style, value)
+  if (inline !== '') return convertText(inline, style, value)
   if (type === 's') {
     const runs = texts[Number(value)]
-    return runs === undefined ? undefined : textCell(runs, style)
+    return runs === undefined ? undefined : convertText(runs, style)
   }
   if (type === 'b') return { text: isTrue(value) ? 'TRUE' : 'FALSE' }
   if (type === 'e') return { text: value }
-  const number = type === 'd' ? daysOf(value, is1904) : type === 'n' ? Number(value) : Number.NaN
-  if (!Number.isFinite(number)) return textCell([value], style)
+
+  const number = type === 'd' ? isoToDays(value, is1904) : type === 'n' ? Number(value) : Number.NaN
+  if (!Number.isFinite(number)) return convertText([value], style)
   if (type === 'n') return withEarlier(style.number(number), style.earlier(number))
-  const earlier = earlierDate(value)
-  return style.isDate ? withEarlier(isoCell(value, style, is1904), earlier) : { text: earlier }
+  const earlier = formatEarlierDate(value)
+  return style.isDate ? withEarlier(convertIsoDate(value, style, is1904), earlier) : { text: earlier }
 }
 
 /**
  * Shows a date or time in the form of ISO 8601 as Excel does. LibreOffice takes a time without a day for a
  * text, and cuts off the fraction of a second that Excel rounds.
  */
-function isoCell(iso: string, style: Style, is1904: boolean): TableCell {
-  const cell = style.number(daysOf(iso, is1904), true)
-  const cut = style.number(daysOf(iso.replace(/\.\d+/, ''), is1904), true)
+function convertIsoDate(iso: string, style: Style, is1904: boolean): TableCell {
+  const cell = style.number(isoToDays(iso, is1904), true)
+  const cut = style.number(isoToDays(iso.replace(/\.\d+/, ''), is1904), true)
   const hasDay = /^\d{4}-/.test(iso)
   return hasDay && cut.text === cell.text ? cell : { ...cell, fault: 'ambiguous' }
 }
 
 /** `copy` is a `v` element beside an inline text. Excel ignores it, but release 0.5 read both. */
-function textCell(runs: Runs, style: Style, copy = ''): TableCell {
+function convertText(runs: Runs, style: Style, copy = ''): TableCell {
   if (typeof runs === 'string') return withEarlier(style.text(runs), copy + runs)
-  return withEarlier(style.text(runs.map(unescaped).join('').trim()), copy + runs.join('').trim())
+  return withEarlier(style.text(runs.map(decodeEscapes).join('').trim()), copy + runs.join('').trim())
 }
 
 function withEarlier(cell: TableCell, earlier: string): TableCell {
@@ -246,7 +258,7 @@ function isInRow(reference: string | undefined, row: number): boolean {
 }
 
 /** Returns the zero-based column of a cell reference such as `AB12` or `ab12`, if it has one. */
-function columnOf(cell = ''): number | undefined {
+function parseColumn(cell = ''): number | undefined {
   let column = 0
   for (let i = 0; i < 3 && cell.charCodeAt(i) > 64; i++) column = column * 26 + (cell.charCodeAt(i) % 32)
   return column > 0 ? column - 1 : undefined

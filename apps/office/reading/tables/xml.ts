@@ -27,6 +27,7 @@ export function readXml(bytes: Uint8Array, events: XmlEvents): void {
     parser.on('cdata', (text) => events.text?.(text))
   }
   if (events.close !== undefined) parser.on('closetag', ({ name }) => events.close?.(localName(name)))
+
   const decoder = new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8')
   for (let at = 0; at < bytes.length; at += PIECE_BYTES)
     parser.write(decoder.decode(bytes.subarray(at, at + PIECE_BYTES), { stream: true }))

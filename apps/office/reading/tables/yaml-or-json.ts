@@ -48,13 +48,15 @@ export function readStructured(
 ): Result<unknown, FieldsRefusal> {
   const text = readTextBytes(bytes)
   if (!text.ok) return text
-  const { document, fault, slips } = parseYaml(withPlainQuotes(text.value.text), FIELDS)
+
+  const { document, fault, slips } = parseYaml(straightenQuotes(text.value.text), FIELDS)
   if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
   for (const { line, reason, isPlausible } of slips) {
     const detail = `line ${line}: ${reason}`
     if (!isPlausible) return refuse('file-malformed', detail)
     warn?.(detail)
   }
+
   visit(document, {
     Pair(_, { key, value }) {
       if (isScalar(key) && key.value === FIELDS.verbatim) return visit.SKIP
@@ -62,7 +64,7 @@ export function readStructured(
       if (isNode(value))
         visit(value, {
           Scalar(_, node) {
-            node.value = plainValue(node)
+            node.value = parseScalar(node)
           },
         })
       return visit.SKIP
@@ -73,6 +75,7 @@ export function readStructured(
       node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
     },
   })
+
   let value: unknown
   try {
     value = document.toJS({ maxAliasCount: 0 })
@@ -91,7 +94,7 @@ export function readStructured(
  * Parses a number or boolean as people write it, such as "12", １２ or yes. An ambiguous value stays a string,
  * so the schema refuses it. For example, 1.000 means one to some people and a thousand to others.
  */
-function plainValue({ value, source }: Scalar): unknown {
+function parseScalar({ value, source }: Scalar): unknown {
   const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
   if (/^-?\d{1,15}(?:\.0{1,2})?$/.test(text)) return Number(text)
   if (/^(?:yes|on|true)$/i.test(text)) return true
@@ -103,7 +106,7 @@ function plainValue({ value, source }: Scalar): unknown {
  * Replaces typographic quotation marks around JSON keys and strings by plain ones. Does so only if the first
  * key or string of the file begins with a typographic mark.
  */
-function withPlainQuotes(text: string): string {
+function straightenQuotes(text: string): string {
   if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
   return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')
 }

@@ -19,17 +19,18 @@ const ENTRIES = z
   .max(ROWS_MAX)
 
 /** Returns the JSON form as a sheet with a heading; undefined for any other file. */
-export function beleniosJson(bytes: Uint8Array): TableSheet | undefined {
+export function convertBeleniosJson(bytes: Uint8Array): TableSheet | undefined {
   if (!bytes.subarray(0, 16).includes('['.charCodeAt(0))) return undefined
   const text = readTextBytes(bytes)
   const entries = ENTRIES.safeParse(text.ok ? jsonIn(text.value.text) : undefined).data
   if (entries === undefined) return undefined
+
   const width = entries.some(({ weight }) => (weight ?? '') !== '') ? 3 : 2
   const lines = entries.map(({ address, login, weight }) =>
-    completed([address ?? '', login ?? '', `${weight ?? ''}`]),
+    completeLine([address ?? '', login ?? '', `${weight ?? ''}`]),
   )
-  const all = [['email', 'name', 'weight'], ...lines]
-  return { rows: all.map((cells, i) => ({ number: i + 1, cells: cells.slice(0, width) })) }
+  const rows = [['email', 'name', 'weight'], ...lines]
+  return { rows: rows.map((cells, i) => ({ number: i + 1, cells: cells.slice(0, width) })) }
 }
 
 function jsonIn(text: string): unknown {
@@ -48,11 +49,11 @@ export function isBeleniosText({ name, rows }: TableSheet): boolean {
 }
 
 /** Fills in the logins and weights that such a file leaves out. */
-export function withDefaults({ rows }: TableSheet): TableSheet {
+export function addBeleniosDefaults({ rows }: TableSheet): TableSheet {
   const width = rows.some(({ cells }) => cells.length === 3) ? 3 : 2
-  return { rows: rows.map(({ number, cells }) => ({ number, cells: completed(cells).slice(0, width) })) }
+  return { rows: rows.map(({ number, cells }) => ({ number, cells: completeLine(cells).slice(0, width) })) }
 }
 
-function completed([address = '', login, weight]: readonly string[]): readonly string[] {
+function completeLine([address = '', login, weight]: readonly string[]): readonly string[] {
   return [address, login || address, weight || '1']
 }

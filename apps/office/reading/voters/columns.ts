@@ -18,7 +18,7 @@ export interface VoterColumns {
   readonly others: ReadonlyMap<string, number>
 }
 
-export function columnsOf(
+export function toVoterColumns(
   roles: RoleColumns<VoterRole>,
   headings: readonly string[],
   houseNumber?: number,
@@ -29,6 +29,7 @@ export function columnsOf(
       .flat()
       .filter((i) => i !== houseNumber),
   )
+
   const others = new Map<string, number>()
   for (const [i, heading] of headings.entries()) {
     // The file of credentials calls a column `id` or `email` if its heading does not say so. Keep a copy.
@@ -41,11 +42,12 @@ export function columnsOf(
     others.set(heading === '' || others.has(heading) ? `${heading} (column ${i + 1})`.trim() : heading, i)
   }
   if (houseNumber !== undefined) others.set(`${headings[houseNumber]}${HOUSE_NUMBER_MARK}`, houseNumber)
+
   return { name, ...present({ weight, id, email, houseNumber }), others }
 }
 
 /** Joins the parts of the name in a row. The family name comes first in Chinese, Japanese and Korean names. */
-export function nameIn(cells: readonly string[], { name }: VoterColumns): string {
+export function joinName(cells: readonly string[], { name }: VoterColumns): string {
   const parts = name.map((i) => cells[i] ?? '')
   const isEastAsian = /[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katakana}]/u.test(
     parts[0] ?? '',

@@ -31,9 +31,10 @@ export class PersonDirectory<T extends ListedPerson> {
    * takes priority over the name.
    */
   find({ name, id = '', email = '' }: ListedPerson): T | 'several' | undefined {
-    const found = [id, email, name].filter((text) => text !== '').map((text) => this.#ownerOf(nameKey(text)))
+    const owners = [id, email, name].filter((text) => text !== '').map((text) => this.#ownerOf(nameKey(text)))
     return (
-      found.find((one) => one !== undefined && one !== 'several') ?? found.find((one) => one !== undefined)
+      owners.find((owner) => owner !== undefined && owner !== 'several') ??
+      owners.find((owner) => owner !== undefined)
     )
   }
 
@@ -61,12 +62,14 @@ export function readingsOf(person: ListedPerson): readonly ListedPerson[] {
 }
 
 /** Indexes people by a key of each of their readings. If two people share a key, the shown reading wins. */
-export function byReadings<T extends ListedPerson>(
+export function indexByReadings<T extends ListedPerson>(
   people: readonly T[],
-  keyOf: (one: ListedPerson) => string,
+  keyOf: (person: ListedPerson) => string,
 ): Map<string, T> {
-  const earlier = people.flatMap((one) => (one.earlier ? [[keyOf(one.earlier), one] as const] : []))
-  return new Map([...earlier, ...people.map((one) => [keyOf(one), one] as const)])
+  const earlier = people.flatMap((person) =>
+    person.earlier ? [[keyOf(person.earlier), person] as const] : [],
+  )
+  return new Map([...earlier, ...people.map((person) => [keyOf(person), person] as const)])
 }
 
 /** Returns a key for comparing people by name, number and e-mail address, each normalised with `nameKey`. */

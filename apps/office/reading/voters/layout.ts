@@ -4,18 +4,24 @@
  */
 import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
-import { headingsOf, mappedColumns, namedColumns, type RoleColumns, typedColumns } from '../tables/mapping.ts'
+import {
+  findMappedColumns,
+  findTypedColumns,
+  listHeadings,
+  nameColumns,
+  type RoleColumns,
+} from '../tables/mapping.ts'
 import type { TableFile } from '../tables/read.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'
 import {
   ADDRESS_ROLES,
   type AddressColumns,
   type AddressRole,
-  houseNumberColumn,
+  findHouseNumbers,
   proposeAddress,
 } from './addresses/address-roles.ts'
-import { isBeleniosText, withDefaults } from './belenios-list.ts'
-import { columnsOf, type VoterColumns } from './columns.ts'
+import { addBeleniosDefaults, isBeleniosText } from './belenios-list.ts'
+import { toVoterColumns, type VoterColumns } from './columns.ts'
 import {
   COLUMN_OPTIONS,
   type ColumnOption,
@@ -24,13 +30,13 @@ import {
   type VoterMapping,
   type VoterRole,
 } from './mapping.ts'
-import { columnWarnings } from './proposal/column-warnings.ts'
+import { checkColumns } from './proposal/column-warnings.ts'
 import { type ProfiledTable, proposeColumns } from './proposal/columns.ts'
-import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
+import { findWordedHeading, type HeadingProposal, proposeHeading } from './proposal/heading.ts'
 import type { MappingWarning } from './proposal/mapping-warning.ts'
 import { proposeRows, type RowProposal } from './proposal/rows.ts'
-import { profileOf } from './proposal/shapes.ts'
-import { type AppliedSelection, selectionOf, selectionWarnings, unselectedLines } from './selection.ts'
+import { profileColumn } from './proposal/shapes.ts'
+import { type AppliedSelection, checkSelection, findSelection, listUnselected } from './selection.ts'
 
 /**
  * How a column of a station's list compares with what is known of its voters:
@@ -74,7 +80,7 @@ type Found<T> = Result<T, CodedError<'voters-invalid'>>
  * Finds the layout. An error names the option that settles it. For `isByWords`, see
  * `proposal/mapping-warning.ts`.
  */
-export function layoutOf(
+export function findLayout(
   cells: FileCells,
   options: MappingOptions,
   isByWords: boolean,
@@ -83,18 +89,21 @@ export function layoutOf(
   const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
   const isSameFile =
     (mapping?.fileHash ?? cells.fileHash) === cells.fileHash && sheetName === (mapping?.sheet ?? sheetName)
-  const chosen = sheetOf(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
+  const chosen = chooseSheet(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
   if (!chosen.ok) return chosen
+
   const isBelenios =
     !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen.value)
-  const sheet = isBelenios ? withDefaults(chosen.value) : chosen.value
-  const visible = visibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
+  const sheet = isBelenios ? addBeleniosDefaults(chosen.value) : chosen.value
+
+  const visible = selectVisibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
   if (!visible.ok) return visible
-  const unknown = absentRow(sheet, options)
+  const unknown = findAbsentRow(sheet, options)
   if (unknown !== undefined)
     return ambiguousListError('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
+
   const skips = new Set(options.skipRows)
-  const top = headingOf(
+  const top = chooseHeading(
     sheet.rows.filter(({ number }) => !skips.has(number)),
     options,
     isSameFile,
@@ -102,14 +111,16 @@ export function layoutOf(
   )
   if (!top.ok) return top
   const { heading } = top.value
+
   const headingRow = heading?.number ?? 0
   const body = visible.value.filter(({ number }) => number > headingRow)
-  const headings = headingsOf(heading, body)
-  const stated = statedRoles(headings, options)
+  const headings = listHeadings(heading, body)
+  const stated = findStatedRoles(headings, options)
   if (!stated.ok) return stated
+
   const rows = body.filter(({ number }) => !skips.has(number))
   const storedRows = isSameFile ? mapping?.skippedRows : undefined
-  const profiles = headings.map((_, i) => profileOf(storedRows ? [] : rows, i))
+  const profiles = headings.map((_, i) => profileColumn(storedRows ? [] : rows, i))
   const table: ProfiledTable = {
     headings,
     hasHeading: heading !== undefined,
@@ -117,12 +128,14 @@ export function layoutOf(
     profiles,
     stated: stated.value,
   }
-  const { roles, columns, doubts, nameByWords } = rolesOf(
+
+  const { roles, columns, doubts, nameByWords } = chooseRoles(
     table,
-    houseNumberColumn(headings, body),
+    findHouseNumbers(headings, body),
     isBelenios,
     isByWords,
   )
+
   const notes: RowProposal = storedRows
     ? { skipped: new Set(storedRows), doubts: [] }
     : proposeRows(table, body, heading, columns, isByWords)
@@ -130,12 +143,14 @@ export function layoutOf(
   const isVoter = ({ number }: TableRow): boolean =>
     number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
   const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
-  const selected = selectionOf(options, headings, body.filter(isVoter))
+
+  const selected = findSelection(options, headings, body.filter(isVoter))
   if (!selected.ok) return selected
   const selection = selected.value
-  const unselected = unselectedLines(selection, body)
+  const unselected = listUnselected(selection, body)
   const meant = visible.value.filter((row) => row !== heading && !unselected.has(row.number))
   const isSettled = (line: number): boolean => [keeps, skips, unselected].some((lines) => lines.has(line))
+
   return ok({
     sheet,
     ...present({ heading, nameByWords, selection }),
@@ -150,7 +165,7 @@ export function layoutOf(
       skippedRows,
       fileHash: cells.fileHash,
       headings,
-      columns: namedColumns(roles, headings),
+      columns: nameColumns(roles, headings),
       ...present({
         only: selection?.only,
         allRows: options.allRows ?? (isSameFile ? mapping?.allRows : undefined),
@@ -160,14 +175,15 @@ export function layoutOf(
       ...top.value.doubts,
       ...doubts,
       ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
-      ...selectionWarnings(selection, headings),
-      ...(isSameFile ? [] : [...otherFileDoubts(options, skippedRows), ...newColumnDoubts(table, options)]),
+      ...checkSelection(selection, headings),
+      ...(isSameFile ? [] : [...warnOfOtherFile(options, skippedRows), ...warnOfNewColumns(table, options)]),
     ],
   })
 }
 
-function sheetOf(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
+function chooseSheet(sheets: readonly TableSheet[], name: string | undefined): Found<TableSheet> {
   if (sheets.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+
   const known = `it has ${sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')}`
   if (name !== undefined) {
     const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
@@ -178,7 +194,9 @@ function sheetOf(sheets: readonly TableSheet[], name: string | undefined): Found
       `there is no visible sheet "${name}" with text; ${known}`,
     )
   }
-  const [only, other] = sheets.length === 1 ? sheets : sheets.filter(({ rows }) => headingByWords(rows, []))
+
+  const [only, other] =
+    sheets.length === 1 ? sheets : sheets.filter(({ rows }) => findWordedHeading(rows, []))
   if (only !== undefined && other === undefined) return ok(only)
   return ambiguousListError(
     'voters-invalid',
@@ -187,7 +205,7 @@ function sheetOf(sheets: readonly TableSheet[], name: string | undefined): Found
   )
 }
 
-function visibleRows(
+function selectVisibleRows(
   { rows }: TableSheet,
   hiddenRows: MappingOptions['hiddenRows'],
 ): Found<readonly TableRow[]> {
@@ -203,23 +221,24 @@ function visibleRows(
 }
 
 /** Finds a stated row after the end of the list, which is a typing error or means another file. */
-function absentRow(
+function findAbsentRow(
   { rows }: TableSheet,
   { skipRows = [], keepRows = [] }: MappingOptions,
 ): number | undefined {
   return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
 }
 
-function headingOf(
+function chooseHeading(
   rows: readonly TableRow[],
   options: MappingOptions,
   isSameFile: boolean,
   isByWords: boolean,
 ): Found<HeadingProposal> {
   if (rows.length === 0) return ambiguousListError('voters-invalid', 'skipRows', 'all lines are left out')
+
   const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
   if (number === undefined) {
-    const typed = columnOptionsIn(options).flatMap(([, text]) =>
+    const typed = listColumnOptions(options).flatMap(([, text]) =>
       isByWords ? [text] : [text, ...text.split(/[+,]/)],
     )
     const mapped = Object.values(options.mapping?.columns ?? {}).flat()
@@ -229,6 +248,7 @@ function headingOf(
     ]
     return ok(proposeHeading(rows, named, isByWords))
   }
+
   const heading = rows.find((row) => row.number === number)
   if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
   return ambiguousListError(
@@ -238,30 +258,37 @@ function headingOf(
   )
 }
 
-function columnOptionsIn(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
-  const all = Object.keys(COLUMN_OPTIONS) as ColumnOption[]
-  return all.flatMap((option) => (options[option] === undefined ? [] : [[option, options[option]] as const]))
+function listColumnOptions(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
+  const names = Object.keys(COLUMN_OPTIONS) as ColumnOption[]
+  return names.flatMap((option) =>
+    options[option] === undefined ? [] : [[option, options[option]] as const],
+  )
 }
 
 /** The roles that take one column at most. */
 const SINGLE_ROLES = ['id', 'email', 'weight'] as const
 
-function statedRoles(headings: readonly string[], options: MappingOptions): Found<RoleColumns<VoterRole>> {
+function findStatedRoles(
+  headings: readonly string[],
+  options: MappingOptions,
+): Found<RoleColumns<VoterRole>> {
   const typed = new Map<VoterRole, string>(
-    columnOptionsIn(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
+    listColumnOptions(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
   )
+
   const roles: Partial<Record<VoterRole, readonly number[]>> = {}
   for (const role of VOTER_ROLES) {
-    const found = typed.has(role)
-      ? typedColumns(typed.get(role)!, headings)
+    const columns = typed.has(role)
+      ? findTypedColumns(typed.get(role)!, headings)
       : options.mapping &&
-        mappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
-    if (found?.ok === false) {
+        findMappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
+    if (columns?.ok === false) {
       const advice = headings.length === 1 ? '. If it has more columns, add --separator' : ''
-      return refuse('voters-invalid', `${found.error.detail}${advice}`)
+      return refuse('voters-invalid', `${columns.error.detail}${advice}`)
     }
-    if (found !== undefined) roles[role] = [...new Set(found.value)]
+    if (columns !== undefined) roles[role] = [...new Set(columns.value)]
   }
+
   const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
   if (crowded === undefined) return ok(roles)
   return ambiguousListError(
@@ -271,7 +298,7 @@ function statedRoles(headings: readonly string[], options: MappingOptions): Foun
   )
 }
 
-function rolesOf(
+function chooseRoles(
   table: ProfiledTable,
   houseNumber: number | undefined,
   isBelenios: boolean,
@@ -279,18 +306,20 @@ function rolesOf(
 ): Pick<VoterListLayout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
   const { headings, stated } = table
   if (VOTER_ROLES.every((role) => stated[role] !== undefined))
-    return { roles: stated, columns: columnsOf(stated, headings, houseNumber), doubts: [] }
+    return { roles: stated, columns: toVoterColumns(stated, headings, houseNumber), doubts: [] }
+
   const isOfBelenios = isBelenios && headings.length === 3 && stated.name === undefined
   const { roles: personal, rivals } = isOfBelenios
     ? { roles: { email: [0], name: [1], weight: [2] }, rivals: {} }
     : proposeColumns(table, isByWords)
-  const { others } = columnsOf({ ...personal, ...stated }, headings, houseNumber)
-  const roles = { ...personal, ...proposedAddress(others, stated), ...stated }
+
+  const { others } = toVoterColumns({ ...personal, ...stated }, headings, houseNumber)
+  const roles = { ...personal, ...proposeAddressRoles(others, stated), ...stated }
   const nameByWords = proposeColumns(table, true).roles.name
   return {
     roles,
-    columns: columnsOf(roles, headings, houseNumber),
-    doubts: columnWarnings(table, roles, rivals),
+    columns: toVoterColumns(roles, headings, houseNumber),
+    doubts: checkColumns(table, roles, rivals),
     ...(nameByWords.length > 0 && nameByWords.join() !== roles.name.join() && { nameByWords }),
   }
 }
@@ -298,7 +327,7 @@ function rolesOf(
 /** The roles that are still proposed if the user has stated the lines of the address. */
 const PLACE_ROLES: readonly VoterRole[] = ['postcode', 'city', 'region', 'country']
 
-function proposedAddress(
+function proposeAddressRoles(
   others: VoterColumns['others'],
   stated: RoleColumns<VoterRole>,
 ): RoleColumns<VoterRole> {
@@ -329,12 +358,13 @@ export function addressOf(layout: VoterListLayout): AddressColumns {
 }
 
 /** A row that the user left out of one file must not come back unseen in the next. */
-function otherFileDoubts(
+function warnOfOtherFile(
   { mapping, skipRows }: MappingOptions,
   skipped: readonly number[],
 ): readonly MappingWarning[] {
   const count = mapping?.skippedRows?.length ?? 0
   if (skipRows !== undefined || skipped.length >= count) return []
+
   const advice = 'name the lines of this file with --skip-rows, or add --skip-rows none'
   return [
     {
@@ -348,14 +378,14 @@ function otherFileDoubts(
 }
 
 /** A mapping without weights says nothing about a column of numbers that its own file lacked. */
-function newColumnDoubts(
+function warnOfNewColumns(
   table: ProfiledTable,
   { mapping, weightColumn }: MappingOptions,
 ): readonly MappingWarning[] {
   const { weight = [], ...stated } = table.stated
   if (weight.length > 0 || weightColumn !== undefined) return []
-  const profiles = table.profiles.map((one, i) =>
-    mapping?.headings?.includes(table.headings[i]!) ? profileOf([], i) : one,
+  const profiles = table.profiles.map((profile, i) =>
+    mapping?.headings?.includes(table.headings[i]!) ? profileColumn([], i) : profile,
   )
-  return columnWarnings({ ...table, profiles, stated }, stated, {})
+  return checkColumns({ ...table, profiles, stated }, stated, {})
 }

@@ -5,7 +5,7 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
 import { count } from '../../format/text.ts'
-import { mappingTable } from '../tables/mapping-table.ts'
+import { drawMappingTable } from '../tables/mapping-table.ts'
 import type { VoterListLayout } from './layout.ts'
 import { ownVotes } from './scale.ts'
 import { selectionMessage } from './selection.ts'
@@ -15,7 +15,7 @@ import type { VoterList } from './voter-list.ts'
 const LEFT_OUT_MAX = 5
 
 /** Describes a mapping: the sheet and the heading, and a table of all columns. */
-export function layoutLines({
+export function describeLayout({
   sheet,
   heading,
   headings,
@@ -28,7 +28,7 @@ export function layoutLines({
     ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
     heading === undefined ? 'no heading' : `heading in line ${heading.number}`,
   ]
-  return [source.join(', '), ...mappingTable(headings, roles, rows)]
+  return [source.join(', '), ...drawMappingTable(headings, roles, rows)]
 }
 
 /** Describes the voters in phrases without a full stop, such as `1204 voters, 1204 votes`. */

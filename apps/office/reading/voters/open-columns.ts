@@ -17,12 +17,12 @@ import type { RowSelection } from './mapping.ts'
 import { freeColumns } from './proposal/columns.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
 import { areMarks, areMixed, isNumeral } from './proposal/marks.ts'
-import { sampleOf } from './proposal/shapes.ts'
+import { sampleRows } from './proposal/shapes.ts'
 import {
   type AppliedSelection,
   filledTest,
-  groupsIn,
-  placeholderIn,
+  findPlaceholder,
+  groupRows,
   selectionMessage,
   valuesBesideNumerals,
 } from './selection.ts'
@@ -43,13 +43,14 @@ export interface ValueColumn {
 const FILLED = 'filled'
 
 /** Returns the selecting column, and the other columns that could select. Marks come first. */
-export function valueColumns(
+export function findValueColumns(
   layout: VoterListLayout,
   rows: readonly TableRow[] = layout.selection?.among ?? layout.rows,
 ): readonly ValueColumn[] {
   const { headings, selection } = layout
   const free = freeColumns(layout, layout.roles)
   const matches = layout.matches ?? headings.map((_, i) => (free.includes(i) ? 'repeats' : 'identifies'))
+
   return matches
     .flatMap((match, column) => {
       if (match === 'identifies' && column !== selection?.column) return []
@@ -69,7 +70,7 @@ function describeUniform(
   column: number,
   heading: string,
 ): ValueColumn | undefined {
-  const groups = groupsIn(rows, column, FEW_VALUES_MAX)
+  const groups = groupRows(rows, column, FEW_VALUES_MAX)
   if (heading === '' && groups.every(({ value }) => value === '')) return undefined
   return {
     column,
@@ -85,11 +86,11 @@ function describeColumn(
   { selection }: VoterListLayout,
 ): ValueColumn | undefined {
   const only = column === selection?.column ? selection.only : undefined
-  const groups = groupsIn(rows, column, OFFERED_VALUES_MAX)
+  const groups = groupRows(rows, column, OFFERED_VALUES_MAX)
   const canList = groups.length <= OFFERED_VALUES_MAX
   const hasMarks = canList && areMarks(groups)
   const words = valuesBesideNumerals(rows, column).filter(({ value }) => isFilled(value))
-  const placeholder = words.length === 1 ? placeholderIn(rows, column) : undefined
+  const placeholder = words.length === 1 ? findPlaceholder(rows, column) : undefined
   const isTaken = filledTest(placeholder)
   const filled = rows.filter(({ cells }) => isTaken(cells[column] ?? ''))
   if (filled.length === 0) return undefined
@@ -107,16 +108,18 @@ function describeColumn(
     hasMarks || isDated || (filledRows(rows, column).length < rows.length && areNumerals(rows, column))
   const kinds = groups.filter(({ value }) => isTaken(value))
   const isMixed = areMixed(kinds) || (words.length > 0 && placeholder === undefined)
-  const found = { column, isMark, isMixed }
+
+  const described = { column, isMark, isMixed }
   // The filled rows are no choice of their own if they may include a no, or have only one value.
   const needsValues = !isPartial || hasMarks || (isMixed && !isMany) || (areFew && kinds.length === 1)
-  if (needsValues) return { ...found, choices: canList ? groups : words }
+  if (needsValues) return { ...described, choices: canList ? groups : words }
+
   const folded = groupValues(
     rows.map(({ cells }) => (isTaken(cells[column] ?? '') ? FILLED : (cells[column] ?? ''))),
   )
   const isListed = areFew || (canList && (only?.values || (isMixed && words.length > 0)))
   const others = isListed ? groups : [...folded.values()].filter(({ value }) => value !== FILLED)
-  return { ...found, choices: [{ places: folded.get(FILLED)!.places }, ...others] }
+  return { ...described, choices: [{ places: folded.get(FILLED)!.places }, ...others] }
 }
 
 function filledRows(rows: readonly TableRow[], column: number): readonly TableRow[] {
@@ -125,7 +128,7 @@ function filledRows(rows: readonly TableRow[], column: number): readonly TableRo
 
 /** Whether most filled cells of a column have a date, a time or a number. */
 function areNumerals(rows: readonly TableRow[], column: number): boolean {
-  const sample = sampleOf(filledRows(rows, column))
+  const sample = sampleRows(filledRows(rows, column))
   return 2 * sample.filter(({ cells }) => isNumeral(cells[column]!)).length > sample.length
 }
 
@@ -136,7 +139,7 @@ function areNumerals(rows: readonly TableRow[], column: number): boolean {
 export function openColumns(layout: VoterListLayout, used: readonly string[] = []): readonly ValueColumn[] {
   const { selection, mapping, headings } = layout
   if (mapping.allRows) return []
-  const open = selection ? leftOpen(layout, selection) : valueColumns(layout)
+  const open = selection ? findLeftOpen(layout, selection) : findValueColumns(layout)
   return open.filter(({ column }) => !used.map(valueKey).includes(valueKey(headings[column]!)))
 }
 
@@ -144,31 +147,37 @@ export function openColumns(layout: VoterListLayout, used: readonly string[] = [
  * Returns the columns that a selection leaves open. It settles only its own column, and only if it names the
  * values, or if the filled cells are alike. After a selection by a mark, no other column counts as a mark.
  */
-function leftOpen(
+function findLeftOpen(
   layout: VoterListLayout,
   { only, column, among }: AppliedSelection,
 ): readonly ValueColumn[] {
   const { rows } = layout
   const isByMark =
-    areMarks(groupsIn(among, column)) ||
+    areMarks(groupRows(among, column)) ||
     (!only.values && rows.length < among.length && areNumerals(rows, column))
-  // A column can be the same in all selected rows, so the other rows must show what it is.
-  const inAll = valueColumns(layout).map((one) => {
-    const isTaken = filledTest(placeholderIn(among, one.column))
-    return { ...one, isMark: one.isMark && rows.some(({ cells }) => !isTaken(cells[one.column] ?? '')) }
-  })
-  const others = [...valueColumns(layout, rows), ...inAll]
-    .filter((one) => one.column !== column)
-    .map((one) => ({ ...one, isMark: one.isMark && !isByMark }))
-    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
-    .filter((one, i, all) => i === all.findIndex((other) => other.column === one.column))
 
-  const isUnsettled = !only.values && areMixed(groupsIn(rows, column))
+  // A column can be the same in all selected rows, so the other rows must show what it is.
+  const inAll = findValueColumns(layout).map((candidate) => {
+    const isTaken = filledTest(findPlaceholder(among, candidate.column))
+    return {
+      ...candidate,
+      isMark: candidate.isMark && rows.some(({ cells }) => !isTaken(cells[candidate.column] ?? '')),
+    }
+  })
+  const others = [...findValueColumns(layout, rows), ...inAll]
+    .filter((candidate) => candidate.column !== column)
+    .map((candidate) => ({ ...candidate, isMark: candidate.isMark && !isByMark }))
+    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
+    .filter((candidate, i, sorted) => i === sorted.findIndex((other) => other.column === candidate.column))
+
+  const isUnsettled = !only.values && areMixed(groupRows(rows, column))
   return isUnsettled ? [{ column, choices: [], isMark: false }, ...others] : others
 }
 
 /** Returns the selection that a user has chosen; undefined unless it takes rows by one column. */
-export function chosenRows(chosen: readonly (RowChoice & { column: number })[]): RowSelection | undefined {
+export function toRowSelection(
+  chosen: readonly (RowChoice & { column: number })[],
+): RowSelection | undefined {
   const [first] = chosen
   if (first === undefined || chosen.some(({ column }) => column !== first.column)) return undefined
   const values = chosen.flatMap(({ value }) => value ?? [])

@@ -34,29 +34,29 @@ export function ownVotes({ weight, weightScale }: Weighted): string {
   return votesText(weight, weightScale)
 }
 
-export function haveSameVotes(one: Weighted, other: Weighted): boolean {
-  return one.weight * (other.weightScale ?? 1n) === other.weight * (one.weightScale ?? 1n)
+export function haveSameVotes(a: Weighted, b: Weighted): boolean {
+  return a.weight * (b.weightScale ?? 1n) === b.weight * (a.weightScale ?? 1n)
 }
 
 /** Converts weights to `scale`. Fails if one of them would not be whole. */
-export function atScale<T extends Weighted>(
+export function rescale<T extends Weighted>(
   lines: readonly T[],
   scale: bigint = scaleOf(lines),
 ): readonly T[] {
-  const finer = finerScale(lines, scale)
+  const finer = findFinerScale(lines, scale)
   if (finer !== undefined) throw needsDraft(finer)
   return lines.map((line) => {
-    const { weight, weightScale: own = 1n } = line
-    if (own === scale) return line
-    return { ...line, weight: (weight * scale) / own, weightScale: scale }
+    const { weight, weightScale: lineScale = 1n } = line
+    if (lineScale === scale) return line
+    return { ...line, weight: (weight * scale) / lineScale, weightScale: scale }
   })
 }
 
-/** Converts a list like {@link atScale}. Without a scale, the list keeps its own. */
-export function listAtScale<T extends VoterList>(list: T, scale: bigint | number | undefined): T {
+/** Converts a list like {@link rescale}. Without a scale, the list keeps its own. */
+export function rescaleList<T extends VoterList>(list: T, scale: bigint | number | undefined): T {
   const weightScale = BigInt(scale ?? list.weightScale)
   if (weightScale === list.weightScale) return list
-  return { ...list, voters: atScale(list.voters, weightScale), weightScale, isWeighted: true }
+  return { ...list, voters: rescale(list.voters, weightScale), weightScale, isWeighted: true }
 }
 
 /**
@@ -78,7 +78,7 @@ export function requiredScale(record: ElectionRecord, election: ElectionRecord =
 }
 
 /** Returns the scale that a new draft needs, if these weights would not be whole at the `required` one. */
-export function finerScale(lines: readonly Weighted[], required: bigint | undefined): bigint | undefined {
+export function findFinerScale(lines: readonly Weighted[], required: bigint | undefined): bigint | undefined {
   if (required === undefined) return undefined
   const fits = lines.every(({ weight, weightScale = 1n }) => (weight * required) % weightScale === 0n)
   return fits ? undefined : commonMultiple(required, scaleOf(lines))

@@ -6,7 +6,7 @@ import { type CodedError, ok, type Result } from '../../../../core/base/index.ts
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { FEW_VALUES_MAX } from '../../limits.ts'
-import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
+import { findMappedColumns, findTypedColumn, nameColumns } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
@@ -20,41 +20,43 @@ export interface AppliedSelection {
   readonly column: number
   /** The rows that would be voters without the selection. */
   readonly among: readonly TableRow[]
-  /** See {@link placeholderIn}. It is found once, so that a row of totals cannot change it. */
+  /** See {@link findPlaceholder}. It is found once, so that a row of totals cannot change it. */
   readonly placeholder: string | undefined
 }
 
 /** Finds the selection of the options, or else of their mapping; undefined if all rows are meant. */
-export function selectionOf(
+export function findSelection(
   { only: typed, allRows, mapping }: MappingOptions,
   headings: readonly string[],
   among: readonly TableRow[],
 ): Result<AppliedSelection | undefined, CodedError<'voters-invalid'>> {
   const only = typed ?? (allRows ? undefined : mapping?.only)
   if (only === undefined) return ok(undefined)
-  const named = typeof typed?.column === 'string' ? typedColumn(typed.column, headings) : undefined
+
+  const named = typeof typed?.column === 'string' ? findTypedColumn(typed.column, headings) : undefined
   const found =
     named === undefined
-      ? mappedColumns([only.column], headings, typed ? headings : mapping?.headings)
+      ? findMappedColumns([only.column], headings, typed ? headings : mapping?.headings)
       : ok([named])
   if (!found.ok)
     return ambiguousListError('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
-  const column = namedColumns({ only: found.value }, headings).only![0]!
+
+  const column = nameColumns({ only: found.value }, headings).only![0]!
   const index = found.value[0]!
-  return ok({ only: { ...only, column }, column: index, among, placeholder: placeholderIn(among, index) })
+  return ok({ only: { ...only, column }, column: index, among, placeholder: findPlaceholder(among, index) })
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
-export function unselectedLines(
+export function listUnselected(
   selection: AppliedSelection | undefined,
   rows: readonly TableRow[],
 ): ReadonlySet<number> {
-  const left = selection ? valuesOf({ ...selection, among: rows }).left : []
+  const left = selection ? splitValues({ ...selection, among: rows }).left : []
   return new Set(left.flatMap(({ places }) => places.map((index) => rows[index]!.number)))
 }
 
 /** Groups rows by one column. Stops after more than `max` groups. */
-export function groupsIn(rows: readonly TableRow[], column: number, max?: number): readonly ValueGroup[] {
+export function groupRows(rows: readonly TableRow[], column: number, max?: number): readonly ValueGroup[] {
   const cells = rows.map((row) => row.cells[column] ?? '')
   return [...groupValues(cells, max).values()]
 }
@@ -62,7 +64,7 @@ export function groupsIn(rows: readonly TableRow[], column: number, max?: number
 /** Returns the other values of a column that has dates, times or numbers; none unless they are few. */
 export function valuesBesideNumerals(rows: readonly TableRow[], column: number): readonly ValueGroup[] {
   // The first values rule out most columns, which saves time in a long list.
-  const first = groupsIn(rows, column, FEW_VALUES_MAX)
+  const first = groupRows(rows, column, FEW_VALUES_MAX)
   if (!first.some(({ value }) => isNumeral(value))) return []
   const folded = rows.map(({ cells }) => (isNumeral(cells[column] ?? '') ? '0' : (cells[column] ?? '')))
   const groups = [...groupValues(folded, FEW_VALUES_MAX).values()]
@@ -73,8 +75,8 @@ export function valuesBesideNumerals(rows: readonly TableRow[], column: number):
  * Returns the word, such as "n/a", that stands for an empty cell. The column must have many different dates,
  * times or numbers, and this word in all other cells.
  */
-export function placeholderIn(rows: readonly TableRow[], column: number): string | undefined {
-  if (groupsIn(rows, column, FEW_VALUES_MAX).length <= FEW_VALUES_MAX) return undefined
+export function findPlaceholder(rows: readonly TableRow[], column: number): string | undefined {
+  if (groupRows(rows, column, FEW_VALUES_MAX).length <= FEW_VALUES_MAX) return undefined
   const [word, other] = valuesBesideNumerals(rows, column)
   return word && !other && isFilled(word.value) && !isTick(word.value) ? word.value : undefined
 }
@@ -84,13 +86,13 @@ export function filledTest(placeholder: string | undefined): (value: string) => 
   return placeholder === undefined ? isFilled : isNumeral
 }
 
-function valuesOf({
+function splitValues({
   only,
   column,
   among,
   placeholder,
 }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
-  const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
+  const groups = new Map(groupRows(among, column).map((group) => [valueKey(group.value), group]))
   const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(filledTest(placeholder))
   const wanted = new Map(values.map((value) => [valueKey(value), value]))
   return {
@@ -104,7 +106,7 @@ export function selectionMessage(
   selection: AppliedSelection,
   headings: readonly string[],
 ): TranslatableMessage {
-  const { taken, left } = valuesOf(selection)
+  const { taken, left } = splitValues(selection)
   const columns = columnsText([selection.column], headings)
   const shown = selection.only.values ? taken : foldNumerals(taken)
   return (t) =>
@@ -124,13 +126,14 @@ function foldNumerals(groups: readonly ValueGroup[]): readonly RowChoice[] {
 }
 
 /** Returns a warning if the selection may take other rows than the user thinks. */
-export function selectionWarnings(
+export function checkSelection(
   selection: AppliedSelection | undefined,
   headings: readonly string[],
 ): readonly MappingWarning[] {
   if (selection === undefined) return []
-  const { taken, left } = valuesOf(selection)
-  const doubt = selection.only.values ? doubtOfValues(taken, left) : doubtOfFilled(taken, left)
+  const { taken, left } = splitValues(selection)
+
+  const doubt = selection.only.values ? judgeValues(taken, left) : judgeFilled(taken, left)
   if (doubt === undefined) return []
   return [
     {
@@ -146,7 +149,7 @@ export function selectionWarnings(
 type Doubt = 'grave' | 'slight' | undefined
 
 /** Doubts a value that is in no row, and a selection of only some kinds of tick or of empty cell. */
-function doubtOfValues(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
+function judgeValues(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
   const absent = taken.filter(({ places }) => places.length === 0)
   if (absent.length === taken.length) return 'grave'
   const splits = (isOfKind: (value: string) => boolean): boolean =>
@@ -155,7 +158,7 @@ function doubtOfValues(taken: readonly ValueGroup[], left: readonly ValueGroup[]
 }
 
 /** Doubts filled cells that say no, or that may differ in their meaning. */
-function doubtOfFilled(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
+function judgeFilled(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
   const values = taken.map(({ value }) => value)
   if (values.length === 0 || values.some(maySayNo)) return 'grave'
   if (!areMixed(taken)) return undefined

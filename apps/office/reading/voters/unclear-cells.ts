@@ -1,5 +1,5 @@
 /** Judges the cells of a list of voters that a spreadsheet program may show differently. */
-import { asciiDigits, wholeNumberIn, wholeReadings, withoutExponent } from '../tables/numbers.ts'
+import { asciiDigits, expandExponent, listWholeReadings, wholeNumberIn } from '../tables/numbers.ts'
 import { cellName, type TableRow, type UnclearCell } from '../tables/table.ts'
 import type { VoterListLayout } from './layout.ts'
 
@@ -9,20 +9,22 @@ export interface JudgedCell extends UnclearCell {
 }
 
 /** Returns the unclear cells that matter. Titles, sums and columns without a heading do not. */
-export function unclearCellsOf({
+export function judgeUnclearCells({
   sheet,
   heading,
   columns,
   rows: voters,
   selection,
 }: VoterListLayout): readonly JudgedCell[] {
-  const weights = disguisedWeights(voters, columns.weight)
+  const weights = findDisguisedWeights(voters, columns.weight)
   if (sheet.unclear === undefined) return weights
+
   const leftOut = new Set(sheet.rows.map(({ number }) => number))
   const lines = new Set(voters.map(({ number }) => number))
   for (const line of lines) leftOut.delete(line)
   const selectable = new Set(selection?.among.map(({ number }) => number))
   const others = new Set(columns.others.values())
+
   const weigh = ({ row, column, fault }: UnclearCell): 'vital' | 'minor' | undefined => {
     if (row === heading?.number) return fault === 'formula' ? 'minor' : undefined
     if (column === selection?.column && fault === 'formula' && selectable.has(row)) return 'vital'
@@ -35,6 +37,7 @@ export function unclearCellsOf({
     if (column === columns.email && (fault === 'formula' || fault === 'ambiguous')) return 'vital'
     return fault !== 'rounded' && (others.has(column) || column === columns.email) ? 'minor' : undefined
   }
+
   const judged = sheet.unclear.flatMap((cell) => {
     const weight = weigh(cell)
     return weight === undefined ? [] : [{ ...cell, isVital: weight === 'vital' }]
@@ -43,10 +46,14 @@ export function unclearCellsOf({
 }
 
 /** Returns the cells whose format shows another number of votes than the stored one, such as 1 for 1000. */
-function disguisedWeights(voters: readonly TableRow[], column: number | undefined): readonly JudgedCell[] {
+function findDisguisedWeights(
+  voters: readonly TableRow[],
+  column: number | undefined,
+): readonly JudgedCell[] {
   if (column === undefined) return []
   return voters.flatMap(({ number: row, cells, stored = cells }) => {
-    const [shown = '', value = ''] = [cells[column], stored[column]]
+    const shown = cells[column] ?? ''
+    const value = stored[column] ?? ''
     if (shown === value) return []
     const votes = wholeNumberIn(value)
     return (votes === undefined ? showsDecimals(shown, value) : votes === 0n || showsNumber(shown, votes))
@@ -64,13 +71,13 @@ function showsDecimals(text: string, stored: string): boolean {
 /** Whether the first number in a text is `number`, with the separators of any region. */
 function showsNumber(text: string, number: bigint): boolean {
   const [first = ''] =
-    /\d+(?:[\s.,'’٫٬]\d+)*/.exec(asciiDigits(withoutExponent(text) ?? String(Number(text)))) ?? []
+    /\d+(?:[\s.,'’٫٬]\d+)*/.exec(asciiDigits(expandExponent(text) ?? String(Number(text)))) ?? []
   // The format # ##0 shows only one space, as in 1234 567.
-  return wholeReadings(first.replace(/[\s'’](?=\d{3}\b)/g, '')).includes(number)
+  return listWholeReadings(first.replace(/[\s'’](?=\d{3}\b)/g, '')).includes(number)
 }
 
 /** Returns a row's cells, with all digits in the `unclear` ones. Two voters' numbers can round alike. */
-export function withoutRounding(unclear: readonly UnclearCell[]): (row: TableRow) => readonly string[] {
+export function createUnrounder(unclear: readonly UnclearCell[]): (row: TableRow) => readonly string[] {
   const rounded = new Set(unclear.filter(({ fault }) => fault === 'rounded').map(cellName))
   return ({ number: row, cells, stored = cells }) =>
     rounded.size === 0

@@ -32,11 +32,11 @@ export function groupValues(
 ): ReadonlyMap<string, ValueGroup> {
   const groups = new Map<string, { value: string; places: number[] }>()
   const keys = new Map<string, string>()
-  for (const [place, value] of cells.entries()) {
+  for (const [index, value] of cells.entries()) {
     if (!keys.has(value)) keys.set(value, valueKey(value))
     const key = keys.get(value)!
     if (!groups.has(key)) groups.set(key, { value, places: [] })
-    groups.get(key)!.places.push(place)
+    groups.get(key)!.places.push(index)
     if (groups.size > max) break
   }
   return groups

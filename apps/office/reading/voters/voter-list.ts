@@ -8,20 +8,20 @@ import { type CodedError, ok, present, type Result, refuse, shell } from '../../
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import { problemLine } from '../../diagnostics/problem.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
-import { earlierSheet } from '../tables/legacy-cells.ts'
+import { toEarlierSheet } from '../tables/legacy-cells.ts'
 import { optionValue } from '../tables/mapping.ts'
-import { hasAmbiguousSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
+import { expandExponent, hasAmbiguousSign, wholeNumberIn } from '../tables/numbers.ts'
 import { readList, type TableFileRejection } from '../tables/read.ts'
-import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../tables/table.ts'
+import { cellName, columnLetter, countExtraCells, type UnclearCell, unclearText } from '../tables/table.ts'
 import type { AddressColumns } from './addresses/address-roles.ts'
-import { beleniosJson } from './belenios-list.ts'
-import { nameIn, type VoterColumns } from './columns.ts'
-import { addressOf, type FileCells, layoutOf, otherHeadingsOf, type VoterListLayout } from './layout.ts'
+import { convertBeleniosJson } from './belenios-list.ts'
+import { joinName, type VoterColumns } from './columns.ts'
+import { addressOf, type FileCells, findLayout, otherHeadingsOf, type VoterListLayout } from './layout.ts'
 import type { MappingOptions } from './mapping.ts'
 import { cleanName, nameKey, voterNameError } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/mapping-warning.ts'
-import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
+import { createUnrounder, judgeUnclearCells } from './unclear-cells.ts'
 import { readWeights, type WeightColumn } from './weights.ts'
 import { withPlainNumbers } from './whole-numbers.ts'
 
@@ -101,18 +101,20 @@ export function readVoterList(
   bytes: Uint8Array,
   options: VoterOptions = {},
 ): Result<VoterList, VoterListRejection> {
-  const cells = cellsIn(bytes, options)
+  const cells = readCells(bytes, options)
   if (!cells.ok) return cells
+
   const read = (source: FileCells, isByWords: boolean): Result<VoterList, VoterListRejection> => {
-    const layout = layoutOf(source, options, isByWords)
-    return layout.ok ? votersOf(layout.value, options) : layout
+    const layout = findLayout(source, options, isByWords)
+    return layout.ok ? extractVoters(layout.value, options) : layout
   }
+
   if (options.isByWords ?? (options.isInUse && options.mapping === undefined)) {
     const shown = read(cells.value, true)
     if (shown.ok) return shown
     // A running election must go on with every list that release 0.5 accepted.
     const earlier = options.isInUse
-      ? read({ ...cells.value, sheets: cells.value.sheets.map(earlierSheet) }, true)
+      ? read({ ...cells.value, sheets: cells.value.sheets.map(toEarlierSheet) }, true)
       : shown
     if (earlier.ok) return earlier
   }
@@ -124,38 +126,44 @@ export function mapVoters(
   bytes: Uint8Array,
   options: MappingOptions = {},
 ): Result<VoterListLayout, VoterListRejection> {
-  const cells = cellsIn(bytes, options)
-  return cells.ok ? layoutOf(cells.value, options, false) : cells
+  const cells = readCells(bytes, options)
+  return cells.ok ? findLayout(cells.value, options, false) : cells
 }
 
-function cellsIn(
+function readCells(
   bytes: Uint8Array,
   { mapping, ...options }: MappingOptions,
 ): Result<FileCells, TableFileRejection> {
   const fileHash = createHash('sha256').update(bytes).digest('hex')
-  const json = beleniosJson(bytes)
+  const json = convertBeleniosJson(bytes)
   if (json !== undefined) return ok({ sheets: [json], fileHash })
+
   // The next file may have been saved in another encoding.
   const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
   const list = readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options })
   return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
 }
 
-function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterList, VoterListRejection> {
+function extractVoters(
+  layout: VoterListLayout,
+  options: VoterOptions,
+): Result<VoterList, VoterListRejection> {
   const { columns, rows, mapping } = layout
-  const unclearCells = unclearCellsOf(layout)
+  const unclearCells = judgeUnclearCells(layout)
   const vital = unclearCells.filter(({ isVital }) => isVital)
   if (vital[0] !== undefined && !options.isInUse)
     return refuseLines(
       { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
       unclearText(vital[0]),
     )
+
   // A possible sum stays a voter, so a list in use is still read as it was.
   const blocking = layout.doubts.find(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
   if (blocking !== undefined)
     return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
+
   if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   if (columns.name.length === 0)
     return ambiguousListError(
@@ -163,38 +171,43 @@ function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterL
       'nameColumn',
       'no column has the names; choose it with --name-column',
     )
-  const stray = strayNumber(layout, options)
+
+  const stray = findStrayNumber(layout, options)
   if (stray !== undefined) return stray
-  const weights = weightsOf(layout)
+  const weights = extractWeights(layout)
   if (!weights.ok) return weights
+
   const { scale } = weights.value
-  const cellsOf = withoutRounding(vital)
+  const cellsOf = createUnrounder(vital)
   const voters: ListedVoter[] = []
   for (const [i, row] of rows.entries()) {
     const votes = {
       weight: weights.value.weights[i]!,
       ...(scale > 1n && { typedWeight: row.cells[columns.weight!]!, weightScale: scale }),
     }
-    const voter = voterOf(cellsOf(row), columns, votes)
+    const voter = extractVoter(cellsOf(row), columns, votes)
     if (!voter.ok) {
-      const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
-      const other =
+      const fault = { kind: voter.error.code, lines: [row.number], name: joinName(row.cells, columns) }
+      const orAddColumn =
         fault.kind === 'name-missing'
           ? '. Otherwise add a further column with --name-column, as in A+B+C'
           : ''
       return refuseLines(
         fault,
-        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${other}`,
+        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${orAddColumn}`,
       )
     }
-    const earlier = row.earlier && voterOf(row.earlier, columns, votes)
+
+    const earlier = row.earlier && extractVoter(row.earlier, columns, votes)
     const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
     voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
   }
-  const fault = faultOfAll(voters, scale)
+
+  const fault = checkLimits(voters, scale)
   if (fault !== undefined) return refuse('voters-invalid', fault)
-  const double = twice(voters, layout)
+  const double = findDuplicate(voters, layout)
   if (double !== undefined) return double
+
   return ok({
     voters,
     lines: rows.map(({ number }) => number),
@@ -222,17 +235,24 @@ function skipAdvice(lines: readonly number[]): string {
   return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
 }
 
-function weightsOf({ rows, columns, mapping }: VoterListLayout): Result<WeightColumn, VoterListRejection> {
+function extractWeights({
+  rows,
+  columns,
+  mapping,
+}: VoterListLayout): Result<WeightColumn, VoterListRejection> {
   const { weight } = columns
   if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
+
   const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
   // A workbook stores its numbers with a dot, whatever it shows.
   const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
   const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
   const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
   if (read.ok && zeros.length === 0) return read
+
   const faulty = read.ok ? zeros : [rows[read.error.index]!]
-  const [lines, name] = [faulty.map(({ number }) => number), nameIn(faulty[0]!.cells, columns)]
+  const lines = faulty.map(({ number }) => number)
+  const name = joinName(faulty[0]!.cells, columns)
   const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
   if (!read.ok && read.error.code === 'ambiguous')
     return ambiguousListError(
@@ -247,7 +267,7 @@ function weightsOf({ rows, columns, mapping }: VoterListLayout): Result<WeightCo
 }
 
 /** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
-function strayNumber(
+function findStrayNumber(
   { rows, heading, roles, columns }: VoterListLayout,
   options: VoterOptions,
 ): ReturnType<typeof refuseLines> | undefined {
@@ -257,12 +277,13 @@ function strayNumber(
   // A list in use may have been accepted with a number such as 1.250 there.
   const isNumber = (cell: string): boolean =>
     Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasAmbiguousSign(cell))
+
   for (const row of rows) {
-    if (isStated && (columns.weight === undefined || extraCells(row, heading) <= 0)) continue
+    if (isStated && (columns.weight === undefined || countExtraCells(row, heading) <= 0)) continue
     const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
     if (column === -1) continue
     return refuseLines(
-      { kind: 'cell-unclear', lines: [row.number], name: nameIn(row.cells, columns) },
+      { kind: 'cell-unclear', lines: [row.number], name: joinName(row.cells, columns) },
       `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
         (columns.weight === undefined
           ? shell`add --weight-column ${columnLetter(column)} or --weight-column none`
@@ -272,23 +293,25 @@ function strayNumber(
   return undefined
 }
 
-function voterOf(
+function extractVoter(
   cells: readonly string[],
   columns: VoterColumns,
   votes: Pick<ListedVoter, 'weight' | 'typedWeight'>,
 ): Result<ListedVoter, CodedError<LineError['kind']>> {
   const { id, email, others } = columns
-  const name = nameIn(cells, columns)
+  const name = joinName(cells, columns)
   if (name === '') return refuse('name-missing', 'the name is missing')
-  const fault = voterNameError(name) ?? faultOfCell(name)
+  const fault = voterNameError(name) ?? findCellFault(name)
   if (fault !== undefined) return refuse('cell-unclear', fault)
   if (name.indexOf('@') !== name.lastIndexOf('@'))
     return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
+
   const written = id === undefined ? '' : cleanName(cells[id] ?? '')
-  const number = withoutExponent(written) ?? written
-  const wrongNumber = faultOfCell(written)
+  const number = expandExponent(written) ?? written
+  const wrongNumber = findCellFault(written)
   if (wrongNumber !== undefined) return refuse('cell-unclear', wrongNumber)
   const address = email === undefined ? '' : cleanName(cells[email] ?? '')
+
   return ok({
     name,
     ...votes,
@@ -299,10 +322,10 @@ function voterOf(
 }
 
 /** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
-function faultOfCell(text: string): string | undefined {
+function findCellFault(text: string): string | undefined {
   if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
     return `the cell has the error ${text}; repair its formula`
-  if (withoutExponent(text) === undefined)
+  if (expandExponent(text) === undefined)
     return (
       `the spreadsheet program has shortened a long number to ${text}; ` +
       'format its column as text, and enter the number again'
@@ -317,7 +340,7 @@ function faultOfCell(text: string): string | undefined {
  * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
  * from a list that is too large.
  */
-function faultOfAll(voters: readonly ListedVoter[], scale: bigint): string | undefined {
+function checkLimits(voters: readonly ListedVoter[], scale: bigint): string | undefined {
   const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
   if (voters.length > MAX_VOTERS)
     return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
@@ -335,7 +358,7 @@ function faultOfAll(voters: readonly ListedVoter[], scale: bigint): string | und
  * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
  * distinguish different people with the same name.
  */
-function twice(
+function findDuplicate(
   voters: readonly ListedVoter[],
   layout: VoterListLayout,
 ): ReturnType<typeof refuseLines> | undefined {
@@ -346,9 +369,9 @@ function twice(
     const full = detail === undefined ? key : `${key}\n${nameKey(detail)}`
     const earlier = seen.get(full)
     if (earlier !== undefined) {
-      const other = voters[earlier]!.name
+      const namesake = voters[earlier]!.name
       const spelling =
-        other === voter.name ? `"${other}" is` : `"${other}" and "${voter.name}" are the same name`
+        namesake === voter.name ? `"${namesake}" is` : `"${namesake}" and "${voter.name}" are the same name`
       const lines = [earlier, i].map((index) => layout.rows[index]!.number)
       return refuseLines(
         { kind: 'twice', lines, name: voter.name },
@@ -357,6 +380,7 @@ function twice(
           `Otherwise ${namesakeAdvice(layout)}`,
       )
     }
+
     seen.set(full, i)
     // Also remember the name alone, because a later line without a voter number could mean any voter with
     // this name.

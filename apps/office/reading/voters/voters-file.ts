@@ -24,7 +24,7 @@ export function mappingBeside(path: string): string {
 }
 
 /** Adds the mapping from the file that the options name, or else from the one beside the list. */
-export async function withMapping(
+export async function loadVoterOptions(
   path: string,
   { mapping, ...options }: VoterFileOptions,
 ): Promise<VoterOptions> {
@@ -36,5 +36,5 @@ export async function withMapping(
 /** Returns the voters in a file. Throws if the file is ambiguous. `doubtsOf` says what may be misread. */
 export async function readVoters(path: string, options: VoterFileOptions): Promise<VotersFile> {
   const bytes = await readInput(path, VOTERS_BYTES_MAX)
-  return { ...ofFile(path, readVoterList(bytes, await withMapping(path, options))), path }
+  return { ...ofFile(path, readVoterList(bytes, await loadVoterOptions(path, options))), path }
 }

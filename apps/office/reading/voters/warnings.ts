@@ -3,10 +3,10 @@
 import { someOf, type TranslatableMessage } from '../../diagnostics/message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
-import { cellName, commentedRows, extraCells, type TableRow } from '../tables/table.ts'
+import { cellName, countExtraCells, findCommentedRows, type TableRow } from '../tables/table.ts'
 import { isAddressHeading } from './addresses/address-roles.ts'
-import { type AddressGap, addressWarnings, gapIn } from './addresses/address-warnings.ts'
-import { addressIn, addressKey } from './addresses/mail-addresses.ts'
+import { type AddressGap, checkAddresses, findAddressGap } from './addresses/address-warnings.ts'
+import { addressKey, extractAddress } from './addresses/mail-addresses.ts'
 import { nameKey } from './names.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'
 
@@ -19,18 +19,19 @@ export type VoterWarning = LineDoubt | AddressGap | 'sameName' | 'noEmail'
 /** Returns the warnings about each voter, in the order of the list. */
 export function warningsByVoter(list: VoterList): readonly (readonly VoterWarning[])[] {
   const { voters, lines, layout, otherColumns, address } = list
-  const sameName = repeated(
+  const sameName = findRepeated(
     list,
     voters.map(({ name }) => name),
     nameKey,
   )
-  const found = Object.entries({ sameName, ...doubtfulPlaces(list) }).map(
+  const linesByKind = Object.entries({ sameName, ...findDoubtfulPlaces(list) }).map(
     ([kind, places]) => [kind as VoterWarning, new Set(places.flatMap((place) => place.lines))] as const,
   )
+
   return voters.map((voter, i) => {
-    const doubts = found.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
+    const doubts = linesByKind.filter(([, doubtful]) => doubtful.has(lines[i]!)).map(([kind]) => kind)
     if (layout.columns.email !== undefined && !voter.email) doubts.push('noEmail')
-    const gap = gapIn(address, cellsByHeading(otherColumns, voter))
+    const gap = findAddressGap(address, cellsByHeading(otherColumns, voter))
     return gap === undefined ? doubts : [...doubts, gap]
   })
 }
@@ -40,18 +41,18 @@ export function cellsByHeading(
   otherColumns: readonly string[],
   { others = [] }: ListedVoter,
 ): Record<string, string> {
-  return Object.fromEntries(otherColumns.map((one, i) => [one, others[i] ?? '']))
+  return Object.fromEntries(otherColumns.map((heading, i) => [heading, others[i] ?? '']))
 }
 
 /** Returns warnings about repeated numbers, repeated or broken e-mail addresses, and odd lines. */
 export function listWarnings(list: VoterList): readonly TranslatableMessage[] {
-  const found = doubtfulPlaces(list)
-  const doubts = LINE_DOUBTS.filter((kind) => found[kind].length > 0).map(
+  const places = findDoubtfulPlaces(list)
+  const doubts = LINE_DOUBTS.filter((kind) => places[kind].length > 0).map(
     (kind): TranslatableMessage =>
       (t) => {
         const place = ({ text, lines }: Place): string =>
           t.list.place({ text, isOne: lines.length === 1, lines: someOf(t, lines, String) })
-        return t.list[kind]({ places: someOf(t, found[kind], place) })
+        return t.list[kind]({ places: someOf(t, places[kind], place) })
       },
   )
   return [...cellWarnings(list), ...doubts]
@@ -62,25 +63,30 @@ export function cellWarnings({ unclear }: VoterList): readonly TranslatableMessa
   return unclear === undefined ? [] : [(t) => t.list.unclearCells({ cells: someOf(t, unclear, cellName) })]
 }
 
-function doubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Place[]>> {
-  const emails = columnsOf(list, 'email')
+function findDoubtfulPlaces(list: VoterList): Readonly<Record<LineDoubt, readonly Place[]>> {
+  const emails = collectColumns(list, 'email')
   const broken = emails.flatMap((cells) =>
-    cells.flatMap((text, i) => (text === '' || addressIn(text) ? [] : [{ text, lines: [list.lines[i]!] }])),
+    cells.flatMap((text, i) =>
+      text === '' || extractAddress(text) ? [] : [{ text, lines: [list.lines[i]!] }],
+    ),
   )
   const voterLines = new Set(list.lines)
   const rows = list.layout.sheet.rows.filter(({ number }) => voterLines.has(number))
   const placeOf = ({ number, cells }: TableRow): Place => ({ text: cells.find(Boolean)!, lines: [number] })
+
   return {
-    sameNumber: columnsOf(list, 'id').flatMap((cells) => repeated(list, cells, numberKey)),
-    sameEmail: emails.flatMap((cells) => repeated(list, cells, (cell) => addressKey(addressIn(cell) ?? ''))),
+    sameNumber: collectColumns(list, 'id').flatMap((cells) => findRepeated(list, cells, numberKey)),
+    sameEmail: emails.flatMap((cells) =>
+      findRepeated(list, cells, (cell) => addressKey(extractAddress(cell) ?? '')),
+    ),
     brokenEmail: broken,
-    commented: commentedRows(rows).map(placeOf),
-    tooWide: rows.filter((row) => extraCells(row, list.layout.heading) > 0).map(placeOf),
+    commented: findCommentedRows(rows).map(placeOf),
+    tooWide: rows.filter((row) => countExtraCells(row, list.layout.heading) > 0).map(placeOf),
   }
 }
 
 /** Returns the warnings that letters to these voters would cause; none if the list is not meant for post. */
-export function postalWarnings(
+export function checkPostalAddresses(
   { voters, otherColumns, address }: VoterList,
   isMappingSeen = false,
 ): readonly TranslatableMessage[] {
@@ -88,7 +94,7 @@ export function postalWarnings(
   function* addressees() {
     for (const voter of voters) yield { name: voter.name, columns: cellsByHeading(otherColumns, voter) }
   }
-  return addressWarnings(addressees(), address, [], isMappingSeen)
+  return checkAddresses(addressees(), address, [], isMappingSeen)
 }
 
 interface Place {
@@ -97,7 +103,7 @@ interface Place {
 }
 
 /** Returns the cells of each column of a kind. A list can have several, such as a row and a member number. */
-function columnsOf(
+function collectColumns(
   { voters, otherColumns, layout }: VoterList,
   kind: 'id' | 'email',
 ): readonly (readonly string[])[] {
@@ -108,8 +114,8 @@ function columnsOf(
   return [
     isOfHouses ? [] : voters.map((voter) => voter[kind] ?? ''),
     voters.map(({ name }) => (isInNames || (kind === 'email' && name.includes('@')) ? name : '')),
-    ...otherColumns.flatMap((one, i) =>
-      likelyKindOf(one) === kind && columns.others.get(one) !== columns.houseNumber
+    ...otherColumns.flatMap((heading, i) =>
+      likelyKindOf(heading) === kind && columns.others.get(heading) !== columns.houseNumber
         ? [voters.map(({ others }) => others?.[i] ?? '')]
         : [],
     ),
@@ -127,7 +133,7 @@ function numberKey(cell: string): string {
   return asciiDigits(nameKey(cell)).replace(/^0+(?=\d)|[.,]00?$|^-+$/g, '')
 }
 
-function repeated(
+function findRepeated(
   { lines }: VoterList,
   cells: readonly string[],
   keyOf: (cell: string) => string,

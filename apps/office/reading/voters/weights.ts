@@ -3,7 +3,7 @@
  * number. Nothing is rounded. The whole column decides whether 1.250 has decimals or a thousands separator.
  */
 import { ok, type Result } from '../../../../core/base/index.ts'
-import { plainSigns, wholeNumberIn, wholeReadings, withoutExponent } from '../tables/numbers.ts'
+import { expandExponent, listWholeReadings, normaliseSigns, wholeNumberIn } from '../tables/numbers.ts'
 
 export type DecimalSign = '.' | ','
 
@@ -29,7 +29,7 @@ const NUMBER_MAX = 10n ** 15n
 export function readWeights(cells: readonly string[], sign?: DecimalSign): Result<WeightColumn, WeightFault> {
   const hasOneUnit = new Set(cells.map((cell) => UNIT.exec(cell)?.[0].trim())).size === 1
   const texts = cells.map(
-    (cell) => withoutExponent(plainSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,
+    (cell) => expandExponent(normaliseSigns(hasOneUnit ? withoutUnit(cell) : cell)) ?? cell,
   )
   const fault = (
     index: number,
@@ -39,15 +39,20 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
     ok: false,
     error: { index, detail, code },
   })
+
   const wholes = texts.map(wholeNumberIn)
   if (wholes.every((whole) => whole !== undefined)) return ok({ weights: wholes, scale: 1n })
+
   const signs: readonly DecimalSign[] = sign === undefined ? ['.', ','] : [sign]
-  const readings = signs.map((one) => texts.map((text) => fractionIn(text, one)))
-  const [first, second] = readings.filter((all): all is Fraction[] => !all.includes(undefined))
+  const readings = signs.map((decimalSign) => texts.map((text) => parseFraction(text, decimalSign)))
+  const [first, second] = readings.filter(
+    (fractions): fractions is Fraction[] => !fractions.includes(undefined),
+  )
   if (first === undefined) {
-    const index = Math.max(...readings.map((all) => all.indexOf(undefined)))
-    return fault(index, faultOf(cells[index]!))
+    const index = Math.max(...readings.map((fractions) => fractions.indexOf(undefined)))
+    return fault(index, explainFault(cells[index]!))
   }
+
   const unclear = second?.findIndex(([n, d], i) => n * first[i]![1] !== d * first[i]![0]) ?? -1
   if (unclear >= 0) {
     const grouped = BigInt(/\d+[.,]\d+/.exec(texts[unclear]!)![0].replace(/\D/, ''))
@@ -57,6 +62,7 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
       'ambiguous',
     )
   }
+
   let scale = 1n
   for (const [index, [, denominator]] of first.entries()) {
     scale = commonMultiple(scale, denominator)
@@ -65,10 +71,9 @@ export function readWeights(cells: readonly string[], sign?: DecimalSign): Resul
   return ok({ weights: first.map(([n, d]) => (n * scale) / d), scale })
 }
 
-function faultOf(cell: string): string {
+function explainFault(cell: string): string {
   if (cell === '') return 'the number of votes is missing'
-  if (withoutExponent(cell) === undefined)
-    return `the spreadsheet program has shortened the number to ${cell}`
+  if (expandExponent(cell) === undefined) return `the spreadsheet program has shortened the number to ${cell}`
   return isWeight(cell)
     ? `"${cell}" is written unlike the other numbers of votes`
     : `"${cell}" is not a number of votes`
@@ -83,24 +88,25 @@ export function withoutUnit(cell: string): string {
 
 /** Whether a cell is a weight in the notation of some region. */
 export function isWeight(cell: string): boolean {
-  const text = withoutExponent(plainSigns(withoutUnit(cell))) ?? cell
-  return (fractionIn(text, '.') ?? fractionIn(text, ',')) !== undefined
+  const text = expandExponent(normaliseSigns(withoutUnit(cell))) ?? cell
+  return (parseFraction(text, '.') ?? parseFraction(text, ',')) !== undefined
 }
 
-function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
+function parseFraction(text: string, sign: DecimalSign): Fraction | undefined {
   const parts = text.split('/')
   if (parts.length === 2) {
     // "1 125/500" can be a mixed number.
     const [above, below] = parts.map((part) =>
-      /\d \d/.test(part) ? undefined : fractionIn(part.trim(), sign),
+      /\d \d/.test(part) ? undefined : parseFraction(part.trim(), sign),
     )
     return above && below?.[0] ? [above[0] * below[1], above[1] * below[0]] : undefined
   }
+
   const [before = '', after, ...more] = text.split(sign)
   if (more.length > 0 || (after !== undefined && !/^\d{1,30}$/.test(after))) return undefined
   const digits = before === '' && after !== undefined ? '0' : before
-  const [whole] = wholeReadings(digits)
-  // `wholeReadings` also drops zero decimals after the other sign, which here separates thousands.
+  const [whole] = listWholeReadings(digits)
+  // `listWholeReadings` also drops zero decimals after the other sign, which here separates thousands.
   if (whole === undefined || whole !== BigInt(digits.replace(/\D/g, ''))) return undefined
   const decimals = after?.replace(/0+$/, '') ?? ''
   return [BigInt(`${whole}${decimals}`), 10n ** BigInt(decimals.length)]
@@ -111,13 +117,15 @@ function fractionIn(text: string, sign: DecimalSign): Fraction | undefined {
  * 1.250 may mean thousands, so it is read only if the scale has three decimal places.
  */
 export function weightIn(typed: unknown, scale: bigint | number = 1): number | undefined {
-  const plain = typeof typed === 'string' || typeof typed === 'number' ? plainSigns(`${typed}`) : ''
+  const plain = typeof typed === 'string' || typeof typed === 'number' ? normaliseSigns(`${typed}`) : ''
   // In a list of numbers, 000 is the rest of 1,000.
   if (/^0\d/.test(plain)) return undefined
-  const text = `${wholeNumberIn(withoutExponent(plain) ?? '') ?? plain}`
+
+  const text = `${wholeNumberIn(expandExponent(plain) ?? '') ?? plain}`
   if (!/^(?:0|[1-9]\d*)(?:[.,/]\d+)?$/.test(text)) return undefined
   if (canBeThousands(text) && BigInt(scale) % 1000n !== 0n) return undefined
-  const [above, below] = fractionIn(text.replace(',', '.'), '.') ?? [NUMBER_MAX, 1n]
+
+  const [above, below] = parseFraction(text.replace(',', '.'), '.') ?? [NUMBER_MAX, 1n]
   const scaled = above * BigInt(scale)
   return scaled % below === 0n && scaled / below < NUMBER_MAX ? Number(scaled / below) : undefined
 }
@@ -129,7 +137,7 @@ export function totalIn(typed: unknown, scale: bigint | number): number | undefi
 
 /** Whether a number such as 1.250 or 1,250 has decimals for some people, and thousands for others. */
 export function canBeThousands(text: string): boolean {
-  return /^[1-9]\d{0,2}[.,]\d{3}$/.test(plainSigns(text))
+  return /^[1-9]\d{0,2}[.,]\d{3}$/.test(normaliseSigns(text))
 }
 
 export function commonMultiple(a: bigint, b: bigint): bigint {

@@ -12,7 +12,7 @@ import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { OfficeError } from '../../error.ts'
 import { PAPER_ERRORS_MAX } from '../../limits.ts'
 import {
-  byReadings,
+  indexByReadings,
   type ListedPerson,
   PersonDirectory,
   personKey,
@@ -209,7 +209,7 @@ export function finderOf<T extends ListedPerson>(
   list: readonly T[],
   known?: PersonDirectory<T>,
 ): (person: ListedPerson) => T | undefined {
-  const exact = byReadings(list, personKey)
+  const exact = indexByReadings(list, personKey)
   let directory = known
   return (person) => {
     const same = exact.get(personKey(person))

@@ -1,5 +1,5 @@
 /** Checks that no voter was missed when a register or a file of entries was parsed. */
-import { firstUnread, rawLines } from '../../reading/tables/raw-lines.ts'
+import { findUnreadLine, splitRawLines } from '../../reading/tables/raw-lines.ts'
 
 /** The credential and proof that the parser found in one entry or row, in hexadecimal. */
 export interface ReadEntry {
@@ -25,7 +25,7 @@ export function proofsOf(text: string): readonly string[] {
  * if there is no such line.
  */
 export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
-  const lines = rawLines(bytes)
+  const lines = splitRawLines(bytes)
   const credentials = read.map(({ credential }) => credential.toLowerCase())
   const known = new Set(credentials)
   const credentialIn = (line: string): readonly string[] => {
@@ -35,7 +35,7 @@ export function unreadLineError(bytes: Uint8Array, read: readonly ReadEntry[]): 
     return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
   }
   const proofs = read.flatMap(({ proof }) => proof ?? [])
-  const line = firstUnread(lines, proofsOf, proofs) ?? firstUnread(lines, credentialIn, credentials)
+  const line = findUnreadLine(lines, proofsOf, proofs) ?? findUnreadLine(lines, credentialIn, credentials)
   return line === undefined ? undefined : unreadText(line)
 }
 

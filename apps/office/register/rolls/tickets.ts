@@ -20,7 +20,7 @@ import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../error.ts'
 import { readText, writeNewFile } from '../../files/read-write.ts'
 import { DRAFT_BYTES_MAX } from '../../limits.ts'
-import { listAtScale } from '../../reading/voters/scale.ts'
+import { rescaleList } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
 import {
   type CredentialsOptions,
@@ -83,7 +83,7 @@ export async function generateTickets(
   const { out } = options
   const shown = await readElection(file)
   const { election, exchanges } = shown
-  const table = tableOf(listAtScale(list, shown.weightScale))
+  const table = tableOf(rescaleList(list, shown.weightScale))
   const left = weightsWithoutExchange(exchanges, table.voters)
   if (left.length > 0)
     throw new OfficeError(

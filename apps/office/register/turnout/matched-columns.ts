@@ -6,7 +6,7 @@
 import { fromHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
 import { ADDRESS_ROLES } from '../../reading/voters/addresses/address-roles.ts'
-import { nameIn } from '../../reading/voters/columns.ts'
+import { joinName } from '../../reading/voters/columns.ts'
 import type { ColumnMatch, VoterListLayout } from '../../reading/voters/layout.ts'
 import { unorderedKey } from '../../reading/voters/names.ts'
 import { isFilled, valueKey } from '../../reading/voters/values.ts'
@@ -47,7 +47,9 @@ export function matchColumns(
     if (!('voter' in row)) return []
     const { cells, earlier = cells } = rowsAt.get(row.line)!
     // A register can know the voter as release 0.5 read the workbook.
-    return [{ cells: row.written.name === nameIn(cells, layout.columns) ? cells : earlier, voter: row.voter }]
+    return [
+      { cells: row.written.name === joinName(cells, layout.columns) ? cells : earlier, voter: row.voter },
+    ]
   })
   // If no row names a voter, nothing can be compared, and no voter is struck off.
   const isUnknown =

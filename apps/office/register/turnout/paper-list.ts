@@ -10,7 +10,7 @@ import { fromHex, memoize } from '../../../../core/base/index.ts'
 import { someOf, type TranslatableMessage } from '../../diagnostics/message.ts'
 import { mayNumberRows } from '../../reading/tables/headings.ts'
 import type { TableRow } from '../../reading/tables/table.ts'
-import { nameIn } from '../../reading/voters/columns.ts'
+import { joinName } from '../../reading/voters/columns.ts'
 import { type ListedPerson, personKey, readingsOf } from '../../reading/voters/directory.ts'
 import { nameKey, numberKey, unorderedKey } from '../../reading/voters/names.ts'
 import type { ListedVoter, VoterList } from '../../reading/voters/voter-list.ts'
@@ -458,7 +458,7 @@ function voterTextIn<T>(
   { byName, byAny }: Index<T>,
   isLost: (one: Candidate<T>) => boolean,
 ): string | undefined {
-  const name = nameIn(cells, columns)
+  const name = joinName(cells, columns)
   if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
   const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
   if (worded !== undefined) return worded

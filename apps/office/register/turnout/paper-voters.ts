@@ -21,7 +21,7 @@ import { PAPER_ERRORS_MAX } from '../../limits.ts'
 import { optionValue } from '../../reading/tables/mapping.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { nameKey, unorderedKey } from '../../reading/voters/names.ts'
-import { profileOf } from '../../reading/voters/proposal/shapes.ts'
+import { profileColumn } from '../../reading/voters/proposal/shapes.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { cellsOf, labelOf } from '../codes/compare.ts'
@@ -213,7 +213,7 @@ function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFil
   const column = id ?? email
   if (column === undefined) {
     const readings = layout.headings.flatMap((_, i) => {
-      const { shape, isVaried } = profileOf(layout.rows, i)
+      const { shape, isVaried } = profileColumn(layout.rows, i)
       return isVaried
         ? [`--${shape === 'words' ? 'name' : 'id'}-column ${optionValue(i, layout.headings)}`]
         : []

@@ -8,7 +8,7 @@ import { OfficeError, ofFile } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../limits.ts'
 import { kindOf } from '../../reading/tables/headings.ts'
-import { rawLines } from '../../reading/tables/raw-lines.ts'
+import { splitRawLines } from '../../reading/tables/raw-lines.ts'
 import { unclearText } from '../../reading/tables/table.ts'
 import { isZip, readWorkbook } from '../../reading/tables/workbook.ts'
 import { type PaperCodeScope, type ReadCode, readPaperCode } from './paper-codes.ts'
@@ -55,7 +55,7 @@ async function scansIn(file: string): Promise<readonly { readonly line: number; 
   // Check the file's extension as well as its first bytes. A voter could craft a code that makes the start of
   // a text file look like a workbook.
   if (!(/\.(?:xlsx|ods)$/i.test(file) && isZip(bytes)))
-    return rawLines(bytes).map((text, i) => ({ line: i + 1, text }))
+    return splitRawLines(bytes).map((text, i) => ({ line: i + 1, text }))
   const sheets = ofFile(file, readWorkbook(bytes))
   const formula = sheets.flatMap(({ unclear = [] }) => unclear).find(({ fault }) => fault === 'formula')
   if (formula !== undefined) throw new OfficeError('voters-invalid', `${file}: ${unclearText(formula)}`)

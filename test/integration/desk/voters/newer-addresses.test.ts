@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { useAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
 import { addressOfCodes } from '../../../../apps/office/output/letters/address-file.ts'
-import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
+import { formatAddressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import type { MappingOptions } from '../../../../apps/office/reading/voters/mapping.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { tableOf, type VoterTable, writeIssued } from '../../../../apps/office/register/codes/credentials.ts'
@@ -40,7 +40,7 @@ describe('the addresses of a newer list', () => {
           const voters = unwrap(readCredentials(await readFile(join(credentials, 'credentials.csv'))))
           const address = await addressOfCodes(credentials, Object.keys(voters[0]!.columns))
           const printed = voters.map(({ name, columns }) =>
-            addressLines(name, address, columns, 'en').join(' / '),
+            formatAddressLines(name, address, columns, 'en').join(' / '),
           )
           assert.deepEqual(printed, [`Ada / ${ada}`, 'Bo / 2 Old Rd / Ely'], time)
         }

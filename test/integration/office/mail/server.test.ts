@@ -7,7 +7,10 @@ import {
   MailConnection,
   type MailServer,
 } from '../../../../apps/office/output/mail/server.ts'
-import { addressesIn, addressKey } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+import {
+  addressKey,
+  extractAddresses,
+} from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const MAIL = { subject: 'Vote', text: 'Good day' }
@@ -114,7 +117,7 @@ describe('the mail server of an office', () => {
       await connection.send("pia.o'neil@Müller.example", MAIL).finally(() => connection.close())
       assert.match(heard(), /MAIL FROM:<vote@xn--kln-sna\.example>/)
       assert.match(heard(), /RCPT TO:<pia\.o'neil@xn--mller-kva\.example>/)
-      assert.ok(addressesIn(heard()).has(addressKey("pia.o'neil@Müller.example")))
+      assert.ok(extractAddresses(heard()).has(addressKey("pia.o'neil@Müller.example")))
     }))
 
   for (const [number, words, expected] of [

@@ -1,7 +1,10 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
 import { mailTextErrors, quotedName, writeMail } from '../../../../apps/office/output/mail/text.ts'
-import { addressesIn, addressIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+import {
+  extractAddress,
+  extractAddresses,
+} from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 
@@ -50,7 +53,7 @@ describe('an e-mail address', () => {
       ['mailto:ada@athens.example', 'ada@athens.example'],
       ['άντα@αθήνα.example', 'άντα@αθήνα.example'],
     ] as const)
-      assert.equal(addressIn(cell), address)
+      assert.equal(extractAddress(cell), address)
     for (const cell of [
       '',
       'none',
@@ -59,7 +62,7 @@ describe('an e-mail address', () => {
       'a@b.example\r\nRCPT TO:<c@d.example>',
       'a b@c.example',
     ])
-      assert.equal(addressIn(cell), undefined, cell)
+      assert.equal(extractAddress(cell), undefined, cell)
   })
 
   it('is found in a message that came back', () => {
@@ -68,7 +71,7 @@ Delivery to <ben@athens.example> failed. Ask postmaster@mail.athens.example.
 cy@very-long-name.athens.exam=\r
 ple: mailbox full`
     assert.deepEqual(
-      [...addressesIn(report)],
+      [...extractAddresses(report)],
       [
         'ada@athens.example',
         'ben@athens.example',

@@ -63,6 +63,15 @@ export function peoplesLists(): readonly FuzzTarget[] {
       covers: [
         'apps/office/reading/ballots/read.ts readRankings',
         'apps/office/reading/ballots/known.ts readKnownBallots',
+        'apps/office/reading/ballots/blt.ts readBlt',
+        'apps/office/reading/ballots/by-answer.ts readByAnswer',
+        'apps/office/reading/ballots/by-rank.ts readByRank',
+        'apps/office/reading/ballots/counted-lines.ts readCountedLines',
+        'apps/office/reading/ballots/plain-lists.ts readJsonBallots',
+        'apps/office/reading/ballots/plain-lists.ts readTallySheet',
+        'apps/office/reading/ballots/preflib.ts readPrefLib',
+        'apps/office/reading/ballots/sheet.ts readBallotSheet',
+        'apps/office/reading/ballots/table.ts readMappedBallots',
       ],
       form: 'text',
       samples: [

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
+import { formatAddressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import { ADDRESS_PARTS } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../../support/processes/command-line.ts'
@@ -154,7 +154,7 @@ describe('the address on a letter', () => {
           part === 'country' ? country : part === empty ? '' : `${script}$&${i}`,
         )
         const cells = Object.fromEntries(texts.map((text, i) => [`c${i}`, text]))
-        const printed = addressLines('Pia', address, cells, 'en').join('\n')
+        const printed = formatAddressLines('Pia', address, cells, 'en').join('\n')
         for (const text of ['Pia', ...texts.filter(Boolean)])
           assert.equal(printed.split(text).length, 2, printed)
       }

@@ -6,11 +6,11 @@ import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { readRuled } from '../../../../apps/office/reading/drafts/rules.ts'
 import { readTime } from '../../../../apps/office/reading/tables/times.ts'
 import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
-import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
+import { formatAddressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import { proposeAddress } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
-import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddresses } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
-import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
+import { checkPostalAddresses, listWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 
 describe('everyday spellings', () => {
@@ -25,7 +25,7 @@ describe('everyday spellings', () => {
         ids,
       )
       assert.deepEqual(list.otherColumns, [...columns, 'Nr. (house number)'])
-      assert.deepEqual([...listWarnings(list), ...postalWarnings(list)], [])
+      assert.deepEqual([...listWarnings(list), ...checkPostalAddresses(list)], [])
     }
   })
 
@@ -90,7 +90,7 @@ describe('everyday spellings', () => {
 
   it('the numbers of a Japanese address stay apart', () => {
     const cells = { 住所: '港区芝1', 番地: '2', 住居番号: '3' }
-    assert.equal(addressLines('林', proposeAddress(Object.keys(cells)), cells, 'ja')[0], '港区芝1-2-3')
+    assert.equal(formatAddressLines('林', proposeAddress(Object.keys(cells)), cells, 'ja')[0], '港区芝1-2-3')
   })
 
   it('a # in a ranked name begins no comment', () => {
@@ -125,7 +125,7 @@ describe('everyday spellings', () => {
 
   it('a ditto mark is no city', () => {
     const doubts = (city: string) =>
-      postalWarnings(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length
+      checkPostalAddresses(orFail(readVoterList(utf8(`Name,Street,City\nPia,1 Elm St,${city}`)))).length
     assert.deepEqual(['Rye', '""'.repeat(2), 'ditto', '〃'].map(doubts), [0, 1, 1, 1])
   })
 
@@ -142,7 +142,7 @@ describe('everyday spellings', () => {
 
   it('an apostrophe in a returned e-mail names no other voter', () => {
     assert.deepEqual(
-      [...addressesIn("pia.o&#39;neil@club.example, bo@club.example's box")],
+      [...extractAddresses("pia.o&#39;neil@club.example, bo@club.example's box")],
       ["pia.o'neil@club.example", 'bo@club.example'],
     )
   })

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { noticeText } from '../../../../apps/desk/pages/results/tables.ts'
 import { stateOf } from '../../../../apps/desk/store/afterwards.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { labelParts, rowsOf } from '../../../../apps/office/reading/ballots/paper-figures.ts'
+import { labelParts, listTotalsRows } from '../../../../apps/office/reading/ballots/paper-figures.ts'
 import { recordFigures } from '../../../../client/index.ts'
 import { ballotName } from '../../../../client/queries/ballot-name.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
@@ -342,7 +342,7 @@ describe('the paper totals of lists', () => {
   it('label an independent and her list differently', () => {
     const questions = [{ type: 'Lists', question: 'Who?', answers: [['Ada', 'Ada']] }] as const
     const sheet = { questions, hasDetails: false, isWeighted: false }
-    const rows = rowsOf(sheet).filter(({ kind }) => kind === 'votes')
+    const rows = listTotalsRows(sheet).filter(({ kind }) => kind === 'votes')
     assert.deepEqual(
       rows.flatMap((row) => labelParts(sheet, row, TEXTS.paperTotals)),
       ['Ada', 'Ada (Ada)'],

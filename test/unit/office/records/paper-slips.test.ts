@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { planTotals } from '../../../../apps/office/plans/paper/paper-count.ts'
-import { totalsFrom } from '../../../../apps/office/reading/ballots/paper-files.ts'
+import { loadTotalsDetails } from '../../../../apps/office/reading/ballots/paper-files.ts'
 import { ONE_SEAT } from '../../../support/desk/ending.ts'
 import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import {
@@ -26,7 +26,7 @@ async function readCount(result: readonly number[]): Promise<readonly string[]> 
   extend(chain, [...keys, ...chunks, ...signatures])
 
   const record = recordOf(chain, draft.uuid)
-  const { totals } = await totalsFrom(
+  const { totals } = await loadTotalsDetails(
     'count.json',
     { ballots: 42, counts: [result.map(BigInt)] },
     record,

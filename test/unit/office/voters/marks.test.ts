@@ -1,9 +1,9 @@
 /** Status columns that say who has come to a polling station. */
 import { strict as assert } from 'node:assert'
 import {
-  chosenRows,
   openColumns,
   openColumnWarning,
+  toRowSelection,
 } from '../../../../apps/office/reading/voters/open-columns.ts'
 import { areMarks } from '../../../../apps/office/reading/voters/proposal/marks.ts'
 import { groupValues } from '../../../../apps/office/reading/voters/values.ts'
@@ -42,7 +42,10 @@ describe('a column with dates and words', () => {
       assert.deepEqual([selected.rows.length, doubts, openColumns(selected)], [70, [], []], word)
     }
     const choices = openColumns(layoutOf(beside('n/a')))[0]!.choices.map((one) => ({ column: 1, ...one }))
-    assert.deepEqual([chosenRows(choices.slice(0, 1)), chosenRows(choices)], [{ column: 2 }, undefined])
+    assert.deepEqual(
+      [toRowSelection(choices.slice(0, 1)), toRowSelection(choices)],
+      [{ column: 2 }, undefined],
+    )
   })
 
   it('is open but no mark with several words, with a single exception, or with few numbers', () => {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { layoutLines, listSummary } from '../../../../apps/office/reading/voters/list-summary.ts'
+import { describeLayout, listSummary } from '../../../../apps/office/reading/voters/list-summary.ts'
 import { readVoterList, type VoterOptions } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
@@ -63,7 +63,7 @@ describe('a list of voters', () => {
       [1, 5, 7, 8],
     )
     assert.deepEqual(
-      [...layoutLines(list.layout), listSummary(list)[0]],
+      [...describeLayout(list.layout), listSummary(list)[0]],
       [
         'heading in line 3',
         'column  heading  read as  line 4   line 6',

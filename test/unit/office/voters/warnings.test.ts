@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/diagnostics/message.ts'
 import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
-import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+import { extractAddresses } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
-import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
+import { checkPostalAddresses, listWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 function warningsOf(text: string): string {
   const list = unwrap(readVoterList(utf8(text)))
-  return [...listWarnings(list), ...postalWarnings(list)].map((doubt) => textOf(doubt)).join('\n')
+  return [...listWarnings(list), ...checkPostalAddresses(list)].map((doubt) => textOf(doubt)).join('\n')
 }
 
 describe('the warnings about a list of voters', () => {
@@ -65,7 +65,7 @@ describe('several e-mail addresses in one text', () => {
 
   it('keep their apostrophes, but not the quotation marks around them', () => {
     assert.deepEqual(
-      [...addressesIn("<pia.o'neil@club.example>, to='d'arc@club.example' and 'bo@club.example'.")],
+      [...extractAddresses("<pia.o'neil@club.example>, to='d'arc@club.example' and 'bo@club.example'.")],
       ["pia.o'neil@club.example", "d'arc@club.example", 'bo@club.example'],
     )
   })

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../../office/format/html.ts'
-import { endRows } from '../../../../office/reading/tables/mapping.ts'
+import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
 import { columnLetter, type TableRow } from '../../../../office/reading/tables/table.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
@@ -77,7 +77,7 @@ export function columnFields(
   const t = texts.columns
   const { sheet, heading, rows, leftOut, mapping } = layout
   const numbers = (some: readonly TableRow[]): readonly number[] => some.map(({ number }) => number)
-  const groups = [numbers(endRows(rows)), numbers(leftOut), linesToConfirm(layout), named]
+  const groups = [numbers(takeEndRows(rows)), numbers(leftOut), linesToConfirm(layout), named]
   const shown = new Set(groups.flatMap((lines) => lines.slice(0, TABLE_ROWS_MAX)))
   const skipped = form ? tickedIn(form) : (mapping.skippedRows ?? [])
   const candidates = sheet.rows.filter((row, i) => i < HEADING_ROWS_MAX || row === heading)

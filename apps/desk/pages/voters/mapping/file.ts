@@ -3,7 +3,7 @@ import { present } from '../../../../../core/base/index.ts'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/format/html.ts'
 import { SEPARATORS } from '../../../../office/reading/tables/delimited.ts'
-import { endRows } from '../../../../office/reading/tables/mapping.ts'
+import { takeEndRows } from '../../../../office/reading/tables/mapping.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
 import type { FileChoices, ListView } from '../../../model/voters/list.ts'
 import { fileOptionsOf } from '../../../model/voters/mapping.ts'
@@ -62,7 +62,7 @@ export function fileFields(
 
 function mayHaveOtherSeparator({ list, layout }: ListView): boolean {
   if (layout === undefined) return !list.ok && list.error.code === 'csv-malformed'
-  const lines = endRows(layout.rows).map(({ cells }) => cells.join(''))
+  const lines = takeEndRows(layout.rows).map(({ cells }) => cells.join(''))
   const isFrequent = (sign: string): boolean =>
     2 * lines.filter((line) => line.includes(sign)).length > lines.length
   return layout.sheet.name === undefined && SEPARATORS.some(isFrequent)

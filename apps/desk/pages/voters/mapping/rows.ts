@@ -5,10 +5,10 @@ import { userText } from '../../../../office/format/html.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../../../office/reading/voters/mapping.ts'
 import {
-  chosenRows,
+  findValueColumns,
   openColumns,
   openColumnWarning,
-  valueColumns,
+  toRowSelection,
 } from '../../../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
 import { selectionMessage } from '../../../../office/reading/voters/selection.ts'
@@ -28,7 +28,7 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
   return [
     paragraph(t.rowsStory),
     selection && rowsTexts(texts, layout).map((text) => paragraph(text)),
-    valueColumns(layout).map(({ column, choices }) =>
+    findValueColumns(layout).map(({ column, choices }) =>
       fieldGroup(
         userText(columnsText([column], headings.map(shortened))),
         choices.map(({ value, places }, i) => {
@@ -50,8 +50,8 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
 
 /** Returns the ticked values; undefined unless they are all of one column. */
 export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingOptions['only'] {
-  return chosenRows(
-    valueColumns(layout).flatMap(({ column, choices }) =>
+  return toRowSelection(
+    findValueColumns(layout).flatMap(({ column, choices }) =>
       choices.flatMap((choice, i) => (form.text(`value-${column}-${i}`) ? [{ column, ...choice }] : [])),
     ),
   )

@@ -10,7 +10,7 @@ import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { optionOf } from '../../../../office/encodings/ambiguous-list.ts'
 import type { Html } from '../../../../office/format/html.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
-import { openColumns, valueColumns } from '../../../../office/reading/voters/open-columns.ts'
+import { findValueColumns, openColumns } from '../../../../office/reading/voters/open-columns.ts'
 import type { VoterList } from '../../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../../model/load-election.ts'
 import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../../../model/voters/list.ts'
@@ -122,7 +122,7 @@ export function waysBack(current: ListImport): Html {
   const { request, kind, step, view } = current
   const { columns: t, voters } = request.texts
   const canSelect =
-    step === 'preview' && view.layout && (view.layout.selection ?? valueColumns(view.layout)[0])
+    step === 'preview' && view.layout && (view.layout.selection ?? findValueColumns(view.layout)[0])
   return formOf(
     current,
     actions(

@@ -4,7 +4,7 @@
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { textOf } from '../../../../office/diagnostics/message.ts'
 import { userText } from '../../../../office/format/html.ts'
-import { nameIn } from '../../../../office/reading/voters/columns.ts'
+import { joinName } from '../../../../office/reading/voters/columns.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingWarning } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
 import type { VoterOptions } from '../../../../office/reading/voters/voter-list.ts'
@@ -46,7 +46,7 @@ export function lineFields(
   const t = texts.columns.doubtful
   // A warning quotes only the start of a line, which may lack the name.
   const nameOn = (line: number): string =>
-    nameIn(layout.sheet.rows.find(({ number }) => number === line)!.cells, layout.columns)
+    joinName(layout.sheet.rows.find(({ number }) => number === line)!.cells, layout.columns)
   return linesToConfirm(layout).map((line) =>
     choices(
       {

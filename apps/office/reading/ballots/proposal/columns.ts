@@ -19,16 +19,16 @@ import {
   isStamp,
   isWholeNumber,
   memoizeCells,
-  numberedHeading,
   rankIn,
+  splitHeadingNumber,
   wordKey,
 } from '../cells.ts'
-import { isLabel, subjectOf } from '../headings.ts'
+import { classifyHeading, isLabel } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
-import { type BallotColumn, type BallotTable, columnNamed, columnText } from '../layout.ts'
-import { LISTED_MAX, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
+import { type BallotColumn, type BallotTable, columnText, requireColumn } from '../layout.ts'
+import { LISTED_MAX, neededKind, numberAnswers, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
-import { canBeRanks, hasNames, numbersRows, rolesOf } from './roles.ts'
+import { canBeRanks, guessRoles, hasNames, numbersRows } from './roles.ts'
 
 export interface ChosenColumns {
   readonly used: readonly BallotColumn[]
@@ -45,17 +45,19 @@ export function isSettled({ answers, places, isInherited }: RankingOptions): boo
 export function chooseColumns(table: BallotTable, options: RankingOptions): ChosenColumns {
   const { columns } = table
   const { places, answers } = options
-  if (places !== undefined) return { used: namedPlaces(places, table) }
+  if (places !== undefined) return { used: findNamedPlaces(places, table) }
+
   const known = columns.filter((column) => isAmong(answerOf(column, answers), answers))
-  if (known.length >= (answers?.length ?? 1)) return knownAnswers(known, table, options)
-  const headed = headedAsPlaces(
-    columns.filter((one) => !known.includes(one)),
+  if (known.length >= (answers?.length ?? 1)) return useKnownAnswers(known, table, options)
+
+  const headed = findPlaceHeadings(
+    columns.filter((column) => !known.includes(column)),
     table,
   )
   const naming = columns.filter(
-    (one) => !known.includes(one) && !isLabel(one.heading) && namesAny(one, answers),
+    (column) => !known.includes(column) && !isLabel(column.heading) && namesAny(column, answers),
   )
-  if (known.length > 0 && naming.length === 0) return knownAnswers(known, table, options)
+  if (known.length > 0 && naming.length === 0) return useKnownAnswers(known, table, options)
   if (
     headed.length === 0 &&
     known.some(({ heading, texts }) => !isLabel(heading) && texts.some(table.number))
@@ -65,51 +67,60 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
       'names answers, but other answers have columns of their own',
       'To count write-ins, give each a column.',
     )
+
   // "Choice 2" can be the name of an answer, but in a ranking "2nd choice" cannot.
   const canBeAnswers =
     neededKind(options) !== 'places' ||
     headed.every(({ heading }) => /\p{L}[ _#]?\d+(?![.\p{L}])/u.test(heading))
-  const hasVotes = canBeAnswers && answers === undefined && !headed.some((one) => hasNames(one, table))
+  const hasVotes = canBeAnswers && answers === undefined && !headed.some((column) => hasNames(column, table))
   if (headed.length > 1 && hasVotes)
-    rejectFile(`its headings can be places or answers. ${asAnswers(headed)} ${asPlaces(headed)}`)
-  if (headed.length > 0) return { used: headedPlaces(headed, table, options) }
-  const roles = rolesOf(table, options)
+    rejectFile(`its headings can be places or answers. ${suggestAnswers(headed)} ${suggestPlaces(headed)}`)
+  if (headed.length > 0) return { used: sortHeadedPlaces(headed, table, options) }
+
+  const roles = guessRoles(table, options)
   const possible = columns.filter((_, i) => roles[i] !== 'other')
   const words = columns.filter((column) => naming.includes(column) || hasNames(column, table))
   const numbers = possible.filter((column) => !words.includes(column))
-  const asked = questionColumns(numbers).length > 0 ? questionColumns(columns) : []
+
+  const asked = findQuestionColumns(numbers).length > 0 ? findQuestionColumns(columns) : []
   if (asked.length > 0 && naming.length === 0) {
     refuseQuestions(asked)
     const strays = numbers.filter(
-      (one) => !asked.includes(one) && !isLabel(one.heading) && one.texts.some(table.number),
+      (column) => !asked.includes(column) && !isLabel(column.heading) && column.texts.some(table.number),
     )
     refuseStrays(
       strays,
       'has numbers or marks, but is no part of the question',
-      asAnswers([...asked, ...strays]),
+      suggestAnswers([...asked, ...strays]),
     )
     const names = asked.map((column) => answerOf(column))
     if (canBeRanks(names, options)) refusePlacesOrAnswers(asked)
     return { used: asked, answers: names }
   }
+
   refuseTurned(words, table, options)
-  const open = words.filter((one) => columns.length === 1 || hasRankings(one) || !isLabel(one.heading))
+  const open = words.filter(
+    (column) => columns.length === 1 || hasRankings(column) || !isLabel(column.heading),
+  )
   // An empty column can be an answer without votes, but not beside a column that has whole ballots.
   const rivals = open.some(hasBallots) ? numbers.filter(({ texts }) => texts.length > 0) : numbers
   if (
     open.length > 0 &&
     ((naming.length > 0 && table.hasHeading) || rivals.length < Math.max(2, open.length))
   )
-    return { used: unheadedPlaces(open, numbers, table, options) }
+    return { used: sortUnheadedPlaces(open, numbers, table, options) }
+
   if (possible.length === 0)
-    rejectFile(`no column seems to have votes. ${asAnswers(columns)} ${asPlaces(columns)} ${ONLY_THESE}`)
-  if (!table.hasHeading) return unnamedAnswers(possible, table, options)
-  if (answers !== undefined) return knownAnswers([], table, options)
-  const marksInvalid = (one: BallotColumn): boolean =>
-    possible.includes(one) && isInvalidWord(one.heading) && one.texts.some(table.number)
-  return inferredAnswers(
+    rejectFile(
+      `no column seems to have votes. ${suggestAnswers(columns)} ${suggestPlaces(columns)} ${ONLY_THESE}`,
+    )
+  if (!table.hasHeading) return useUnnamedAnswers(possible, table, options)
+  if (answers !== undefined) return useKnownAnswers([], table, options)
+  const marksInvalid = (column: BallotColumn): boolean =>
+    possible.includes(column) && isInvalidWord(column.heading) && column.texts.some(table.number)
+  return inferAnswers(
     possible,
-    columns.filter((one, i) => roles[i] === 'unclear' || marksInvalid(one)),
+    columns.filter((column, i) => roles[i] === 'unclear' || marksInvalid(column)),
     table,
     options,
   )
@@ -119,7 +130,10 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
  * Returns the columns whose headings are places. A single place is not enough if it stands in a longer text,
  * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
  */
-function headedAsPlaces(columns: readonly BallotColumn[], { number }: BallotTable): readonly BallotColumn[] {
+function findPlaceHeadings(
+  columns: readonly BallotColumn[],
+  { number }: BallotTable,
+): readonly BallotColumn[] {
   const headed = columns.filter(({ heading }) => rankIn(heading) !== undefined)
   const places = headed.map(({ heading }) => rankIn(heading)!)
   if (new Set(places.map(({ place }) => place)).size > 1) return headed
@@ -128,39 +142,41 @@ function headedAsPlaces(columns: readonly BallotColumn[], { number }: BallotTabl
 }
 
 /** Finds the named columns. A sheet's only heading stands for the whole ballot, which goes on to its right. */
-function namedPlaces(places: readonly string[], table: BallotTable): readonly BallotColumn[] {
+function findNamedPlaces(places: readonly string[], table: BallotTable): readonly BallotColumn[] {
   const [first, ...others] = table.columns
   const isWhole =
-    places.length === 1 && isAmong(first!.heading, places) && others.every((one) => !one.heading)
-  return isWhole ? table.columns : places.map((name) => columnNamed(table, name))
+    places.length === 1 && isAmong(first!.heading, places) && others.every((column) => !column.heading)
+  return isWhole ? table.columns : places.map((name) => requireColumn(table, name))
 }
 
 /** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */
-function knownAnswers(
+function useKnownAnswers(
   used: readonly BallotColumn[],
   table: BallotTable,
   options: RankingOptions,
 ): ChosenColumns {
-  const { answers: all = [] } = options
-  const answers = used.map((column) => answerOf(column, all))
+  const { answers: known = [] } = options
+  const answers = used.map((column) => answerOf(column, known))
   if (new Set(answers.map(wordKey)).size < used.length) refuseQuestions(used)
-  const isComplete = all.every((name) => isAmong(name, answers))
+
+  const isComplete = known.every((name) => isAmong(name, answers))
   if (isComplete && isSettled(options)) return { used, answers }
-  const roles = rolesOf(table, options)
+
+  const roles = guessRoles(table, options)
   const strays = table.columns.filter(
-    (one, i) =>
-      !used.includes(one) &&
+    (column, i) =>
+      !used.includes(column) &&
       roles[i] !== 'other' &&
-      !(isComplete && (subjectOf(one.heading) || hasNames(one, table))),
+      !(isComplete && (classifyHeading(column.heading) || hasNames(column, table))),
   )
-  const reason = `is none of the answers ${listText(all)}`
+  const reason = `is none of the answers ${listText(known)}`
   if (used.length === 0)
-    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${asPlaces(strays)}`)
+    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${suggestPlaces(strays)}`)
   refuseStrays(strays, reason, 'If it is one of them, correct the name.')
   return { used, answers }
 }
 
-function inferredAnswers(
+function inferAnswers(
   used: readonly BallotColumn[],
   unclear: readonly BallotColumn[],
   table: BallotTable,
@@ -173,24 +189,27 @@ function inferredAnswers(
     'has no heading',
     'If it is an answer, write one.',
   )
+
   const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
   const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
   const answers = used.map(({ heading }) => heading)
   if (isLone || isRepeated || canBeRanks(answers, options)) refusePlacesOrAnswers(used)
+
   const isRanking = (cells: readonly string[]): boolean =>
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
   if (rows.length > 2 && used.every(({ cells }) => isRanking(cells))) {
     const rankings = rows.filter((_, row) => isRanking(used.map(({ cells }) => cells[row]!)))
-    if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${asAnswers(used)}`)
+    if (2 * rankings.length < rows.length) rejectFile(`${TURNED}. ${suggestAnswers(used)}`)
   }
+
   // The reader of the cells refuses a column that it cannot read, and names the cell.
   if (unclear.every(({ texts }) => texts.every((text) => number(text) !== undefined)))
-    refuseStrays(unclear, 'can be an answer or something else', asAnswers(used))
+    refuseStrays(unclear, 'can be an answer or something else', suggestAnswers(used))
   return { used, answers }
 }
 
 /** Uses the columns of numbers in a sheet without a heading. */
-function unnamedAnswers(
+function useUnnamedAnswers(
   used: readonly BallotColumn[],
   table: BallotTable,
   options: RankingOptions,
@@ -199,21 +218,23 @@ function unnamedAnswers(
   const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
   if (
     answers === undefined &&
-    (used.length === 1 || needsHeading(table, options) || rolesOf(table, options).includes('unclear'))
+    (used.length === 1 || needsHeading(table, options) || guessRoles(table, options).includes('unclear'))
   )
     rejectFile(
-      `it has no heading, so its numbers can be votes or the numbers of answers. ${asAnswers(used)} ` +
-        `${asPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,
+      `it has no heading, so its numbers can be votes or the numbers of answers. ${suggestAnswers(used)} ` +
+        `${suggestPlaces(used)} If the first row has the answers, give ${optionText('--answers', top)}`,
     )
   if (answers !== undefined && used.length > answers.length)
     rejectFile(
       `it has no heading, and ${used.length} columns for ${answers.length} answers; name the other ` +
         `columns, as in ${columnsOption('--leave-out', ...used.slice(0, -answers.length))}`,
     )
+
   const isNumbering =
     top.length === used.length && (areSameNames(top, answers) || top.every((cell, i) => cell === `${i + 1}`))
   if (isNumbering && table.rows.slice(0, 2).some(({ cells }) => /^\p{L}[^\d@]*$/u.test(cells[0] ?? '')))
     rejectFile('its first row can be a heading or a ballot; write a heading with words, such as "Photo 1"')
+
   // An answer without votes has an empty column, which shifts the names of the others.
   const ids = used.find(numbersRows)
   if (ids !== undefined)
@@ -224,7 +245,7 @@ function unnamedAnswers(
     rejectFile(
       `it has votes in ${used.length} columns, for ${answers.length} answers; write a row with their names`,
     )
-  return { used, answers: numbered(used.length) }
+  return { used, answers: numberAnswers(used.length) }
 }
 
 /** Whether the numbers of a list without a heading can be those of answers, in all rows or in the first. */
@@ -233,10 +254,13 @@ function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: Rank
   // A first row such as "Yes, No" above crosses is no ballot.
   const below = new Set(columns.flatMap(({ cells }) => cells.slice(1)))
   if (columns.every(({ cells: [top = ''] }) => /\p{L}/u.test(top) && !below.has(top))) return true
+
   if (!columns.some(({ texts }) => texts.some((text) => /\p{Nd}/u.test(text) && number(text)! > 1)))
     return false
   const first = columns.map(({ cells }) => Number(cells[0]))
-  return ['places', 'marks'].includes(KINDS[method]) || first.every((one, i) => one > (first[i - 1] ?? 0))
+  return (
+    ['places', 'marks'].includes(KINDS[method]) || first.every((number, i) => number > (first[i - 1] ?? 0))
+  )
 }
 
 const TURNED = 'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
@@ -248,9 +272,9 @@ function refuseTurned(
   { answers }: RankingOptions,
 ): void {
   const numbers = columns.filter((column) => !words.includes(column))
-  const ballots = columns.filter(({ heading }) => subjectOf(heading) === 'id' && /\d/.test(heading))
+  const ballots = columns.filter(({ heading }) => classifyHeading(heading) === 'id' && /\d/.test(heading))
   if (ballots.length > 1)
-    rejectFile(`${TURNED}. ${words.includes(ballots[0]!) ? asPlaces(ballots) : asAnswers(ballots)}`)
+    rejectFile(`${TURNED}. ${words.includes(ballots[0]!) ? suggestPlaces(ballots) : suggestAnswers(ballots)}`)
   const side = words.find(
     ({ heading, cells }) =>
       /^(?:[ck]andidat|option|answer|project)\w*$/i.test(heading) ||
@@ -259,7 +283,7 @@ function refuseTurned(
   if (side !== undefined && numbers.filter(({ texts }) => !texts.every(isStamp)).length > 1)
     rejectFile(
       `${TURNED}. If the other columns are answers, give ${columnsOption('--leave-out', side)}. ` +
-        asPlaces([side]),
+        suggestPlaces([side]),
     )
 }
 
@@ -275,7 +299,7 @@ function questionOf({ heading }: BallotColumn): string | undefined {
 }
 
 /** Returns the columns of a form's questions, if one question has several. */
-function questionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
+function findQuestionColumns(columns: readonly BallotColumn[]): readonly BallotColumn[] {
   const asked = columns.filter((column) => questionOf(column) !== undefined)
   return new Set(asked.map(questionOf)).size < asked.length ? asked : []
 }
@@ -289,78 +313,86 @@ function refuseQuestions(columns: readonly BallotColumn[]): void {
 }
 
 /** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
-function headedPlaces(
+function sortHeadedPlaces(
   headed: readonly BallotColumn[],
   table: BallotTable,
   options: RankingOptions,
 ): readonly BallotColumn[] {
   if (options.grades !== undefined)
-    rejectFile(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
-  const others = table.columns.filter((one) => !headed.includes(one) && !isLabel(one.heading))
-  const isNext = (one: BallotColumn): boolean =>
-    !isSettled(options) && one.at === headed.at(-1)!.at + 1 && hasBallots(one)
+    rejectFile(`its headings are places, not answers with grades. ${suggestAnswers(headed)}`)
+
+  const others = table.columns.filter((column) => !headed.includes(column) && !isLabel(column.heading))
+  const isNext = (column: BallotColumn): boolean =>
+    !isSettled(options) && column.at === headed.at(-1)!.at + 1 && hasBallots(column)
   const strays = others.filter(
-    (one) =>
-      hasNames(one, table) && (isNext(one) || sharesName(one, headed) || namesAny(one, options.answers)),
+    (column) =>
+      hasNames(column, table) &&
+      (isNext(column) || sharesName(column, headed) || namesAny(column, options.answers)),
   )
-  const all = table.columns.filter((one) => headed.includes(one) || strays.includes(one))
-  refuseStrays(strays, 'names answers, but no place', asPlaces(all))
-  const used = inOrder(headed, rankIn)
+  const possible = table.columns.filter((column) => headed.includes(column) || strays.includes(column))
+  refuseStrays(strays, 'names answers, but no place', suggestPlaces(possible))
+
+  const used = sortByPlace(headed, rankIn)
   if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
   return used
 }
 
 /** Sorts columns of names that have no headings, or headings that differ only by a number. */
-function unheadedPlaces(
+function sortUnheadedPlaces(
   words: readonly BallotColumn[],
   numbers: readonly BallotColumn[],
   table: BallotTable,
   options: RankingOptions,
 ): readonly BallotColumn[] {
   const { answers } = options
-  const isNamed = isSettled(options) && table.hasHeading && words.some((one) => namesAny(one, answers))
+  const isNamed = isSettled(options) && table.hasHeading && words.some((column) => namesAny(column, answers))
   const open = words.filter(
-    (one) => !isNamed || namesAny(one, answers) || one.heading === '' || numberedHeading(one.heading),
+    (column) =>
+      !isNamed || namesAny(column, answers) || column.heading === '' || splitHeadingNumber(column.heading),
   )
   const first = open[0]!
+
   if (!isNamed) {
     refuseGrades(open, table)
     const hasLists = first.texts.some((text) => /[>;]/.test(text))
     const strays = numbers.filter(({ heading, texts }) =>
       texts.length > 0 ? !(hasRankings(first) && isLabel(heading)) : open.length === 1 && !hasLists,
     )
-    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, `${asPlaces(open)} ${AS_VOTES}`)
+    refuseStrays(strays, `has no names, unlike ${columnText(first)}`, `${suggestPlaces(open)} ${AS_VOTES}`)
   }
+
   const lists = open.filter(hasRankings)
   if (open.length === 1) return open
   if (lists.length === 1 && table.hasHeading && hasMostlyRankings(lists[0]!)) return lists
+
   // Places have answers in common. Districts, or the candidates for another office, have none.
-  const apart = open.filter((one) => !sharesName(one, open) && !namesAny(one, answers))
-  refuseStrays(apart, 'has no name in common with the other columns', `${asPlaces(open)} ${AS_VOTES}`)
+  const apart = open.filter((column) => !sharesName(column, open) && !namesAny(column, answers))
+  refuseStrays(apart, 'has no name in common with the other columns', `${suggestPlaces(open)} ${AS_VOTES}`)
   // The only heading can stand for the whole ballot, whose names go on in the next cells.
   if (open.slice(1).every(({ heading }) => heading === ''))
     return table.columns.filter(
       (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyRank)),
     )
+
   if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
     rejectFile(
       `${columnText(first)} seems to give points, so the highest number can be best. ` +
-        asPlaces([...inOrder(open, numberedHeading)].reverse()),
+        suggestPlaces([...sortByPlace(open, splitHeadingNumber)].reverse()),
     )
-  const sorted = inOrder(open, numberedHeading)
+  const sorted = sortByPlace(open, splitHeadingNumber)
   const namesPlace = canBeRank(first.heading) && !/vot|stimme/i.test(first.heading)
   if (sorted[0] !== first && !namesPlace)
-    rejectFile(`the numbers in its headings can be places or points. ${asPlaces(open)}`)
+    rejectFile(`the numbers in its headings can be places or points. ${suggestPlaces(open)}`)
   return sorted
 }
 
-function inOrder(columns: readonly BallotColumn[], read: typeof rankIn): readonly BallotColumn[] {
+function sortByPlace(columns: readonly BallotColumn[], read: typeof rankIn): readonly BallotColumn[] {
   const sorted = columns
     .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
-    .sort((one, other) => one.place - other.place)
+    .sort((a, b) => a.place - b.place)
   if (sorted.some(({ place, rest }, i) => place !== i + 1 || rest !== sorted[0]!.rest))
     rejectFile(
-      `the headings are not the places 1, 2 and so on of one ranking. ${asPlaces(columns)} ` +
+      `the headings are not the places 1, 2 and so on of one ranking. ${suggestPlaces(columns)} ` +
         `${ONLY_THESE}. ${AS_VOTES} If that row is a ballot, name all answers with --answers`,
     )
   return sorted.map(({ column }) => column)
@@ -400,22 +432,23 @@ function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): 
   const isWord = memoizeCells((cell: string) => !isEmptyRank(cell))
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
   if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
+
   const grades = [...new Set(words.flat())].slice(0, LISTED_MAX)
   rejectFile(
     `its cells seem to have grades; name them, best first: ${optionText('--grades', grades)}. ` +
-      asPlaces(columns),
+      suggestPlaces(columns),
   )
 }
 
 const ONLY_THESE = 'Delete from the option what does not belong there'
 
-function asAnswers(columns: readonly BallotColumn[]): string {
+function suggestAnswers(columns: readonly BallotColumn[]): string {
   const headings = columns.map(({ heading }) => heading).filter(Boolean)
-  const answers = headings.length > 0 ? headings : numbered(columns.length)
+  const answers = headings.length > 0 ? headings : numberAnswers(columns.length)
   return `If all of these are answers, give ${optionText('--answers', answers)}.`
 }
 
-function asPlaces(columns: readonly BallotColumn[]): string {
+function suggestPlaces(columns: readonly BallotColumn[]): string {
   return `If the cells name answers, give ${columnsOption('--places', ...columns)}, with the best place first.`
 }
 
@@ -425,7 +458,7 @@ const AS_VOTES = 'If the headings are answers, write marks as x, and numbers wit
 /** Refuses columns that can be read in both layouts. */
 function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
   rejectFile(
-    `${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`,
+    `${columnText(columns[0]!)} can be a place or an answer. ${suggestAnswers(columns)} ${suggestPlaces(columns)}`,
   )
 }
 
@@ -434,17 +467,17 @@ function refuseStrays(strays: readonly BallotColumn[], reason: string, otherwise
   if (strays.length === 0) return
   const listed = strays.slice(0, LISTED_MAX)
   const ways = listed.map(
-    (one) => `To count without ${columnText(one)}, give ${columnsOption('--leave-out', one)}.`,
+    (column) => `To count without ${columnText(column)}, give ${columnsOption('--leave-out', column)}.`,
   )
   const counts = listed.filter(({ cells }) =>
     cells.every((cell) => isWholeNumber(cell) && Number(cell) !== 0),
   )
-  const copies = counts.slice(0, 1).map(asCopies)
+  const copies = counts.slice(0, 1).map(suggestCopies)
   rejectFile([`${columnText(strays[0]!)} ${reason}.`, ...ways, otherwise ?? [], ...copies].flat().join(' '))
 }
 
 /** Says how to count each row as often as a column says. */
-export function asCopies(column: BallotColumn): string {
+export function suggestCopies(column: BallotColumn): string {
   const option = columnsOption('--copies', column)
   return `If ${columnText(column)} counts equal ballots, head it "ballots" or give ${option}`
 }

@@ -28,8 +28,8 @@ export function countsMarks(
   used: readonly BallotColumn[],
   { number }: BallotTable,
 ): boolean {
-  const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
-  const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
+  const countMarks = (row: number): number => used.filter((column) => number(column.cells[row]!) !== 0).length
+  const isMarks = cells.every((cell, row) => number(cell) === countMarks(row))
   return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)
 }
 
@@ -46,8 +46,9 @@ export function canBeCopies(column: BallotColumn, used: readonly BallotColumn[])
   if (NAMING.test(heading)) return hasAmount
   if (isCopiesHeading(heading)) return texts.length > 0
   if (/\b(?:total|sum)\b/i.test(heading) && hasAmount && !addsUpRows(column, used)) return true
+
   if (!hasWholeNumbers(column) || isRunning(column)) return false
-  const ballots = new Set(cells.map((_, row) => used.map((one) => one.cells[row]).join('\n')))
+  const ballots = new Set(cells.map((_, row) => used.map((voteColumn) => voteColumn.cells[row]).join('\n')))
   const canBePiles = ballots.size === cells.length || (/^number$/i.test(heading) && !isRising(column))
   return canBePiles && !areRowNumbers(cells.filter(isWholeNumber).map(Number))
 }
@@ -70,16 +71,18 @@ function hasWholeNumbers({ texts }: BallotColumn): boolean {
 
 /** Whether numbers are consecutive once sorted. A few can be so by chance, so they must begin with 0 or 1. */
 function areRowNumbers(numbers: readonly number[]): boolean {
-  const sorted = [...numbers].sort((one, other) => one - other)
+  const sorted = [...numbers].sort((a, b) => a - b)
   const first = sorted[0]!
-  return (first <= 1 || sorted.length >= NUMBERED_ROWS_MIN) && sorted.every((one, i) => one === first + i)
+  return (
+    (first <= 1 || sorted.length >= NUMBERED_ROWS_MIN) && sorted.every((number, i) => number === first + i)
+  )
 }
 
 /** Whether each number above 1 in a column is the sum of its row, in which a name counts as 1. */
 function addsUpRows({ cells }: BallotColumn, used: readonly BallotColumn[]): boolean {
   const pointsIn = memoizeCells((cell: string) => numberIn(cell) ?? 1)
-  const sumOf = (row: number): number => used.reduce((sum, one) => sum + pointsIn(one.cells[row]!), 0)
-  return cells.every((cell, row) => pointsIn(cell) === 0 || Number(cell) <= 1 || Number(cell) === sumOf(row))
+  const sumRow = (row: number): number => used.reduce((sum, column) => sum + pointsIn(column.cells[row]!), 0)
+  return cells.every((cell, row) => pointsIn(cell) === 0 || Number(cell) <= 1 || Number(cell) === sumRow(row))
 }
 
 /** Whether a column without a label has numbers, other than the numbers of the rows. */

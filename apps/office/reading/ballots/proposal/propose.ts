@@ -4,9 +4,9 @@
  */
 
 import { listText } from '../../../terminal/figures.ts'
-import { namedColumns } from '../../tables/mapping.ts'
-import { columnsOption, optionText, withSentence } from '../advice.ts'
-import { byRank } from '../by-rank.ts'
+import { nameColumns } from '../../tables/mapping.ts'
+import { appendSentence, columnsOption, optionText } from '../advice.ts'
+import { readByRank } from '../by-rank.ts'
 import { isEmptyRank, rankIn } from '../cells.ts'
 import { isOwnHeading } from '../count-note.ts'
 import { isCopiesHeading, isLabel, isRankingHeading } from '../headings.ts'
@@ -14,18 +14,25 @@ import {
   type BallotColumn,
   type BallotTable,
   type CountColumns,
-  columnNamed,
   columnText,
   findColumn,
-  partsOf,
+  findCountColumns,
+  requireColumn,
   rolesIn,
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { catchRejection, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
-import { asCopies, chooseColumns, isSettled } from './columns.ts'
+import {
+  catchRejection,
+  neededKind,
+  numberAnswers,
+  quote,
+  type RankingOptions,
+  rejectFile,
+} from '../rankings.ts'
+import { chooseColumns, isSettled, suggestCopies } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
-import { fitOf } from './roles.ts'
-import { labelledRows, refuseSums, rowWarnings } from './row-warnings.ts'
+import { measureFit } from './roles.ts'
+import { checkRows, refuseSums, warnOfSumLabels } from './row-warnings.ts'
 
 export interface BallotMappingProposal {
   readonly mapping: BallotMapping
@@ -36,42 +43,47 @@ export interface BallotMappingProposal {
 /** Completes what the options and their mapping state. A fault names the option that settles the sheet. */
 export function proposeColumns(
   whole: BallotTable,
-  given: RankingOptions,
+  userOptions: RankingOptions,
   isOtherFile: boolean,
 ): BallotMappingProposal {
-  const { mapping } = given
+  const { mapping } = userOptions
   const isOwn = mapping === undefined && isOwnHeading(whole.columns[0]?.heading)
-  const unwanted = optionColumns(whole, given.leaveOut, given)
+  const unwanted = findOptionColumns(whole, userOptions.leaveOut, userOptions)
   const columns = whole.columns.slice(isOwn ? 1 : 0)
   const table = { ...whole, columns: columns.filter((column) => !unwanted.includes(column)) }
   const headings = table.columns.map(({ heading }) => heading)
-  const options = isOwn ? { ...given, answers: headings } : given
+  const options = isOwn ? { ...userOptions, answers: headings } : userOptions
+
   const areRowsStated = mapping?.skippedRows !== undefined && !isOtherFile
   if (!areRowsStated) refuseSums(table, { ...(mapping?.answers && { answers: mapping.answers }), ...options })
+
   const choose = (): Chosen => {
-    if (mapping !== undefined) return statedParts(whole, mapping, options)
-    return isOwn ? { role: 'answer', used: table.columns, answers: headings } : guessedParts(table, options)
+    if (mapping !== undefined) return takeStatedColumns(whole, mapping, options)
+    return isOwn ? { role: 'answer', used: table.columns, answers: headings } : guessColumns(table, options)
   }
   const { role, used, copies, doubts = [], ...names } = choose()
   const parts = { role, used, copies }
-  const others = columns.filter((one) => one !== copies && !used.includes(one))
-  const answers = names.answers ?? (table.hasHeading ? used.map((one) => one.heading) : numbered(used.length))
-  const absent = [...(given.leaveOut ?? []), ...(given.copies ?? [])].filter(
+
+  const others = columns.filter((column) => column !== copies && !used.includes(column))
+  const answers =
+    names.answers ?? (table.hasHeading ? used.map((column) => column.heading) : numberAnswers(used.length))
+  const absent = [...(userOptions.leaveOut ?? []), ...(userOptions.copies ?? [])].filter(
     (name) => !findColumn(whole, name),
   )
+
   return {
-    mapping: { headings: table.headings, columns: namedColumns(rolesIn(parts), table.headings), ...names },
+    mapping: { headings: table.headings, columns: nameColumns(rolesIn(parts), table.headings), ...names },
     doubts: [
-      ...(areRowsStated ? [] : rowWarnings(table, parts, answers, options)),
+      ...(areRowsStated ? [] : checkRows(table, parts, answers, options)),
       ...absent.map((name) => `it has no column ${quote(name)}`),
       ...doubts,
       ...(isOtherFile
-        ? uncountedVotes(
-            others.filter((one) => !unwanted.includes(one)),
+        ? warnOfUncounted(
+            others.filter((column) => !unwanted.includes(column)),
             table,
           )
         : []),
-      ...(areRowsStated ? [] : others.flatMap((column) => labelledRows(column, table.rows))),
+      ...(areRowsStated ? [] : others.flatMap((column) => warnOfSumLabels(column, table.rows))),
     ],
   }
 }
@@ -81,19 +93,20 @@ interface Chosen extends CountColumns, Pick<BallotMapping, 'answers' | 'nameSepa
 }
 
 /** Returns the columns of a mapping, as `--places`, `--copies` and `--leave-out` change them. */
-function statedParts(table: BallotTable, mapping: BallotMapping, options: RankingOptions): Chosen {
+function takeStatedColumns(table: BallotTable, mapping: BallotMapping, options: RankingOptions): Chosen {
   const { answers, nameSeparator, namesAre, columns } = mapping
-  const place = options.places?.map((name) => columnNamed(table, name).at)
-  const named = optionColumns(table, options.copies, options).map(({ at }) => at)
-  const { role, used, copies } = partsOf(table, {
+  const place = options.places?.map((name) => requireColumn(table, name).at)
+  const named = findOptionColumns(table, options.copies, options).map(({ at }) => at)
+  const { role, used, copies } = findCountColumns(table, {
     ...mapping,
     columns: {
       ...columns,
       ...(place && { answer: [] }),
-      ...namedColumns({ place: place ?? [], copies: named }, table.headings),
+      ...nameColumns({ place: place ?? [], copies: named }, table.headings),
     },
   })
-  const unwanted = optionColumns(table, options.leaveOut, options)
+
+  const unwanted = findOptionColumns(table, options.leaveOut, options)
   const isWanted = (column: BallotColumn): boolean => !unwanted.includes(column)
   return {
     role,
@@ -105,12 +118,12 @@ function statedParts(table: BallotTable, mapping: BallotMapping, options: Rankin
   }
 }
 
-function optionColumns(
+function findOptionColumns(
   table: BallotTable,
   names: readonly string[] | undefined,
   options: RankingOptions,
 ): readonly BallotColumn[] {
-  const find = options.hasOtherFiles === true ? findColumn : columnNamed
+  const find = options.hasOtherFiles === true ? findColumn : requireColumn
   return (names ?? []).flatMap((name) => find(table, name) ?? [])
 }
 
@@ -118,58 +131,71 @@ function optionColumns(
 const AMOUNT = /^(?:#|no\.?|number|total|sum|nombre|n[uú]mero|stimmzettel)$/i
 
 /** Chooses the columns with the votes, and the one that counts equal ballots. */
-function guessedParts(table: BallotTable, options: RankingOptions): Chosen {
-  const [named, second] = optionColumns(table, options.copies, options)
+function guessColumns(table: BallotTable, options: RankingOptions): Chosen {
+  const [named, second] = findOptionColumns(table, options.copies, options)
   if (second !== undefined) rejectFile('--copies names two of its columns; name only one')
-  const places = (options.places ?? []).map((name) => columnNamed(table, name))
-  const twice = places.find((one, i) => places.indexOf(one) < i)
+
+  const places = (options.places ?? []).map((name) => requireColumn(table, name))
+  const twice = places.find((column, i) => places.indexOf(column) < i)
   if (twice !== undefined)
     rejectFile(
       `--places names ${columnText(twice)} twice; name each column once, by its heading or its number`,
     )
-  const headed = table.columns.filter((one) => !places.includes(one) && isHeadedAsCopies(one, options))
-  const rest = table.columns.filter((one) => one !== named && !headed.includes(one))
+
+  const headed = table.columns.filter(
+    (column) => !places.includes(column) && isHeadedAsCopies(column, options),
+  )
+  const rest = table.columns.filter((column) => column !== named && !headed.includes(column))
   if (rest.length === 0)
     rejectFile('no column is left for the votes; leave out fewer, or give --answers or --places')
+
   const orVotes = headed.map(
-    (one) => `If ${columnText(one)} has the votes, give ${columnsOption('--places', one)}`,
+    (column) => `If ${columnText(column)} has the votes, give ${columnsOption('--places', column)}`,
   )
   const choice = catchRejection(() => chooseColumns({ ...table, columns: rest }, options))
-  if (!choice.ok) rejectFile(orVotes.reduce(withSentence, choice.error.detail))
+  if (!choice.ok) rejectFile(orVotes.reduce(appendSentence, choice.error.detail))
   const { used, answers } = choice.value
-  const isAnswer = (one: BallotColumn): boolean =>
+
+  const isAnswer = (column: BallotColumn): boolean =>
     answers !== undefined &&
     !options.answers &&
     neededKind(options) === 'places' &&
-    fitOf(one, used, table) === 'needed'
+    measureFit(column, used, table) === 'needed'
   const copies =
     named ??
     headed.find(
-      (one) => headed.length === 1 && !canBeIds(one) && !countsMarks(one, used, table) && !isAnswer(one),
+      (column) =>
+        headed.length === 1 && !canBeIds(column) && !countsMarks(column, used, table) && !isAnswer(column),
     )
-  const others = rest.filter((one) => !used.includes(one))
-  const piles = copies === undefined ? [...headed, ...others.filter((one) => canBeCopies(one, used))] : []
+
+  const others = rest.filter((column) => !used.includes(column))
+  const piles =
+    copies === undefined ? [...headed, ...others.filter((column) => canBeCopies(column, used))] : []
   const unclear = piles.find(({ heading }) => isCopiesHeading(heading) || AMOUNT.test(heading))
   if (unclear !== undefined && !isSettled(options)) {
-    const all = table.columns.filter((one) => one === unclear || used.includes(one)).map((one) => one.heading)
+    const headings = table.columns
+      .filter((column) => column === unclear || used.includes(column))
+      .map((column) => column.heading)
     const asAnswer =
       answers === undefined
         ? `If it has the votes, give ${columnsOption('--places', unclear)}. `
-        : `If it is an answer, give ${optionText('--answers', all)}. `
+        : `If it is an answer, give ${optionText('--answers', headings)}. `
     rejectFile(
       `${columnText(unclear)} is unclear. To count without it, give ` +
-        `${columnsOption('--leave-out', unclear)}. ${asAnswer}${asCopies(unclear)}`,
+        `${columnsOption('--leave-out', unclear)}. ${asAnswer}${suggestCopies(unclear)}`,
     )
   }
+
   const uncounted = copies === undefined ? new Set([...piles, ...others.filter(hasAmounts)]) : []
   const canBeTotals = answers !== undefined && neededKind(options) === 'points' && named === undefined
   const doubts = [
     ...(copies !== undefined && canBeTotals ? [multipliedText(copies)] : []),
-    ...[...uncounted].map((one) => `each row counts once. ${asCopies(one)}`),
-    ...(isSettled(options) ? uncountedVotes(others, table) : []),
+    ...[...uncounted].map((column) => `each row counts once. ${suggestCopies(column)}`),
+    ...(isSettled(options) ? warnOfUncounted(others, table) : []),
   ]
   const parts = { role: answers ? 'answer' : 'place', used, copies } as const
-  if (answers === undefined) return { ...parts, ...guessedNames(table, parts, options), doubts }
+  if (answers === undefined) return { ...parts, ...guessNames(table, parts, options), doubts }
+
   const unmarked = answers.filter((_, i) => !used[i]!.texts.some(table.number))
   if (unmarked.length > 0 && options.answers === undefined)
     doubts.unshift(
@@ -188,14 +214,16 @@ function multipliedText(copies: BallotColumn): string {
   )
 }
 
-function uncountedVotes(others: readonly BallotColumn[], { number }: BallotTable): readonly string[] {
+function warnOfUncounted(others: readonly BallotColumn[], { number }: BallotTable): readonly string[] {
   const hasVotes = ({ heading, texts }: BallotColumn): boolean =>
     !isLabel(heading) && texts.some(number) && texts.every((text) => number(text) !== undefined)
-  return others.filter(hasVotes).map((one) => `${columnText(one)} has numbers or marks, but is not counted`)
+  return others
+    .filter(hasVotes)
+    .map((column) => `${columnText(column)} has numbers or marks, but is not counted`)
 }
 
 /** Guesses what divides the names in a cell, and whether they are ranked. */
-function guessedNames(
+function guessNames(
   table: BallotTable,
   parts: CountColumns,
   options: RankingOptions,
@@ -204,23 +232,26 @@ function guessedNames(
   const first = used[0]!
   const place = options.places === undefined ? rankIn(first.heading) : undefined
   const isHeaded = place !== undefined && (used.length > 1 || place.rest === '')
-  const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
+  const separator = used.length === 1 && !isHeaded ? guessSeparator(first, options) : undefined
   const names = separator === undefined ? {} : { nameSeparator: separator }
+
   if (options.places !== undefined) return names
   if (isHeaded || separator === '>' || isRankingHeading(first.heading))
     return { ...names, namesAre: 'places' }
   if (separator === undefined ? !first.heading.endsWith('?') : first.heading === '') return names
+
   // A form's ranking has all answers in each cell. Its check boxes have only some, in no order of preference.
-  const { ballots } = byRank(table, parts, names, options)
+  const { ballots } = readByRank(table, parts, names, options)
   const isPartial = ballots.some((ballot) => ballot.includes(0) && ballot.includes(1))
   return isPartial ? { ...names, namesAre: 'marks' } : names
 }
 
 /** Returns the sign between the names in the cells of a column, if there is one. */
-function separatorIn(column: BallotColumn, { answers }: RankingOptions): string | undefined {
+function guessSeparator(column: BallotColumn, { answers }: RankingOptions): string | undefined {
   const signs = ['>', ';', ','].filter((sign) => column.texts.some((text) => text.includes(sign, 1)))
   const separator = signs.find((sign) => !answers?.some((name) => name.includes(sign))) ?? signs[0]
   if (separator !== ',' || answers !== undefined) return separator
+
   // A comma can also be a part of a name, as in "Weiß, Jörg".
   const cells = column.texts.filter((text) => !isEmptyRank(text))
   const parts = [...new Set(cells.flatMap((text) => text.split(/ *, */)))]

@@ -10,10 +10,10 @@ import {
   isMark,
   isStamp,
   memoizeCells,
-  numberedHeading,
+  splitHeadingNumber,
   wordKey,
 } from '../cells.ts'
-import { isLabel, isOnlyId, subjectOf } from '../headings.ts'
+import { classifyHeading, isLabel, isOnlyId } from '../headings.ts'
 import { isStrictRanking } from '../kinds.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
 import { neededKind, type RankingOptions } from '../rankings.ts'
@@ -34,7 +34,7 @@ const TOKEN = /^(?!-?\d+\.\d+$)(?=\D*\d)[\w.+-]{7,}$/
 const USUAL_POINTS_MAX = 100
 
 /** Returns the role of each column. */
-export function rolesOf(table: BallotTable, options: RankingOptions): readonly ColumnGuess[] {
+export function guessRoles(table: BallotTable, options: RankingOptions): readonly ColumnGuess[] {
   const { columns, number } = table
   const isRanked = neededKind(options) === 'places'
   const code = isRanked ? CAPITAL_CODE : CODE
@@ -42,14 +42,17 @@ export function rolesOf(table: BallotTable, options: RankingOptions): readonly C
     isAmong(text, options.grades) || (number(text) !== undefined && !code.test(text))
   const numeric = columns.filter(({ texts }) => texts.every(isVote))
   const votes = numeric.filter((column) => !describesRows(column, table, options))
-  const areRankings = isRanked && rankedShare(table.rows, votes, table) > 0.5
+  const areRankings = isRanked && measureRankedShare(table.rows, votes, table) > 0.5
+
   return columns.map((column) => {
-    const isSuspect = subjectIn(column, table) !== undefined || isBeyond(column, table, options)
+    const isSuspect = classifyColumn(column, table) !== undefined || isBeyond(column, table, options)
     if (votes.includes(column) && areRankings && !isSuspect) return 'answer'
-    const fit = isRanked ? fitOf(column, votes, table) : 'open'
+
+    const fit = isRanked ? measureFit(column, votes, table) : 'open'
     if (fit === 'needed') return votes.includes(column) ? 'answer' : 'unclear'
     if (!numeric.includes(column)) return isText(column, fit, table, options) ? 'other' : 'unclear'
     if (!votes.includes(column)) return 'other'
+
     const isOdd = isRanked ? fit === 'spoils' : numbersRows(column) || isSum(column, votes, table)
     return isSuspect || isOdd ? 'unclear' : 'answer'
   })
@@ -57,7 +60,7 @@ export function rolesOf(table: BallotTable, options: RankingOptions): readonly C
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
 export function canBeRanks(headings: readonly string[], options: RankingOptions): boolean {
-  const hasOrder = new Set(headings.map((heading) => numberedHeading(heading)?.place)).size > 1
+  const hasOrder = new Set(headings.map((heading) => splitHeadingNumber(heading)?.place)).size > 1
   const arePlaces = headings.every(
     (heading, i) => heading.replace(/^#|\.$/, '') === `${i + 1}` || canBeRank(heading),
   )
@@ -71,17 +74,18 @@ type Fit = 'needed' | 'spoils' | 'needless' | 'open'
 const NEARLY_ALL = 0.8
 
 /** Compares how many of the rows that fill a column are rankings with it, and without it. */
-export function fitOf(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): Fit {
-  const others = votes.filter((one) => one !== column)
+export function measureFit(column: BallotColumn, votes: readonly BallotColumn[], table: BallotTable): Fit {
+  const others = votes.filter((vote) => vote !== column)
   const filled = table.rows.filter((_, row) => table.number(column.cells[row]!) !== 0)
-  const within = rankedShare(filled, [...others, column], table)
-  const without = rankedShare(filled, others, table)
+  const within = measureRankedShare(filled, [...others, column], table)
+  const without = measureRankedShare(filled, others, table)
+
   if (others.length > 0 && within > Math.max(without, 0.5)) return 'needed'
   if (without > NEARLY_ALL) return within <= 0.5 ? 'spoils' : 'needless'
   return 'open'
 }
 
-function rankedShare(
+function measureRankedShare(
   rows: BallotTable['rows'],
   columns: readonly BallotColumn[],
   { number }: BallotTable,
@@ -94,11 +98,13 @@ function rankedShare(
 /** Whether a column of numbers is no answer: it numbers the rows, or it has a label and no possible votes. */
 function describesRows(column: BallotColumn, table: BallotTable, options: RankingOptions): boolean {
   const { at, heading, texts } = column
-  const subject = subjectIn(column, table)
-  const numbers = texts.map((text) => table.number(text)!).sort((one, other) => one - other)
+  const subject = classifyColumn(column, table)
+  const numbers = texts.map((text) => table.number(text)!).sort((a, b) => a - b)
+
   if (!numbers.at(-1))
-    return subject !== undefined || (isLabel(heading) && texts.length === 0 && !subjectOf(heading))
+    return subject !== undefined || (isLabel(heading) && texts.length === 0 && !classifyHeading(heading))
   if (subject !== undefined && isBeyond(column, table, options)) return true
+
   if (!table.hasHeading || numbers.length < table.rows.length) return false
   const isRunning = numbers.at(-1)! - numbers[0]! === numbers.length - 1
   if (subject === 'id') return isRunning || isRising(column) || isOnlyId(heading)
@@ -108,9 +114,9 @@ function describesRows(column: BallotColumn, table: BallotTable, options: Rankin
 
 /** Whether most numbers of a column are too high for votes, and no column without a label has them, too. */
 function isBeyond(column: BallotColumn, { columns, number }: BallotTable, options: RankingOptions): boolean {
-  const points = subjectOf(column.heading) === 'id' ? USUAL_POINTS_MAX : Infinity
+  const points = classifyHeading(column.heading) === 'id' ? USUAL_POINTS_MAX : Infinity
   const limits = { places: columns.length, marks: 1, grades: options.grades?.length ?? points, points }
-  const others = columns.filter((one) => one !== column && !isLabel(one.heading))
+  const others = columns.filter((other) => other !== column && !isLabel(other.heading))
   const usual = new Set(others.flatMap(({ texts }) => texts))
   const max = limits[neededKind(options)]
   const high = column.cells.filter((cell) => (number(cell) ?? 0) > max && !usual.has(cell))
@@ -119,11 +125,11 @@ function isBeyond(column: BallotColumn, { columns, number }: BallotTable, option
 
 /** Whether a column has the sum of several others in every row. */
 function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number }: BallotTable): boolean {
-  const numbersIn = (row: number): readonly number[] => votes.map((one) => number(one.cells[row]!)!)
+  const numbersIn = (row: number): readonly number[] => votes.map((vote) => number(vote.cells[row]!)!)
   return (
     cells.length > 1 &&
-    cells.every((cell, row) => numbersIn(row).reduce((sum, one) => sum + one) === 2 * number(cell)!) &&
-    cells.some((_, row) => numbersIn(row).filter((one) => one > 0).length > 2)
+    cells.every((cell, row) => numbersIn(row).reduce((sum, points) => sum + points) === 2 * number(cell)!) &&
+    cells.some((_, row) => numbersIn(row).filter((points) => points > 0).length > 2)
   )
 }
 
@@ -135,6 +141,7 @@ function isText(
   { grades }: RankingOptions,
 ): boolean {
   const { at, heading, cells, texts } = column
+
   const isLikeVote = memoizeCells(
     (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,
   )
@@ -142,6 +149,7 @@ function isText(
   const votes = written.filter(isLikeVote).length
   const hasTokens = 2 * texts.filter((text) => TOKEN.test(text)).length > written.length
   if (written.every(isStamp) || isOnlyId(heading) || (hasTokens && written.length > 1)) return true
+
   // One letter can be a mark, but several different ones are codes.
   const hasLetters =
     new Set(texts.map(wordKey)).size > 1 && texts.every((text) => /^\p{L}/u.test(text) && !number(text))
@@ -154,16 +162,19 @@ function isText(
 }
 
 /** Returns the subject of a label. "No" beside "Yes" is no label, nor is "Group 1" beside "Group 2". */
-function subjectIn(column: BallotColumn, table: BallotTable): ReturnType<typeof subjectOf> {
-  const subject = subjectOf(column.heading)
+function classifyColumn(column: BallotColumn, table: BallotTable): ReturnType<typeof classifyHeading> {
+  const subject = classifyHeading(column.heading)
   if (subject === undefined) return undefined
-  const others = table.columns.filter((one) => one !== column)
+
+  const others = table.columns.filter((other) => other !== column)
   if (/^no$/i.test(column.heading) && others.some(({ heading }) => isMark(heading))) return undefined
-  const series = column.texts.length > 0 ? numberedHeading(column.heading)?.rest : undefined
-  const isSeries = series !== undefined && others.some((one) => numberedHeading(one.heading)?.rest === series)
+  const series = column.texts.length > 0 ? splitHeadingNumber(column.heading)?.rest : undefined
+  const isSeries =
+    series !== undefined && others.some((other) => splitHeadingNumber(other.heading)?.rest === series)
+
   // Beside a column of names, "Ward 1" and "Ward 2" can have the totals of these names.
-  const isAside = (one: BallotColumn): boolean =>
-    (isLabel(one.heading) || one.texts.every(isStamp)) && !hasNames(one, table)
+  const isAside = (other: BallotColumn): boolean =>
+    (isLabel(other.heading) || other.texts.every(isStamp)) && !hasNames(other, table)
   return isSeries && others.every(isAside) ? undefined : subject
 }
 

@@ -6,56 +6,69 @@ import { optionText } from '../advice.ts'
 import { areSameNames, isAmong, isEmptyRank, isStamp, memoizeCells, rankIn, wordKey } from '../cells.ts'
 import { isOwnHeading } from '../count-note.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
-import { type BallotTable, filled, isLetter, numbersOf, type RowMapping, rowText } from '../layout.ts'
+import {
+  type BallotTable,
+  createNumberReader,
+  dropEmpty,
+  isLetter,
+  type RowMapping,
+  rowText,
+} from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { quote, type RankingOptions, rejectFile, someOf } from '../rankings.ts'
+import { listSome, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 
 /** Maximum number of rows of a title. */
 const TITLE_ROWS_MAX = 20
 
 /** Returns which rows are ballots. The numbers of rows in a mapping never apply to another file. */
 export function proposeRows(
-  all: readonly TableRow[],
+  sheetRows: readonly TableRow[],
   options: RankingOptions,
   isOtherFile: boolean,
 ): RowMapping {
   const { mapping, skipRows = [] } = options
   const stated = isOtherFile ? undefined : mapping
   const skipped = new Set([...(stated?.skippedRows ?? []), ...skipRows])
-  const rows = all.filter((row) => !skipped.has(row.number))
+  const rows = sheetRows.filter((row) => !skipped.has(row.number))
   if (rows.length === 0) rejectFile('every row is left out')
-  const number = numbersOf(all, options)
+
+  const number = createNumberReader(sheetRows, options)
   const headingRow =
     options.headingRow ??
     stated?.headingRow ??
-    (mapping ? rowWithHeadings(rows, mapping) : (rows[headingIndex(rows, number, options)]?.number ?? 0))
+    (mapping
+      ? findMappedHeading(rows, mapping)
+      : (rows[guessHeadingIndex(rows, number, options)]?.number ?? 0))
   const heading = rows.find((row) => row.number === headingRow)?.cells ?? []
   if (headingRow > 0 && heading.length === 0)
     rejectFile(
       `line ${headingRow} is empty or left out, so it is no heading; give another with --heading-row`,
     )
-  const last = all.at(-1)!.number
+
+  const last = sheetRows.at(-1)!.number
   const beyond = [...skipped].find((row) => row > last)
   if (beyond !== undefined)
     rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
+
   const isRepeated = ({ cells }: TableRow): boolean =>
     stated?.skippedRows === undefined &&
     cells.length === heading.length &&
     cells.every((cell, at) => cell === heading[at]) &&
     cells.some((cell) => number(cell) === undefined || rankIn(cell) !== undefined)
-  const skippedRows = all
+  const skippedRows = sheetRows
     .filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row)))
     .map((row) => row.number)
+
   if (isOtherFile && mapping?.skippedRows?.length && options.skipRows === undefined)
     rejectFile(
-      `the mapping leaves out line ${someOf(mapping.skippedRows)} of another file; name the rows of this ` +
+      `the mapping leaves out line ${listSome(mapping.skippedRows)} of another file; name the rows of this ` +
         'file that are no ballots with --skip-rows, or give --skip-rows none',
     )
   return { ...(mapping?.hiddenRows && { hiddenRows: mapping.hiddenRows }), headingRow, skippedRows }
 }
 
 /** Returns the number of the first row that has all headings of a mapping. */
-function rowWithHeadings(rows: readonly TableRow[], { columns, headingRow }: BallotMapping): number {
+function findMappedHeading(rows: readonly TableRow[], { columns, headingRow }: BallotMapping): number {
   const names = Object.values(columns)
     .flat()
     .filter((name) => typeof name === 'string')
@@ -63,33 +76,36 @@ function rowWithHeadings(rows: readonly TableRow[], { columns, headingRow }: Bal
     rejectFile(
       'the mapping does not show which row of this file is the heading; give --heading-row N or none',
     )
+
   const start = rows.slice(0, (headingRow ?? 1) + TITLE_ROWS_MAX)
   const missing = start.map(({ cells }) => names.filter((name) => !isAmong(name, cells)))
-  const fewest = missing.reduce((best, one) => (one.length < best.length ? one : best))
+  const fewest = missing.reduce((best, lacked) => (lacked.length < best.length ? lacked : best))
   if (fewest.length > 0)
-    rejectFile(`its heading lacks ${someOf(fewest.map(quote))}; correct the mapping, or give --heading-row`)
+    rejectFile(`its heading lacks ${listSome(fewest.map(quote))}; correct the mapping, or give --heading-row`)
   return start[missing.indexOf(fewest)]!.number
 }
 
 /** Returns the index of the heading row, or -1 if the list begins with a ballot. */
-function headingIndex(
+function guessHeadingIndex(
   rows: readonly TableRow[],
   number: BallotTable['number'],
   options: RankingOptions,
 ): number {
   const start = rows.slice(0, TITLE_ROWS_MAX + 1)
-  const wide = start.findIndex(({ cells }) => filled(cells).length > 1)
+  const wide = start.findIndex(({ cells }) => dropEmpty(cells).length > 1)
   const [first, ...below] = rows as readonly [TableRow, ...TableRow[]]
   if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   if (wide === 0) return -1
-  const text = filled(first.cells)[0]!
-  if (isAmong(text, placeHeadings(options, below)) || rankIn(text) !== undefined) return 0
+
+  const text = dropEmpty(first.cells)[0]!
+  if (isAmong(text, listPlaceHeadings(options, below)) || rankIn(text) !== undefined) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
   const isVote = memoizeCells((cell: string) => isEmptyRank(cell) || isAmong(cell, options.answers))
-  if (rows.every(({ cells }) => filled(cells).every(isVote))) return -1
+  if (rows.every(({ cells }) => dropEmpty(cells).every(isVote))) return -1
   if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
+
   const names = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
   const answers = [...names].filter((name) => !isEmptyRank(name)).slice(0, COLUMNS_MAX)
   return rejectFile(
@@ -100,7 +116,7 @@ function headingIndex(
 }
 
 /** Returns the names of `--places` that can be headings. If ballots have such letters, these are answers. */
-function placeHeadings({ places = [] }: RankingOptions, below: readonly TableRow[]): readonly string[] {
+function listPlaceHeadings({ places = [] }: RankingOptions, below: readonly TableRow[]): readonly string[] {
   const areAnswers = places.some((name) => isLetter(name) && below.some(({ cells }) => isAmong(name, cells)))
   return areAnswers ? places.filter((name) => !isLetter(name)) : places
 }
@@ -112,14 +128,16 @@ function isHeading(
   number: BallotTable['number'],
   options: RankingOptions,
 ): boolean {
-  const cells = filled(row.cells)
+  const cells = dropEmpty(row.cells)
   if (cells.some((cell) => isOwnHeading(cell) || rankIn(cell) !== undefined)) return true
-  if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
+  if (listPlaceHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells)))
+    return true
   const { places = [] } = options
   if (places.every(isLetter) && wordKey(places.join()) === wordKey(cells.join()))
     rejectFile(
       `${rowText(row)} can be a heading or a ballot; give --heading-row ${row.number} or --heading-row none`,
     )
+
   const isNumber = (cell: string): boolean => number(cell) !== undefined
   // Below the name of an answer stand its numbers. If other names stand there, the row is a ballot.
   const isAnswer = memoizeCells(
@@ -128,32 +146,36 @@ function isHeading(
       cell.split(/[>=;]/).every((name) => isAmong(name, options.answers)),
   )
   const isAboveAnswers = (cell: string, at: number): boolean => {
-    const under = below.map((one) => one.cells[at] ?? '')
+    const under = below.map((lower) => lower.cells[at] ?? '')
     return (
-      under.some((one) => one !== cell && isAnswer(one)) &&
-      !under.some((one) => number(one) && !isAnswer(one))
+      under.some((lower) => lower !== cell && isAnswer(lower)) &&
+      !under.some((lower) => number(lower) && !isAnswer(lower))
     )
   }
   if (row.cells.some((cell, at) => isAnswer(cell) && isAboveAnswers(cell, at))) return false
+
   const [corner = '', ...names] = row.cells
   const hasCorner =
     corner === '' ? below.every(({ cells }) => cells[0] !== '') : isLabel(corner) && !/\d/.test(corner)
   if (hasCorner && areSameNames(names, options.places ?? options.answers)) return true
   if (isBallotOfNames(row, below, number)) return false
-  const formOf = memoizeCells((cell: string) => {
+
+  const classifyCell = memoizeCells((cell: string) => {
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
     return isNumber(cell) ? 'mark' : 'word'
   })
   const isWritten = memoizeCells((cell: string) => !isEmptyRank(cell))
   // A heading has another form than most cells below it, such as a word above digits.
   const standsOut = row.cells.some((cell, at) => {
-    const under = below.map((one) => one.cells[at] ?? '').filter(isWritten)
-    const alike = under.filter((one) => formOf(one) === formOf(cell))
+    const under = below.map((lower) => lower.cells[at] ?? '').filter(isWritten)
+    const alike = under.filter((lower) => classifyCell(lower) === classifyCell(cell))
     return isWritten(cell) && alike.length * 2 < under.length
   })
+
   const isNamed = cells.every((cell) => isAmong(cell, options.answers))
-  if (cells.every((cell) => formOf(cell) === 'digits') && !isNamed && namesAgain(row, below)) return false
-  if ((below.length > 0 || cells.every(isNumber)) && below.every((one) => one.cells.every(isNumber)))
+  if (cells.every((cell) => classifyCell(cell) === 'digits') && !isNamed && namesAgain(row, below))
+    return false
+  if ((below.length > 0 || cells.every(isNumber)) && below.every((lower) => lower.cells.every(isNumber)))
     return standsOut || !cells.every(isNumber) || (isNamed && options.places === undefined)
   return standsOut || (!isNamed && !namesAgain(row, below))
 }
@@ -175,8 +197,8 @@ function isBallotOfNames(
 
 /** Whether a name in a row occurs again in the rows below. */
 function namesAgain({ cells }: TableRow, below: readonly TableRow[]): boolean {
-  const namesIn = (cell: string): readonly string[] => filled(cell.split(/[>=;]/).map(wordKey))
-  const names = new Set(cells.flatMap(namesIn))
-  const isAgain = memoizeCells((cell: string) => namesIn(cell).some((name) => names.has(name)))
+  const splitNames = (cell: string): readonly string[] => dropEmpty(cell.split(/[>=;]/).map(wordKey))
+  const names = new Set(cells.flatMap(splitNames))
+  const isAgain = memoizeCells((cell: string) => splitNames(cell).some((name) => names.has(name)))
   return below.some((row) => row.cells.some(isAgain))
 }

@@ -17,20 +17,21 @@ const POSTCODE_FIRST = 'AR'
 const NUMBER_FIRST: readonly string[] = ['DZ', 'HK', 'IN', 'LK', 'MA', 'MY', 'PH', 'PK', 'TH', 'TN', 'VN']
 
 /** Returns the lines of an address. If it names no known country, the letter's language tag decides. */
-export function orderedLines(name: string, texts: AddressTexts, tag: string): readonly string[] {
+export function orderAddress(name: string, texts: AddressTexts, tag: string): readonly string[] {
   const locale = new Intl.Locale(tag)
-  const country = countryCalled(texts.country, tag) ?? countryCalled(locale.region ?? '', tag)
+  const country = findCountry(texts.country, tag) ?? findCountry(locale.region ?? '', tag)
   const language = country === undefined ? locale.language : languageOf(country)
   const order = country ?? ORDER_OF_LANGUAGE[language] ?? POSTCODE_FIRST
   const isLatin = !/[^\P{L}\p{Script=Latin}]/u.test(texts.line + texts.street + texts.city)
   const isNumberFirst = ['en', 'fr'].includes(language) || NUMBER_FIRST.includes(order)
+
   const lines =
     order === 'JP' && (!isLatin || locale.language === 'ja')
-      ? japaneseLines(name, texts)
+      ? orderJapanese(name, texts)
       : [
-          inOrder(order, isLatin, [
+          orderParts(order, isLatin, [
             name,
-            streetLines(texts, isNumberFirst),
+            joinStreetLines(texts, isNumberFirst),
             texts.city,
             texts.region,
             texts.postcode,
@@ -41,25 +42,26 @@ export function orderedLines(name: string, texts: AddressTexts, tag: string): re
 }
 
 /** Joins all parts but the place. Without a street, the house number belongs to the first line. */
-function streetLines(
+function joinStreetLines(
   { extra, line, street, number, apartment, box }: AddressTexts,
   isNumberFirst: boolean,
 ): string {
   const [above, road = '', ...below] = street === '' ? ['', ...line.split('\n')] : [line, street]
-  const house = joined(isNumberFirst ? [number, road] : [road, number], ' ')
-  return joined([extra, above, joined([house, apartment], ', '), ...below, box], '\n')
+  const house = joinFilled(isNumberFirst ? [number, road] : [road, number], ' ')
+  return joinFilled([extra, above, joinFilled([house, apartment], ', '), ...below, box], '\n')
 }
 
 /**
  * Lets the package order digits that stand for the parts. With the real texts, it would drop each part that
  * the country's post does not need, and add prefixes such as "CH-" that a cell may already have.
  */
-function inOrder(
+function orderParts(
   postalCountry: string,
   isLatin: boolean,
   parts: readonly [name: string, street: string, city: string, region: string, postcode: string],
 ): string {
-  const [administrativeArea, postalCode] = [parts[3] && '3', parts[4] && '4']
+  const administrativeArea = parts[3] && '3'
+  const postalCode = parts[4] && '4'
   const digits = { name: '0', addressLines: ['1'], locality: parts[2] && '2', administrativeArea, postalCode }
   let pattern = formatAddress({ postalCountry, ...digits }, isLatin ? 'latin' : 'local').join('\n')
   if (parts[2] && !pattern.includes('2')) pattern = pattern.replace('1', '1\n2')
@@ -72,24 +74,26 @@ function inOrder(
  * Returns a Japanese address: the postcode first, and the name with an honorific last. The parts of the place
  * go from large to small, and are joined without spaces if they contain kanji.
  */
-function japaneseLines(name: string, texts: AddressTexts): readonly string[] {
+function orderJapanese(name: string, texts: AddressTexts): readonly string[] {
   const postcode = texts.postcode.replace(/^(\d{3})(\d{4})$/, '$1-$2')
   const [first = '', ...others] = texts.line.split('\n')
   const place = [texts.region, texts.city, first, texts.street, texts.number]
     .filter(Boolean)
     // Numbers from two columns must not run together: block 2 and house 3 are 2-3.
-    .map((text, i, all) => (/\p{Nd}$/u.test(text) && /^\p{Nd}/u.test(all[i + 1] ?? '') ? `${text}-` : text))
+    .map((text, i, parts) =>
+      /\p{Nd}$/u.test(text) && /^\p{Nd}/u.test(parts[i + 1] ?? '') ? `${text}-` : text,
+    )
   return [
     postcode === '' || postcode.startsWith('〒') ? postcode : `〒${postcode}`,
     place.join(/\p{Script=Han}/u.test(place.join('')) ? '' : ' '),
-    joined([others.join('\n'), texts.extra, texts.apartment], ' '),
+    joinFilled([others.join('\n'), texts.extra, texts.apartment], ' '),
     texts.box,
     texts.country,
     `${name} 様`,
   ]
 }
 
-function joined(texts: readonly string[], separator: string): string {
+function joinFilled(texts: readonly string[], separator: string): string {
   return texts.filter(Boolean).join(separator)
 }
 
@@ -97,29 +101,31 @@ function languageOf(country: string): string {
   return new Intl.Locale(`und-${country}`).maximize().language
 }
 
-let known: { readonly tag: string; readonly countries: ReadonlyMap<string, string> } | undefined
+let cached: { readonly tag: string; readonly countries: ReadonlyMap<string, string> } | undefined
 
-function countryCalled(text: string, tag: string): string | undefined {
+function findCountry(text: string, tag: string): string | undefined {
   if (text === '') return undefined
-  if (known?.tag !== tag) known = { tag, countries: countriesByName(tag) }
-  return known.countries.get(headingKey(text))
+  if (cached?.tag !== tag) cached = { tag, countries: indexCountries(tag) }
+  return cached.countries.get(headingKey(text))
 }
 
 /** Indexes the countries by code, and by name in their own language, the letter's, and those of psephos. */
-function countriesByName(tag: string): ReadonlyMap<string, string> {
-  const namersOf = (language: string): readonly Intl.DisplayNames[] =>
+function indexCountries(tag: string): ReadonlyMap<string, string> {
+  const createNamers = (language: string): readonly Intl.DisplayNames[] =>
     (['long', 'short'] as const).map(
       (style) => new Intl.DisplayNames([language, 'en'], { type: 'region', style }),
     )
-  const namers = [...Object.keys(LANGUAGES), tag].flatMap(namersOf)
+  const namers = [...Object.keys(LANGUAGES), tag].flatMap(createNamers)
+
   const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ']
   // A former code, such as DD, has the name of today's country.
   const codes = letters
     .flatMap((first) => letters.map((second) => first + second))
     .filter((code) => namers[0]!.of(code) !== code && new Intl.Locale(`und-${code}`).region === code)
+
   return new Map(
     codes.flatMap((code) => {
-      const names = [...namers, ...namersOf(languageOf(code))].map((namer) => namer.of(code)!)
+      const names = [...namers, ...createNamers(languageOf(code))].map((namer) => namer.of(code)!)
       return [code, ...names].map((name) => [headingKey(name), code] as const)
     }),
   )

@@ -67,9 +67,10 @@ const MAILING =
   /^(?:mailing|mail|postal|post|correspondence|versand|zustell|почтовый|送付先)|(?:mailing|postale?|decorrespondance|decorrespondencia)$/
 const HOME = /^(?:home|residential|residence|wohn)/
 
-function roleOf(heading: string): AddressRole | undefined {
+function guessRole(heading: string): AddressRole | undefined {
   if (heading.endsWith(HOUSE_NUMBER_MARK)) return 'number'
   if (kindOf(heading) === 'email') return undefined
+
   // Try the words in brackets first, as in "Address (mailing)".
   for (const text of [heading.replace(/[()]/g, ''), heading]) {
     const key = headingKey(text).replace(/[_/]/g, '')
@@ -83,7 +84,7 @@ function roleOf(heading: string): AddressRole | undefined {
 
 /** Whether a column holds a part of a postal address. */
 export function isAddressHeading(heading: string): boolean {
-  return roleOf(heading) !== undefined
+  return guessRole(heading) !== undefined
 }
 
 /** Matches a number in the name of a street, as in "Calle 5", "9 de Julio" and "Rue du 8 Mai 1945". */
@@ -97,19 +98,18 @@ const NUMBER_IN_NAME = new RegExp(
  * Finds a column such as "No." that has house numbers, not voter numbers. It must directly follow the street,
  * and most streets must lack a number of their own.
  */
-export function houseNumberColumn(
-  headings: readonly string[],
-  rows: readonly TableRow[],
-): number | undefined {
-  if (headings.some((heading) => roleOf(heading) === 'number')) return undefined
-  const preferred = preferredHeadings(headings)
+export function findHouseNumbers(headings: readonly string[], rows: readonly TableRow[]): number | undefined {
+  if (headings.some((heading) => guessRole(heading) === 'number')) return undefined
+
+  const preferred = selectPlainest(headings)
   const column = headings.findIndex(
     (heading, i) =>
       /^(?:n[or°]?|num|number|numm?er|numero|cislo|broj|номер|#)$/.test(headingKey(heading) || heading) &&
       preferred.includes(headings[i - 1] ?? '') &&
-      ['street', 'line'].includes(roleOf(headings[i - 1] ?? '') ?? ''),
+      ['street', 'line'].includes(guessRole(headings[i - 1] ?? '') ?? ''),
   )
   if (column === -1) return undefined
+
   const streets = rows.map(({ cells }) => cells[column - 1] ?? '').filter((cell) => cell !== '')
   const numbered = streets.filter((street) => /\d\p{L}?(?:$|[\s,])/u.test(street.replace(NUMBER_IN_NAME, '')))
   return 2 * numbered.length < streets.length ? column : undefined
@@ -117,17 +117,21 @@ export function houseNumberColumn(
 
 /** Proposes the roles of a list's columns. Of two columns for one part, it takes the plainer heading. */
 export function proposeAddress(headings: readonly string[]): AddressColumns {
-  const found = headings
-    .flatMap((heading) => columnOf(heading) ?? [])
-    .sort((one, other) => one.line - other.line || rankOf(one.heading) - rankOf(other.heading))
-    .filter((one, i, all) => all.findIndex(({ role, line }) => role === one.role && line === one.line) === i)
-  const has = (role: string): boolean => found.some((one) => one.role === role)
+  const columns = headings
+    .flatMap((heading) => classifyHeading(heading) ?? [])
+    .sort((a, b) => a.line - b.line || rankOf(a.heading) - rankOf(b.heading))
+    .filter(
+      (column, i, sorted) =>
+        sorted.findIndex(({ role, line }) => role === column.role && line === column.line) === i,
+    )
+  const has = (role: string): boolean => columns.some((column) => column.role === role)
   const hasMailing = STREET_PARTS.some((part) => has(`mailing-${part}`))
+
   const address: AddressColumns = {}
-  for (const { heading, role: own } of found) {
+  for (const { heading, role: headed } of columns) {
     // A street is the first line if the numbered lines begin later, as in "Street, Address 2".
-    const lines = found.find(({ role }) => role === own.replace('street', 'line'))
-    let role = lines && lines.line > 1 ? lines.role : own
+    const lines = columns.find(({ role }) => role === headed.replace('street', 'line'))
+    let role = lines && lines.line > 1 ? lines.role : headed
     // Without a column for a second street, a heading such as "Post town" belongs to the only address.
     const part = role.replace('mailing-', '') as AddressPart
     if (!hasMailing && role !== part && !has(part)) role = part
@@ -140,23 +144,25 @@ export function proposeAddress(headings: readonly string[]): AddressColumns {
 const LINE_NUMBER = /(?<!\d)[1-9](?= ?(?:\(|$))/
 
 /** Reads a heading. `line` is the number of a numbered line, and 0 for all other columns. */
-function columnOf(
+function classifyHeading(
   heading: string,
 ): { readonly heading: string; readonly role: AddressRole; readonly line: number } | undefined {
   const plain = heading.replace(/[１-９]/g, (digit) => digit.normalize('NFKC'))
   const [digit] = LINE_NUMBER.exec(plain) ?? []
-  const first = digit && (roleOf(plain.replace(LINE_NUMBER, '1')) ?? roleOf(plain.replace(LINE_NUMBER, '')))
+  const first =
+    digit && (guessRole(plain.replace(LINE_NUMBER, '1')) ?? guessRole(plain.replace(LINE_NUMBER, '')))
   if (first && /line|street/.test(first))
     return { heading, role: first.startsWith('mailing') ? 'mailing-line' : 'line', line: Number(digit) }
-  const role = roleOf(heading)
+
+  const role = guessRole(heading)
   return role && { heading, role, line: 0 }
 }
 
 /** Returns the plainest headings of each part. */
-function preferredHeadings(headings: readonly string[]): readonly string[] {
+function selectPlainest(headings: readonly string[]): readonly string[] {
   const ranked = headings
     .filter(isAddressHeading)
-    .map((heading) => ({ heading, role: roleOf(heading), rank: rankOf(heading) }))
+    .map((heading) => ({ heading, role: guessRole(heading), rank: rankOf(heading) }))
   return ranked
     .filter(({ role, rank }) => !ranked.some((other) => other.role === role && other.rank < rank))
     .map(({ heading }) => heading)

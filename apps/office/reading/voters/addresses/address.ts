@@ -1,5 +1,5 @@
 /** Builds a voter's postal address from the roles of the list's columns. It never interprets a heading. */
-import { type AddressTexts, orderedLines } from './address-country.ts'
+import { type AddressTexts, orderAddress } from './address-country.ts'
 import { ADDRESS_PARTS, type AddressColumns, type AddressPart, STREET_PARTS } from './address-roles.ts'
 
 /** A voter's cells by their headings, in the order of the list. */
@@ -26,7 +26,7 @@ export function headingsOf(address: AddressColumns): readonly string[] {
 }
 
 /** Joins the filled cells under these headings. */
-export function textUnder(cells: CellsByHeading, headings: readonly string[] = [], separator = ' '): string {
+export function joinCells(cells: CellsByHeading, headings: readonly string[] = [], separator = ' '): string {
   let text = ''
   for (const heading of headings) if (cells[heading]) text += (text && separator) + cells[heading]
   return text
@@ -36,19 +36,21 @@ export function textUnder(cells: CellsByHeading, headings: readonly string[] = [
  * Returns the columns that one voter's letter prints, without mailing roles. A mailing address replaces the
  * home address. If the voter has no street at home, columns such as "City" belong to the mailing address.
  */
-export function columnsFor(address: AddressColumns, cells: CellsByHeading): AddressColumns {
+export function chooseAddressColumns(address: AddressColumns, cells: CellsByHeading): AddressColumns {
   if (!Object.keys(address).some((role) => role.startsWith('mailing'))) return address
-  const hasHome = textUnder(cells, address.line) + textUnder(cells, address.street) !== ''
-  const isFilled = STREET_PARTS.some((part) => textUnder(cells, address[`mailing-${part}`]) !== '')
+
+  const hasHome = joinCells(cells, address.line) + joinCells(cells, address.street) !== ''
+  const isFilled = STREET_PARTS.some((part) => joinCells(cells, address[`mailing-${part}`]) !== '')
   const headings = isFilled ? ADDRESS_PARTS.flatMap((part) => address[`mailing-${part}`] ?? []) : []
-  const mailing = textUnder(cells, headings)
+  const mailing = joinCells(cells, headings)
   const hasMailing = isFilled && (!hasHome || isPostal(mailing))
   const keepsPlace = hasMailing && !/[,\n]/.test(mailing) && sharesPlace(address, headings, cells)
+
   const chosen: AddressColumns = {}
   for (const part of ADDRESS_PARTS) {
     const isKept = !hasMailing || !hasHome || (keepsPlace && PLACE_PARTS.includes(part))
-    const own = hasMailing ? address[`mailing-${part}`] : undefined
-    if (own?.length) chosen[part] = own
+    const mailingColumns = hasMailing ? address[`mailing-${part}`] : undefined
+    if (mailingColumns?.length) chosen[part] = mailingColumns
     else if (isKept && address[part]?.length) chosen[part] = address[part]
   }
   return chosen
@@ -64,31 +66,33 @@ function sharesPlace(address: AddressColumns, mailing: readonly string[], cells:
   if (address['mailing-city']?.length || address['mailing-postcode']?.length) return false
   const used = headingsOf(address)
   const ordered = Object.keys(cells).filter((heading) => used.includes(heading))
-  const first = ordered.findIndex((one) => address.city?.includes(one) || address.postcode?.includes(one))
+  const first = ordered.findIndex(
+    (heading) => address.city?.includes(heading) || address.postcode?.includes(heading),
+  )
   return mailing.includes(ordered[first - 1] ?? '')
 }
 
 /** Returns the voter's name and address as lines, in the order of the address's country. */
-export function addressLines(
+export function formatAddressLines(
   name: string,
   address: AddressColumns,
   cells: CellsByHeading,
   language: string,
 ): readonly string[] {
-  const columns = columnsFor(address, cells)
+  const columns = chooseAddressColumns(address, cells)
   const textOf = (part: AddressPart): string => {
     const separator = part === 'extra' || part === 'line' ? '\n' : ' '
-    const text = textUnder(cells, columns[part], separator).replaceAll('\r', '')
-    return part === 'apartment' || part === 'box' ? labelled(text, columns[part]?.[0]) : text
+    const text = joinCells(cells, columns[part], separator).replaceAll('\r', '')
+    return part === 'apartment' || part === 'box' ? addLabel(text, columns[part]?.[0]) : text
   }
   const texts = Object.fromEntries(ADDRESS_PARTS.map((part) => [part, textOf(part)])) as AddressTexts
-  return orderedLines(name, texts, language)
+  return orderAddress(name, texts, language)
 }
 
 /**
  * Puts its heading before a bare "4B" or "9", as in "Apt 4B" and "PO Box 9". A heading such as "UNIT_NO" or
  * one in kanji would not read as a part of the address.
  */
-function labelled(text: string, heading = ''): string {
+function addLabel(text: string, heading = ''): string {
   return /^$|\p{L}{2}|#/u.test(text) || /[_\d\p{Script=Han}]/u.test(heading) ? text : `${heading} ${text}`
 }

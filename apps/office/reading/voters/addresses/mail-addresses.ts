@@ -12,7 +12,7 @@ const ADDRESS = /^[^\s@<>()[\]\\,;:"\p{C}]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M
  * Returns the address in a cell such as `Ada <ada@athens.example>`; undefined if there is none, or more than
  * one.
  */
-export function addressIn(cell: string): string | undefined {
+export function extractAddress(cell: string): string | undefined {
   const text = cell.trim().replace(/^mailto:/i, '')
   const address = (/^[^<>@]*<([^<>]*)>$/.exec(text)?.[1] ?? text).trim()
   return ADDRESS.test(address) && address.length <= ADDRESS_LENGTH_MAX ? address : undefined
@@ -30,7 +30,7 @@ export function addressKey(address: string): string {
 }
 
 /** Undoes the escapes of quoted-printable (RFC 2045, 6.7), delivery reports (RFC 6533, 3) and HTML. */
-export function unescaped(text: string): string {
+export function undoEscapes(text: string): string {
   const joined = text.replace(/=\r?\n/g, '')
   const decoded = /quoted-printable/i.test(text)
     ? joined.replace(/(?:=[\dA-F]{2}){1,999}/g, (run) =>
@@ -46,16 +46,16 @@ export function unescaped(text: string): string {
 }
 
 /** Returns the {@link addressKey} of every address in a text, such as a bounced e-mail. */
-export function addressesIn(text: string): ReadonlySet<string> {
+export function extractAddresses(text: string): ReadonlySet<string> {
   // Split the text into words first, which is always fast. A regular expression for whole addresses can be
   // very slow on some texts.
-  const words = unescaped(text)
+  const words = undoEscapes(text)
     .split(/[\s<>()[\]\\,;:"“”„«»「」『』（）＜＞、。，：；،؛…\p{Bidi_Control}]+/u)
     .filter((word) => word.includes('@'))
   return new Set(
     words.flatMap((word) => {
       // An apostrophe at either end is a quotation mark. Inside, it belongs to the address.
-      const address = addressIn(word.replace(/^(?:\w+=)?['‘`]|['’]s$|['’`.?!]{1,4}$/g, ''))
+      const address = extractAddress(word.replace(/^(?:\w+=)?['‘`]|['’]s$|['’`.?!]{1,4}$/g, ''))
       return address === undefined ? [] : [addressKey(address)]
     }),
   )

@@ -2,8 +2,8 @@
 import { headingKey } from '../../tables/headings.ts'
 import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
-import { type ColumnProposal, freeColumns, isUnique, nameLike, type ProfiledTable } from './columns.ts'
-import { compoundKindOf } from './compound-headings.ts'
+import { type ColumnProposal, findNameLike, freeColumns, isUnique, type ProfiledTable } from './columns.ts'
+import { guessCompoundKind } from './compound-headings.ts'
 import { columnsText, type MappingWarning } from './mapping-warning.ts'
 import type { CellShape } from './shapes.ts'
 
@@ -21,24 +21,26 @@ const DOUBTS = {
   'addresses-unused': ['unusedAddresses', 'address'],
 } as const
 
-export function columnWarnings(
+export function checkColumns(
   table: ProfiledTable,
   roles: RoleColumns<VoterRole>,
   rivals: ColumnProposal['rivals'],
 ): readonly MappingWarning[] {
   const { headings, hasHeading, profiles, stated } = table
   const { name = [], id = [], email = [], weight = [], papers: _papers, ...address } = roles
+
   const doubts: MappingWarning[] = []
   const add = (code: keyof typeof DOUBTS, columns: readonly number[] = []): void => {
     const [key, field] = DOUBTS[code]
     if (columns.length === 0 || stated[field === 'address' ? 'line' : field] !== undefined) return
-    const option = (role: string, some: readonly number[]): string =>
-      `--${role}-column ${some.map((i) => optionValue(i, headings)).join('+') || 'none'}`
+
+    const option = (role: string, indexes: readonly number[]): string =>
+      `--${role}-column ${indexes.map((i) => optionValue(i, headings)).join('+') || 'none'}`
     const readings =
       field === 'name'
-        ? nameReadings(
+        ? addJoinedReadings(
             code === 'name-guessed'
-              ? [columns, ...nameLike(table, roles).map((i) => [i])]
+              ? [columns, ...findNameLike(table, roles).map((i) => [i])]
               : columns.map((i) => [i]),
           )
         : [...columns.map((i) => [i]), []]
@@ -46,8 +48,12 @@ export function columnWarnings(
       field === 'weight' && code !== 'weight-guessed' && id.length === 0
         ? columns.filter((i) => isUnique(table, [i]))
         : []
-    const options = [...ids.map((i) => option('id', [i])), ...readings.map((one) => option(field, one))]
+    const options = [
+      ...ids.map((i) => option('id', [i])),
+      ...readings.map((reading) => option(field, reading)),
+    ]
     if (field === 'name') options.push('other columns, joined by +')
+
     doubts.push({
       code,
       message: (t) => t.mapping[key]({ columns: columnsText(columns, headings) }),
@@ -56,13 +62,17 @@ export function columnWarnings(
       isBlocking: code.endsWith('unclear'),
     })
   }
+
   const unused = (shape: CellShape): readonly number[] =>
     freeColumns(table, roles).filter((i) => profiles[i]!.shape === shape)
-  const isUnknown = (i: number): boolean => hasHeading && compoundKindOf(headings[i]!) === undefined
-  const isPartial = name.length === 1 && !profiles[name[0]!]!.hasSpaces && nameLike(table, roles).length > 0
+
+  const isUnknown = (i: number): boolean => hasHeading && guessCompoundKind(headings[i]!) === undefined
+  const isPartial =
+    name.length === 1 && !profiles[name[0]!]!.hasSpaces && findNameLike(table, roles).length > 0
   const areNumbers = headings.length > 1 && !hasHeading && name.some((i) => profiles[i]!.shape === 'number')
   if (rivals.name !== undefined) add('name-unclear', rivals.name)
   else if (isPartial || areNumbers || (headings.length > 1 && name.some(isUnknown))) add('name-guessed', name)
+
   if (rivals.weight !== undefined) add('weight-unclear', rivals.weight)
   else if (weight.length === 0) add('numbers-unused', unused('number'))
   // `weight` is the heading that psephos itself writes and documents.
@@ -71,16 +81,19 @@ export function columnWarnings(
       'weight-guessed',
       weight.filter((i) => headingKey(headings[i]!) !== 'weight' || headings[i]!.includes('(')),
     )
+
   // A list whose street the user had to name can have a second address, with better known headings.
   if (stated.line?.length || stated.street?.length) {
     add('city-guessed', address.city)
     add('postcode-guessed', address.postcode)
   }
+
   add(
     'email-guessed',
     email.filter((i) => isUnknown(i) && !name.includes(i)),
   )
   add('emails-unused', unused('email'))
+
   if (
     !Object.values(address)
       .flat()
@@ -91,17 +104,18 @@ export function columnWarnings(
       'addresses-unused',
       unused('street').filter((i) => profiles[i]!.isVaried),
     )
-  return [...doubts, ...separatorDoubts(table)]
+
+  return [...doubts, ...warnOfSeparator(table)]
 }
 
 /** Adds the readings in which the first two candidates are the parts of one name, in either order. */
-function nameReadings(candidates: readonly (readonly number[])[]): readonly (readonly number[])[] {
+function addJoinedReadings(candidates: readonly (readonly number[])[]): readonly (readonly number[])[] {
   const [first = [], second] = candidates
   return second ? [...candidates, [...first, ...second], [...second, ...first]] : candidates
 }
 
 /** A comma between words is taken for part of a name such as "Weiß, Jörg". Without a space, it rarely is. */
-function separatorDoubts({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
+function warnOfSeparator({ headings, rows, stated }: ProfiledTable): readonly MappingWarning[] {
   if (stated.name || headings.length > 1 || !rows.every(({ cells }) => /,\S/.test(cells[0]!))) return []
   const advice = 'add --separator , if the commas separate columns, or else --name-column A'
   return [

@@ -7,7 +7,7 @@ import { isAddressHeading } from '../addresses/address-roles.ts'
 import type { VoterRole } from '../mapping.ts'
 import { nameKey } from '../names.ts'
 import { groupValues } from '../values.ts'
-import { compoundKindOf, mentions } from './compound-headings.ts'
+import { guessCompoundKind, mentions } from './compound-headings.ts'
 import { areMarks } from './marks.ts'
 import { isTotal } from './notes.ts'
 import type { ColumnProfile } from './shapes.ts'
@@ -29,8 +29,8 @@ export interface ColumnProposal {
 }
 
 export function proposeColumns(table: ProfiledTable, isByWords: boolean): ColumnProposal {
-  const first = table.hasHeading ? byHeadings(table, kindOf) : withoutHeadings(table)
-  return isByWords ? first : completed(table, first)
+  const first = table.hasHeading ? proposeByHeadings(table, kindOf) : proposeByCells(table)
+  return isByWords ? first : completeProposal(table, first)
 }
 
 /** Returns the columns that have none of these roles. */
@@ -42,15 +42,17 @@ export function freeColumns(
   return [...headings.keys()].filter((column) => !used.has(column))
 }
 
-function byHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): ColumnProposal {
+function proposeByHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): ColumnProposal {
   const { headings, stated } = table
   const at = (kind: ColumnKind): readonly number[] =>
     freeColumns(table, stated).filter((i) => kindOfHeading(headings[i]!) === kind)
-  const named = namesAmong(at)
+
+  const named = chooseNameColumns(at)
   const isUnclear = named.length > 2 || (named.length === 2 && at('name').length === 2)
   // If the list has no names, the voter numbers or e-mail addresses take their place.
   const standIns = [...named, ...(stated.id ?? at('id')), ...(stated.email ?? at('email'))]
   const name = stated.name ?? (named.length > 0 && !isUnclear ? named : standIns.slice(0, 1))
+
   const single = (role: 'id' | 'email' | 'weight'): readonly number[] =>
     stated[role] ??
     at(role)
@@ -70,8 +72,11 @@ function byHeadings(table: ProfiledTable, kindOfHeading: typeof kindOf): ColumnP
  * (Spanish) usually mean the full name. But next to "Prénom", "Nom" means the last name, and next to
  * "Apellidos", "Nombre" means the first name.
  */
-function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
-  const [first, last, whole] = [at('first'), at('last'), at('name')]
+function chooseNameColumns(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
+  const first = at('first')
+  const last = at('last')
+  const whole = at('name')
+
   if (first.length === 1 && last.length === 1) return [first[0]!, last[0]!]
   if (whole.length === 1 && last.length === 1) return [whole[0]!, last[0]!]
   if (whole.length === 1 && first.length === 1) return [first[0]!, whole[0]!]
@@ -79,7 +84,7 @@ function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly numbe
   return at('person').length > 0 ? at('person') : [...first, ...last]
 }
 
-function withoutHeadings(table: ProfiledTable): ColumnProposal {
+function proposeByCells(table: ProfiledTable): ColumnProposal {
   const { rows, profiles, stated } = table
   const free = freeColumns(table, stated)
   const emails = free.filter((i) => rows.every(({ cells }) => /^$|^[^\s@]+@[^\s@]+$/.test(cells[i] ?? '')))
@@ -87,6 +92,7 @@ function withoutHeadings(table: ProfiledTable): ColumnProposal {
   const numbers = unknown.filter((i) => profiles[i]!.shape === 'number')
   const texts = unknown.filter((i) => !numbers.includes(i))
   const candidates = [texts, numbers, emails].find(({ length }) => length > 0) ?? []
+
   const name = stated.name ?? candidates.slice(0, 1)
   const email = stated.email ?? emails.filter((i) => !name.includes(i)).slice(0, 1)
   const hasOpenNumbers = !stated.weight && texts.length > 0 && numbers.length > 0
@@ -99,12 +105,13 @@ function withoutHeadings(table: ProfiledTable): ColumnProposal {
 }
 
 /** Fills the roles for which no heading is known, from compound headings and from the cells. */
-function completed(table: ProfiledTable, { roles: first, rivals }: ColumnProposal): ColumnProposal {
+function completeProposal(table: ProfiledTable, { roles: first, rivals }: ColumnProposal): ColumnProposal {
   const { headings, profiles, stated } = table
-  const compound = byHeadings(table, compoundKindOf).roles
-  const likely = stated.name ?? completedName(table, first.name, compound.name)
-  const worded = stated.name ? undefined : wordsBeside(table, { ...stated, ...first, name: likely })
+  const compound = proposeByHeadings(table, guessCompoundKind).roles
+  const likely = stated.name ?? completeName(table, first.name, compound.name)
+  const worded = stated.name ? undefined : findWordColumn(table, { ...stated, ...first, name: likely })
   const name = worded === undefined ? likely : [worded]
+
   const free = freeColumns(table, { ...stated, ...first, name })
   const isMail = (i: number): boolean => profiles[i]!.shape === 'email' && profiles[i]!.isVaried
   const emails = [
@@ -115,11 +122,13 @@ function completed(table: ProfiledTable, { roles: first, rivals }: ColumnProposa
     ...first.weight,
     ...compound.weight.filter((i) => free.includes(i) && profiles[i]!.shape === 'number'),
   ]
+
   // A hint is not enough for the voter number: "Invoice number" would give one person two codes.
-  const hinted = free.filter((i) => compoundKindOf(headings[i]!) === 'id' && !emails.includes(i))
+  const hinted = free.filter((i) => guessCompoundKind(headings[i]!) === 'id' && !emails.includes(i))
   const needsId =
     first.id.length === 0 && hinted.length > 0 && (name[0] !== first.name[0] || !isUnique(table, name))
   const ids = needsId ? hinted.filter((i) => profiles[i]!.isFilled && isUnique(table, [i])) : first.id
+
   return {
     roles: {
       name,
@@ -128,19 +137,20 @@ function completed(table: ProfiledTable, { roles: first, rivals }: ColumnProposa
       weight: stated.weight ?? weights.slice(0, 1),
     },
     rivals:
-      first.name.length + compound.name.length === 0 && nameLike(table, stated).length > 1
-        ? { ...rivals, name: nameLike(table, stated) }
+      first.name.length + compound.name.length === 0 && findNameLike(table, stated).length > 1
+        ? { ...rivals, name: findNameLike(table, stated) }
         : rivals,
   }
 }
 
 /** Finds a column of words to replace names that are numbers. Numbers stand in only for missing names. */
-function wordsBeside(table: ProfiledTable, roles: RoleColumns<VoterRole>): number | undefined {
+function findWordColumn(table: ProfiledTable, roles: RoleColumns<VoterRole>): number | undefined {
   const { headings, profiles, rows } = table
   const [column, second] = roles.name ?? []
   if (column === undefined || second !== undefined || profiles[column]!.shape !== 'number') return undefined
+
   const numbered = rows.filter(({ cells }) => /\d/.test(cells[column] ?? ''))
-  return nameLike(table, roles).find(
+  return findNameLike(table, roles).find(
     (i) =>
       !isAddressHeading(headings[i]!) &&
       numbered.every(({ cells }) => /\p{L}/u.test(cells[i] ?? '')) &&
@@ -148,15 +158,16 @@ function wordsBeside(table: ProfiledTable, roles: RoleColumns<VoterRole>): numbe
   )
 }
 
-function completedName(
+function completeName(
   table: ProfiledTable,
   first: readonly number[],
   compound: readonly number[],
 ): readonly number[] {
   const { headings, profiles, stated, hasHeading } = table
   if (!hasHeading) return first
+
   const isNamed = (columns: readonly number[]): boolean =>
-    columns.some((i) => !['id', 'email'].includes(compoundKindOf(headings[i]!) ?? 'id'))
+    columns.some((i) => !['id', 'email'].includes(guessCompoundKind(headings[i]!) ?? 'id'))
   const has = ({ cells }: TableRow, columns: readonly number[]): boolean => columns.some((i) => cells[i])
   const isComplete = table.rows.every(
     (row) => has(row, compound) || !has(row, first) || isTotal(row.cells[first[0]!] ?? ''),
@@ -166,8 +177,9 @@ function completedName(
     const varied = freeColumns(table, stated).filter(
       (i) => profiles[i]!.isVaried && kindOf(headings[i]!) !== 'weight',
     )
-    return [...first, ...nameLike(table, stated), ...compound, ...varied].slice(0, 1)
+    return [...first, ...findNameLike(table, stated), ...compound, ...varied].slice(0, 1)
   }
+
   if (named.length > 1 || profiles[named[0]!]!.hasSpaces) return named
   const surnames = freeColumns(table, { ...stated, name: named }).filter((i) =>
     mentions(headings[i]!, 'last'),
@@ -176,7 +188,7 @@ function completedName(
 }
 
 /** Returns the columns without a role that could hold names. Those with several words in a cell come first. */
-export function nameLike(table: ProfiledTable, roles: RoleColumns<VoterRole>): readonly number[] {
+export function findNameLike(table: ProfiledTable, roles: RoleColumns<VoterRole>): readonly number[] {
   const { profiles } = table
   return freeColumns(table, roles)
     .filter((i) => profiles[i]!.shape === 'words' && profiles[i]!.isFilled && profiles[i]!.isVaried)

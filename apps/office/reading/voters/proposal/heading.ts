@@ -3,9 +3,9 @@
 import { shell } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
-import { compoundKindOf } from './compound-headings.ts'
+import { guessCompoundKind } from './compound-headings.ts'
 import { type MappingWarning, rowMessage } from './mapping-warning.ts'
-import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
+import { countFilled, profileColumn, sampleRows, shapeOf, usualFilling } from './shapes.ts'
 
 /** Maximum number of rows that are searched for known headings. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10
@@ -22,47 +22,51 @@ export function proposeHeading(
   isByWords: boolean,
 ): HeadingProposal {
   const usual = usualFilling(rows)
-  const isFull = (row: TableRow): boolean => 2 * filledIn(row) > usual
+  const isFull = (row: TableRow): boolean => 2 * countFilled(row) > usual
   const first = rows.find(isFull) ?? rows[0]!
+
   // A column's letter can also be a voter's cell, such as ward B.
   const isLetter = (name: string): boolean =>
     first.cells.some((_, i) => columnLetter(i) === name.trim().toUpperCase())
   const names = named.filter((name) => isByWords || !name.split(/[+,]/).every(isLetter))
-  const worded = headingByWords(rows, names)
+
+  const worded = findWordedHeading(rows, names)
   if (worded !== undefined && (isByWords || isNamed(worded, names) || !isVoterLike(worded, first, rows))) {
     const titles = rows.slice(0, rows.indexOf(worded))
-    const voter = voterAmong(titles, worded, rows)
+    const voter = findVoterAmong(titles, worded, rows)
     if (voter !== undefined)
-      return { heading: worded, doubts: [{ ...leftOutDoubt(voter, worded), isBlocking: true }] }
-    const full = titles.find((row) => filledIn(row) >= usual)
-    return { heading: worded, doubts: full === undefined ? [] : [leftOutDoubt(full, worded)] }
+      return { heading: worded, doubts: [{ ...warnOfLeftOut(voter, worded), isBlocking: true }] }
+    const full = titles.find((row) => countFilled(row) >= usual)
+    return { heading: worded, doubts: full === undefined ? [] : [warnOfLeftOut(full, worded)] }
   }
-  const below = sampleOf(rows.slice(rows.indexOf(first) + 1))
-  const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileOf(below, i).shape] as const)
-  if (shapes.some(([own]) => own === 'email')) return { heading: undefined, doubts: [] }
-  const alike = shapes.filter(([own, others]) => own === others && own !== 'words' && own !== 'empty').length
+
+  const below = sampleRows(rows.slice(rows.indexOf(first) + 1))
+  const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileColumn(below, i).shape] as const)
+  if (shapes.some(([top]) => top === 'email')) return { heading: undefined, doubts: [] }
+  const alike = shapes.filter(([top, others]) => top === others && top !== 'words' && top !== 'empty').length
   const unlike = shapes.filter(
-    ([own, others]) =>
-      usual > 1 && (own === 'words' || own === 'code') && others !== own && others !== 'empty',
+    ([top, others]) =>
+      usual > 1 && (top === 'words' || top === 'code') && others !== top && others !== 'empty',
   ).length
-  const isKnown = first.cells.some((cell) => compoundKindOf(cell) !== undefined)
+
+  const isKnown = first.cells.some((cell) => guessCompoundKind(cell) !== undefined)
   const isProposed = isKnown ? unlike > 0 || alike === 0 : unlike > alike
   if (!isProposed || isByWords || below.length === 0)
-    return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [countedDoubt(first)] }
+    return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [warnOfCounted(first)] }
   if (isKnown && unlike > 0 && alike === 0) return { heading: first, doubts: [] }
   // Odd cells, such as "n/a" among numbers, must not cost a voter the vote.
-  return { heading: first, doubts: [{ ...leftOutDoubt(first, first), isBlocking: !isKnown }] }
+  return { heading: first, doubts: [{ ...warnOfLeftOut(first, first), isBlocking: !isKnown }] }
 }
 
 /** Among the first rows, picks the one that the user has named, or else the one with most known headings. */
-export function headingByWords(rows: readonly TableRow[], named: readonly string[]): TableRow | undefined {
+export function findWordedHeading(rows: readonly TableRow[], named: readonly string[]): TableRow | undefined {
   let best: TableRow | undefined
   let max = 0
   for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
     const score =
       row.cells.filter((cell) => kindOf(cell) !== undefined).length + (isNamed(row, named) ? 100 : 0)
     // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
-    const isWider = best === undefined || filledIn(row) > filledIn(best)
+    const isWider = best === undefined || countFilled(row) > countFilled(best)
     if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > max) {
       best = row
       max = score
@@ -78,14 +82,14 @@ function isNamed({ cells }: TableRow, named: readonly string[]): boolean {
 /** Whether a row with a known word, such as the status "Owner", shares that word with a voter below it. */
 function isVoterLike(row: TableRow, first: TableRow, rows: readonly TableRow[]): boolean {
   if (row.number < first.number)
-    return filledIn(row) === 1 && first.cells.some((cell) => compoundKindOf(cell))
-  const others = sampleOf(rows).filter(({ cells }) => cells.join() !== row.cells.join())
+    return countFilled(row) === 1 && first.cells.some((cell) => guessCompoundKind(cell))
+  const others = sampleRows(rows).filter(({ cells }) => cells.join() !== row.cells.join())
   const recurs = (cell: string, i: number): boolean => others.some(({ cells }) => cells[i] === cell)
   return row !== first && row.cells.every((cell, i) => kindOf(cell) === undefined || recurs(cell, i))
 }
 
 /** Finds a title that is probably a voter. The supposed heading is then a voter with an odd name. */
-function voterAmong(
+function findVoterAmong(
   titles: readonly TableRow[],
   heading: TableRow,
   rows: readonly TableRow[],
@@ -93,6 +97,7 @@ function voterAmong(
   const email = heading.cells.findIndex((cell) => kindOf(cell) === 'email')
   // One e-mail address above the heading is allowed, because a title can contain the office's address.
   const addressed = titles.filter(({ cells }) => /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''))
+
   const isNarrow = ({ cells }: TableRow): boolean => cells.length === 1
   const below = rows.slice(titles.length + 1)
   const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
@@ -100,7 +105,7 @@ function voterAmong(
   return isListOfNames && !isNarrow(heading) ? titles[1] : addressed[1] && addressed[0]
 }
 
-function leftOutDoubt(row: TableRow, heading: TableRow): MappingWarning {
+function warnOfLeftOut(row: TableRow, heading: TableRow): MappingWarning {
   return {
     code: 'heading-guessed',
     message: rowMessage('maybeVoter', row),
@@ -109,7 +114,7 @@ function leftOutDoubt(row: TableRow, heading: TableRow): MappingWarning {
   }
 }
 
-function countedDoubt(row: TableRow): MappingWarning {
+function warnOfCounted(row: TableRow): MappingWarning {
   return {
     code: 'heading-possible',
     message: rowMessage('maybeHeading', row),

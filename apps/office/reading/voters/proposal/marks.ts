@@ -48,9 +48,10 @@ export function areMarks(groups: readonly ValueGroup[]): boolean {
   if (INITIALS.includes(keys.toSorted().join(' '))) return true
   // Beside other numbers, 1 is a ward or a station.
   if (keys.includes('1') && keys.some((key) => Number(key) > 1)) return false
-  const rowsIn = (some: readonly ValueGroup[]): number =>
-    some.reduce((sum, one) => sum + one.places.length, 0)
+
+  const countRows = (counted: readonly ValueGroup[]): number =>
+    counted.reduce((sum, group) => sum + group.places.length, 0)
   const marks = filled.filter((_, i) => [YES, NO, SHORT_NO].some((words) => words.has(keys[i]!)))
-  if (2 * rowsIn(marks) <= rowsIn(filled)) return false
+  if (2 * countRows(marks) <= countRows(filled)) return false
   return keys.some((key) => NO.has(key)) || (groups.length > 1 && keys.some(isTick))
 }

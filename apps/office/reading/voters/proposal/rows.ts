@@ -2,13 +2,13 @@
 
 import { shell } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
-import { nameIn, type VoterColumns } from '../columns.ts'
+import { joinName, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
 import type { ProfiledTable } from './columns.ts'
 import { type MappingWarning, rowMessage } from './mapping-warning.ts'
 import { isDated, isTitle, isTotal } from './notes.ts'
-import { filledIn, usualFilling } from './shapes.ts'
-import { FOOTER_ROWS_MAX, sumsIn } from './sums.ts'
+import { countFilled, usualFilling } from './shapes.ts'
+import { FOOTER_ROWS_MAX, findSums } from './sums.ts'
 
 /** Maximum number of odd rows of one kind that are doubted. If there are more, they are usual in this list. */
 const ODD_ROWS_MAX = 30
@@ -31,44 +31,49 @@ export function proposeRows(
     heading !== undefined &&
     [columns.weight, columns.id, columns.email].some((i) => i !== undefined && !columns.name.includes(i))
   const words = heading?.cells.join('\n')
+
   const isCalledTotal = (row: TableRow): boolean =>
-    isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasEmail(row)
+    isTotal(joinName(row.cells, columns) || labelOf(row)) && !hasEmail(row)
   const notes = rows.filter(
     (row, i) =>
       row.cells.join('\n') === words ||
       isCalledTotal(row) ||
-      (isWide && i >= rows.length - FOOTER_ROWS_MAX && filledIn(row) === 1 && isDated(labelOf(row))),
+      (isWide && i >= rows.length - FOOTER_ROWS_MAX && countFilled(row) === 1 && isDated(labelOf(row))),
   )
   const skipped = new Set(notes.map(({ number }) => number))
+
   const voters = rows.filter(({ number }) => !skipped.has(number))
   const usual = usualFilling(voters)
-  const addingUp = notes.some((row) => hasId(row, columns)) ? sumsAmong(rows, table, columns) : []
+  const addingUp = notes.some((row) => hasId(row, columns)) ? findSumRows(rows, table, columns) : []
   // Suma and Soma are also names. A sum leaves cells empty, or its numbers add up.
   const isVoterLike = (row: TableRow): boolean =>
-    !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
+    !isByWords && usual > 2 && countFilled(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
+
   const doubts = new Map<TableRow, MappingWarning>(
     notes
       .filter(isCalledTotal)
-      .map((row) => [row, { ...doubt('maybeVoter', row), isBlocking: isVoterLike(row) }]),
+      .map((row) => [row, { ...doubtRow('maybeVoter', row), isBlocking: isVoterLike(row) }]),
   )
-  for (const row of oddRows(voters, columns)) doubts.set(row, doubt('maybeNote', row))
+  for (const row of findOddRows(voters, columns)) doubts.set(row, doubtRow('maybeNote', row))
+
   const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
-  for (const row of [voters, withLeftOut].flatMap((summed) => sumsAmong(summed, table, columns))) {
+  for (const row of [voters, withLeftOut].flatMap((summed) => findSumRows(summed, table, columns))) {
     if (isByWords || !isLabelled(row, columns))
       doubts.set(row, {
-        ...doubt('maybeSum', row),
-        isBlocking: !isByWords && voters.length > 3 && 2 * filledIn(row) < usual,
+        ...doubtRow('maybeSum', row),
+        isBlocking: !isByWords && voters.length > 3 && 2 * countFilled(row) < usual,
       })
     else {
       skipped.add(row.number)
       // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.
       const isBlocking = row.cells.some((cell) => /\p{L}/u.test(cell) && !isWeight(cell))
-      doubts.set(row, { ...doubt('maybeVoter', row), isBlocking })
+      doubts.set(row, { ...doubtRow('maybeVoter', row), isBlocking })
     }
   }
-  const odd = titleOrFooter(voters, heading !== undefined, isWide)
+
+  const odd = findTitleOrFooter(voters, heading !== undefined, isWide)
   if (odd !== undefined && !skipped.has(odd.number))
-    doubts.set(odd, { ...doubt('maybeNote', odd), isBlocking: true })
+    doubts.set(odd, { ...doubtRow('maybeNote', odd), isBlocking: true })
   return { skipped, doubts: [...doubts.values()] }
 }
 
@@ -77,8 +82,8 @@ function endsOf(rows: readonly TableRow[]): readonly TableRow[] {
 }
 
 /** Finds nearly empty rows, names with a word for a sum, and a name at an end that alone has a digit. */
-function oddRows(rows: readonly TableRow[], columns: VoterColumns): readonly TableRow[] {
-  const bare = usualFilling(rows) > 2 ? rows.filter((row) => filledIn(row) === 1) : []
+function findOddRows(rows: readonly TableRow[], columns: VoterColumns): readonly TableRow[] {
+  const bare = usualFilling(rows) > 2 ? rows.filter((row) => countFilled(row) === 1) : []
   const hasDigit = ({ cells }: TableRow): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
   const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
   const isOdd = (row: TableRow): boolean =>
@@ -90,7 +95,7 @@ function oddRows(rows: readonly TableRow[], columns: VoterColumns): readonly Tab
   ]
 }
 
-function sumsAmong(
+function findSumRows(
   rows: readonly TableRow[],
   { profiles }: ProfiledTable,
   columns: VoterColumns,
@@ -98,11 +103,12 @@ function sumsAmong(
   const usual = usualFilling(rows)
   const hasLabel = (row: TableRow): boolean => isLabelled(row, columns)
   // Outside the weights, only an unusual row at an end is worth adding up a column.
-  const suspects = endsOf(rows).filter((row) => filledIn(row) < usual || usual < 3 || hasLabel(row))
+  const suspects = endsOf(rows).filter((row) => countFilled(row) < usual || usual < 3 || hasLabel(row))
+
   return profiles.flatMap(({ shape }, column) => {
     const isAmount = shape === 'number' && column !== columns.id && !columns.name.includes(column)
     const isWanted = column === columns.weight || (isAmount && suspects.some(({ cells }) => cells[column]))
-    const sums = isWanted ? sumsIn(rows, column, hasLabel) : []
+    const sums = isWanted ? findSums(rows, column, hasLabel) : []
     // Among many columns of small numbers, some always add up by chance.
     return column === columns.weight || sums.some((row) => suspects.includes(row)) ? sums : []
   })
@@ -111,7 +117,7 @@ function sumsAmong(
 /** Whether a row is labelled like a sum: it has no number or address of a voter, and no ordinary name. */
 function isLabelled(row: TableRow, columns: VoterColumns): boolean {
   if (hasEmail(row) || hasId(row, columns)) return false
-  const name = nameIn(row.cells, columns)
+  const name = joinName(row.cells, columns)
   return name === '' || name.split(' ').some(isTotal)
 }
 
@@ -124,13 +130,14 @@ function hasEmail({ cells }: TableRow): boolean {
 }
 
 /** Finds a first row that reads like a title, or one of the last rows that alone has a date. */
-function titleOrFooter(
+function findTitleOrFooter(
   voters: readonly TableRow[],
   hasHeading: boolean,
   isWide: boolean,
 ): TableRow | undefined {
   const [first, second] = voters
   if (!hasHeading && first && isTitle(labelOf(first)) && !(second && isTitle(labelOf(second)))) return first
+
   const [dated, another] = isWide ? [] : voters.filter((row) => isDated(labelOf(row)))
   if (dated === undefined || another !== undefined) return undefined
   return dated === first || voters.slice(-FOOTER_ROWS_MAX).includes(dated) ? dated : undefined
@@ -143,7 +150,7 @@ function labelOf({ cells, stored = cells }: TableRow): string {
 
 const CODES = { maybeVoter: 'sum-left-out', maybeSum: 'sum-possible', maybeNote: 'note-possible' } as const
 
-function doubt(key: keyof typeof CODES, row: TableRow): MappingWarning {
+function doubtRow(key: keyof typeof CODES, row: TableRow): MappingWarning {
   return {
     code: CODES[key],
     message: rowMessage(key, row),

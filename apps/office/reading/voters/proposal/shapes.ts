@@ -28,14 +28,14 @@ export interface ColumnProfile {
 const SAMPLE_ROWS_MAX = 200
 
 /** Returns rows that are spread evenly over the list. */
-export function sampleOf(rows: readonly TableRow[]): readonly TableRow[] {
+export function sampleRows(rows: readonly TableRow[]): readonly TableRow[] {
   const step = Math.ceil(rows.length / SAMPLE_ROWS_MAX)
   return rows.filter((_, i) => i % step === 0)
 }
 
-export function profileOf(rows: readonly TableRow[], column: number): ColumnProfile {
+export function profileColumn(rows: readonly TableRow[], column: number): ColumnProfile {
   const filled = rows.filter(({ cells }) => cells[column])
-  const values = sampleOf(filled).map(({ cells, stored = cells }) => stored[column] ?? '')
+  const values = sampleRows(filled).map(({ cells, stored = cells }) => stored[column] ?? '')
   const counts = new Map<CellShape, number>([['empty', 0]])
   for (const shape of values.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + 1)
   return {
@@ -46,14 +46,14 @@ export function profileOf(rows: readonly TableRow[], column: number): ColumnProf
   }
 }
 
-export function filledIn({ cells }: TableRow): number {
+export function countFilled({ cells }: TableRow): number {
   return cells.filter((cell) => cell !== '').length
 }
 
 /** Returns the median number of filled cells in a row. */
 export function usualFilling(rows: readonly TableRow[]): number {
-  const counts = sampleOf(rows)
-    .map(filledIn)
+  const counts = sampleRows(rows)
+    .map(countFilled)
     .sort((a, b) => a - b)
   return counts[counts.length >> 1] ?? 0
 }

@@ -8,15 +8,20 @@ export const FOOTER_ROWS_MAX = 3
 const ROUNDING = 200n
 
 /** Returns the possible sums in a column. A section of one row counts only if its sum `isLabelled`. */
-export function sumsIn(
+export function findSums(
   rows: readonly TableRow[],
   column: number,
   isLabelled: (row: TableRow) => boolean,
 ): readonly TableRow[] {
-  const values = valuesIn(rows, column)
+  const values = parseColumn(rows, column)
   const total = values.reduce((sum, value) => sum + value, 0n)
-  const [ofAll, ofSections]: [TableRow[], TableRow[]] = [[], []]
-  let [above, section, count, inSections] = [0n, 0n, 0, 0n]
+
+  const ofAll: TableRow[] = []
+  const ofSections: TableRow[] = []
+  let above = 0n
+  let section = 0n
+  let count = 0
+  let inSections = 0n
   for (const [i, value] of values.entries()) {
     const row = rows[i]!
     const isAtEnd = i > 1 && i >= rows.length - FOOTER_ROWS_MAX
@@ -25,6 +30,7 @@ export function sumsIn(
       (rows.length > 2 && isNear(value, total - value, rows.length - 1))
     )
       ofAll.push(row)
+
     const endsSection = isNear(value, section, count) && (count > 1 || isLabelled(row))
     if (endsSection) ofSections.push(row)
     inSections += endsSection ? value : 0n
@@ -32,6 +38,7 @@ export function sumsIn(
     count = endsSection ? 0 : count + 1
     above += value
   }
+
   // Sections are a coincidence unless they use up the list. A last row can have the sum of them all.
   const isDivided =
     ofSections.length > 1 && (count === 0 || (count === 1 && isNear(section, inSections, ofSections.length)))
@@ -46,9 +53,10 @@ function isNear(value: bigint, sum: bigint, count: number): boolean {
 }
 
 /** Returns a column's numbers at one scale, and 0 for other cells. */
-function valuesIn(rows: readonly TableRow[], column: number): readonly bigint[] {
+function parseColumn(rows: readonly TableRow[], column: number): readonly bigint[] {
   const texts = rows.map(({ cells, stored = cells }) => withoutUnit(stored[column] ?? ''))
   if (texts.every((text) => /^\d{0,15}$/.test(text))) return texts.map(BigInt)
+
   const numbers = texts.map((text) => (isWeight(text) ? text : '0'))
   // If 1.250 can be read in two ways, read it as a whole number.
   for (const sign of [undefined, numbers.some((text) => text.includes('.')) ? ',' : '.'] as const) {

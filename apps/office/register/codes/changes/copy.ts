@@ -18,7 +18,7 @@ import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../../error.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
-import { atScale, requiredScale, scaleOf } from '../../../reading/voters/scale.ts'
+import { requiredScale, rescale, scaleOf } from '../../../reading/voters/scale.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../../reading/voters/voters-file.ts'
 import { finderOf, labelOf } from '../compare.ts'
@@ -200,7 +200,7 @@ export async function copyCodes(
   const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
   const table = tableOf(list)
   const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
-  const voters = atScale(correctedList(table.voters, former, reporter), scale)
+  const voters = rescale(correctedList(table.voters, former, reporter), scale)
   const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
   const codes = new Map(
     old.credentials.map((code, i) => [
@@ -211,7 +211,7 @@ export async function copyCodes(
   const { spares: most = 0, returnCodes = false } = provisionsOf(record)
   const keepsSpares = oldCodes !== undefined && former.spares.length > 0
   const unused = keepsSpares
-    ? fittingSpares(voters, atScale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
+    ? fittingSpares(voters, rescale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
     : []
   const current = new Map<ListedVoter, Uint8Array | undefined>([
     ...[...formerPeople(voters, former)].map(

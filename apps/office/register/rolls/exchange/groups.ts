@@ -32,7 +32,7 @@ import { OfficeError } from '../../../error.ts'
 import { changeFile } from '../../../files/change-file.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../limits.ts'
-import { byReadings, type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
+import { indexByReadings, type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 import type { SigningKey } from '../../../signing/session.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
@@ -209,7 +209,7 @@ async function notedHolders(
       const { uuid } = exchange.read.record.draft
       const path = notePath(signer, uuid, hash)
       if (!(await pathExists(path))) continue
-      voters ??= byReadings(list, (voter) => markOf(signer, exchange, voter))
+      voters ??= indexByReadings(list, (voter) => markOf(signer, exchange, voter))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
       const lost = new Set((await linesOf(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))

@@ -3,7 +3,7 @@
 import type { Client } from '../../../../../client/index.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
-import { atScale, statedScale } from '../../../reading/voters/scale.ts'
+import { rescale, statedScale } from '../../../reading/voters/scale.ts'
 import type { VotersFile } from '../../../reading/voters/voters-file.ts'
 import { writeRoll } from '../../codes/credentials.ts'
 import { type ExchangedRoll, type ExchangedRollOptions, exchangedRoll, rollHash } from './credentials.ts'
@@ -34,7 +34,7 @@ export async function writeExchangedRoll(
 ): Promise<WrittenExchangeRoll> {
   const election = await client.election(uuid)
   const scale = statedScale(election.record) ?? 1n
-  const list = options.list && { ...options.list, voters: atScale(options.list.voters, scale) }
+  const list = options.list && { ...options.list, voters: rescale(options.list.voters, scale) }
   const all = await client.exchanges(election)
   if (all.length === 0)
     throw new OfficeError(

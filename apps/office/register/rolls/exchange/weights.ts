@@ -2,7 +2,7 @@
 
 import { votesText } from '../../../../../client/format/index.ts'
 import type { ExchangeTerms } from '../../../../../core/election/internal.ts'
-import { atScale, scaleOf } from '../../../reading/voters/scale.ts'
+import { rescale, scaleOf } from '../../../reading/voters/scale.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 
 /**
@@ -28,7 +28,7 @@ export function votesWithoutExchange(
 ): readonly string[] {
   const offered = exchanges.map(({ weight }) => ({ weight, weightScale: scale }))
   const common = scaleOf([...offered, ...voters])
-  return weightsWithoutExchange(atScale(offered, common), atScale(voters, common)).map((weight) =>
+  return weightsWithoutExchange(rescale(offered, common), rescale(voters, common)).map((weight) =>
     votesText(weight, common),
   )
 }

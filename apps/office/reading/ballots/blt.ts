@@ -95,6 +95,23 @@ function parseAnswer(word: string, size: number, line: number): number {
   return rejectFile(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
 }
 
+interface OpenBallot {
+  readonly line: number
+  readonly count: number
+  readonly places: (readonly number[])[]
+}
+
+/** Adds a place such as `2=3`. An answer that a later line ranks again shows that a new ballot has begun. */
+function addPlace(ballot: OpenBallot, word: string, size: number, line: number): void {
+  const place = word === '-' ? [] : word.split('=').map((number) => parseAnswer(number, size, line))
+  if (
+    ballot.line !== line &&
+    place.some((answer) => ballot.places.some((earlier) => earlier.includes(answer)))
+  )
+    rejectFile(`line ${ballot.line}: the 0 at the end of the ballot is missing`)
+  ballot.places.push(place)
+}
+
 /** Reads the ballots. Each ends at its 0, or with its line if the file has no such zeros at all. */
 function parseBallots(
   lines: readonly NumberedLine[],
@@ -103,7 +120,7 @@ function parseBallots(
   const hasZeros = lines.some(({ text }) => splitWords(text).at(-1) === '0')
   const entries: RankedLine[] = []
   const joined = new Set<number>()
-  let open: { line: number; count: number; places: (readonly number[])[] } | undefined
+  let open: OpenBallot | undefined
 
   for (const { line, text } of lines) {
     const words = splitWords(text)
@@ -118,13 +135,8 @@ function parseBallots(
         entries.push(open)
       } else if (word === '0') open = undefined
       else {
-        const place = word === '-' ? [] : word.split('=').map((number) => parseAnswer(number, size, line))
-        if (open.line !== line) {
-          joined.add(open.line)
-          if (place.some((answer) => open!.places.some((earlier) => earlier.includes(answer))))
-            rejectFile(`line ${open.line}: the 0 at the end of the ballot is missing`)
-        }
-        open.places.push(place)
+        if (open.line !== line) joined.add(open.line)
+        addPlace(open, word, size, line)
       }
     }
     if (hasZeros && open?.line === line && words.includes('0'))

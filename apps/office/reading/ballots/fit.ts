@@ -20,48 +20,74 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
   const { method } = options
   const { kind, ballots } = read
   const needed = KINDS[method]
-  const wrong = (has: BallotKind | 'names', advice = ''): never => {
-    const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
-    const methods = fitting.map(([name]) => name).join(' or ')
-    const stray = read.table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
-    return rejectFile(
-      `it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`,
-    )
-  }
-  if (kind === undefined) {
-    const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
-    const isMost = (test: (ballot: NumbersBallot) => boolean, among = ballots): boolean =>
-      among.filter(test).length * 2 > among.length
-    if (needed === 'points' && options.points === undefined && isMost(isRanking, ballots.filter(showsKind)))
-      wrong('places', '. If the numbers are points, give the most that a voter may give with --points')
-    if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
-      wrong(isMost(isRanking) ? 'places' : 'points')
-    const [best = ''] = options.grades ?? []
-    if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
-      const doubt = `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`
-      return { ...read, warnings: [...(read.warnings ?? []), doubt] }
-    }
-    // In a sheet, the order of the grades says which number is best.
-    if (needed !== 'places' || (read.table && options.grades?.length)) return read
-    const marked = ballots.filter((ballot) => ballot.some((number) => number > 0))
-    if (!isMost((ballot) => !isStrictRanking(ballot), marked))
-      return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
-    const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
-    return { ...read, warnings: [...(read.warnings ?? []), doubt] }
-  }
+  if (kind === undefined) return fitBareNumbers(read, options)
+
   if (kind === 'grades') {
-    if (needed === 'points') wrong(kind)
+    if (needed === 'points') rejectKind(read, method, kind)
     return needed === 'marks' ? convertToMarks(read, options) : matchGrades(read, options)
   }
+
   if (needed === 'marks' && (kind === 'names' || (kind === 'marks' && read.method === undefined)))
     return renumber(read, () => 1)
   if (kind === needed || (kind === 'names' && needed === 'places')) return read
   // Ballots with only ones mean the same as first places, as marks and as points.
   if (needed !== 'grades' && ballots.every((ballot) => ballot.every((number) => number <= 1))) return read
+
   if (kind === 'marks')
-    return wrong(kind, '. If the names in a cell are ranked, name its column with --places')
+    rejectKind(read, method, kind, '. If the names in a cell are ranked, name its column with --places')
   const canBeMarks = needed === 'marks' && kind === 'places' && read.table !== undefined
-  return wrong(kind, canBeMarks ? '. If each name is one vote, name the columns with --places' : '')
+  return rejectKind(
+    read,
+    method,
+    kind,
+    canBeMarks ? '. If each name is one vote, name the columns with --places' : '',
+  )
+}
+
+/** Checks numbers whose meaning the file does not show. */
+function fitBareNumbers(read: FileRankings, { method, points, grades = [] }: FitOptions): FileRankings {
+  const { ballots, warnings = [] } = read
+  const needed = KINDS[method]
+  const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
+  const isMost = (test: (ballot: NumbersBallot) => boolean, among = ballots): boolean =>
+    among.filter(test).length * 2 > among.length
+
+  if (needed === 'points' && points === undefined && isMost(isRanking, ballots.filter(showsKind)))
+    rejectKind(
+      read,
+      method,
+      'places',
+      '. If the numbers are points, give the most that a voter may give with --points',
+    )
+  if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
+    rejectKind(read, method, isMost(isRanking) ? 'places' : 'points')
+
+  const [best = ''] = grades
+  if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
+    const doubt = `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`
+    return { ...read, warnings: [...warnings, doubt] }
+  }
+
+  // In a sheet, the order of the grades says which number is best.
+  if (needed !== 'places' || (read.table && grades.length > 0)) return read
+  const marked = ballots.filter((ballot) => ballot.some((number) => number > 0))
+  if (!isMost((ballot) => !isStrictRanking(ballot), marked))
+    return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
+  const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
+  return { ...read, warnings: [...warnings, doubt] }
+}
+
+/** Refuses ballots that the method cannot count, and names the methods that can. */
+function rejectKind(
+  { table }: FileRankings,
+  method: CountingMethod,
+  has: BallotKind | 'names',
+  advice = '',
+): never {
+  const fitting = Object.entries(KINDS).filter(([, kind]) => kind === (has === 'names' ? 'places' : has))
+  const methods = fitting.map(([name]) => name).join(' or ')
+  const stray = table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
+  rejectFile(`it has ${has}, but ${method} counts ${KINDS[method]}; use --method ${methods}${advice}${stray}`)
 }
 
 /** Whether a ballot can tell places from points. A blank ballot or a single 1 fits both. */

@@ -105,6 +105,7 @@ function split(
   // the right separator would be ruled out, and reading the file with a wrong one would hide the error.
   const fail = (detail: string): ReturnType<typeof split> =>
     isSample && rows.some(isWideHeading) ? ok(rows) : refuse('csv-malformed', detail)
+
   const quoted = new QuotedLines(separator)
   while (at < text.length && line <= linesMax) {
     if (cells.length === 0) startedOn = line
@@ -126,6 +127,7 @@ function split(
       at = findCellEnd(text, at, separator)
       cell = text.slice(start, at)
     }
+
     if (cell.length > CELL_LENGTH_MAX)
       return fail(`line ${startedOn}: a cell has more than ${CELL_LENGTH_MAX} characters`)
     if (cells.length >= COLUMNS_MAX) return fail(`line ${startedOn}: more than ${COLUMNS_MAX} columns`)
@@ -136,20 +138,28 @@ function split(
       if (at < text.length) continue
       cells.push('')
     }
-    const width = cells.length
-    if (width > 1 || cells[0] !== '') quoted.addRow(width)
-    while (cells.at(-1) === '') cells.pop()
-    const span = line > startedOn ? { lineCount: line - startedOn + 1 } : undefined
-    // Copy the array of cells, because an array that grew by `push` reserves more memory than it needs.
-    if (cells.length > 0) rows.push({ number: startedOn, cells: cells.slice(), width, ...span })
+
+    if (cells.length > 1 || cells[0] !== '') quoted.addRow(cells.length)
+    const row = toRow(cells, startedOn, line)
+    if (row.cells.length > 0) rows.push(row)
     if (rows.length > ROWS_MAX) return refuse('csv-malformed', `there are more than ${ROWS_MAX} lines`)
+
     cells = []
     if (text[at] === '\r' && text[at + 1] === '\n') at++
     at++
     line++
   }
+
   const fault = isSample ? undefined : quoted.fault()
   return fault === undefined ? ok(rows) : refuse('csv-malformed', fault)
+}
+
+/** Makes a row of the cells on these lines, without the empty ones at its end. */
+function toRow(cells: readonly string[], firstLine: number, lastLine: number): TableRow {
+  const end = cells.findLastIndex((cell) => cell !== '') + 1
+  const span = lastLine > firstLine ? { lineCount: lastLine - firstLine + 1 } : undefined
+  // The copy also saves memory, because an array that grew by `push` reserves more than it needs.
+  return { number: firstLine, cells: cells.slice(0, end), width: cells.length, ...span }
 }
 
 function findClosingQuote(text: string, from: number): number {

@@ -49,20 +49,24 @@ export const NIGHT = 'midnight|at night|mitternacht|nachts|minuit|medianoche|Ð¿Ð
 /** Maps each name of a month or weekday to the numbers that it has in any language, counted from 0. */
 function indexNames(part: 'month' | 'weekday'): ReadonlyMap<string, ReadonlySet<number>> {
   const names = new Map<string, Set<number>>()
-  // Format each name with and without a day, because some languages inflect it beside a day.
   for (const language of LANGUAGES)
-    for (const width of ['long', 'short'])
-      for (const day of [undefined, 'numeric'] as const) {
-        const options = { timeZone: 'UTC', calendar: 'gregory', [part]: width, day }
-        const format = new Intl.DateTimeFormat(language, options)
-        for (let i = 0; i < (part === 'month' ? 12 : 7); i++) {
-          const ms = part === 'month' ? Date.UTC(2027, i, 15) : Date.UTC(2027, 0, 3 + i)
-          const name = format.formatToParts(ms).find(({ type }) => type === part)?.value ?? ''
-          for (const word of tokenizeTime(name))
-            if (/^\p{L}/u.test(word)) names.set(word, (names.get(word) ?? new Set<number>()).add(i))
-        }
-      }
+    for (const { name, number } of listNames(part, language))
+      for (const word of tokenizeTime(name))
+        if (/^\p{L}/u.test(word)) names.set(word, (names.get(word) ?? new Set<number>()).add(number))
   return names
+}
+
+function* listNames(part: 'month' | 'weekday', language: string): Iterable<{ name: string; number: number }> {
+  // Format each name with and without a day, because some languages inflect it beside a day.
+  for (const width of ['long', 'short'])
+    for (const day of [undefined, 'numeric'] as const) {
+      const options = { timeZone: 'UTC', calendar: 'gregory', [part]: width, day }
+      const format = new Intl.DateTimeFormat(language, options)
+      for (let number = 0; number < (part === 'month' ? 12 : 7); number++) {
+        const ms = part === 'month' ? Date.UTC(2027, number, 15) : Date.UTC(2027, 0, 3 + number)
+        yield { name: format.formatToParts(ms).find(({ type }) => type === part)?.value ?? '', number }
+      }
+    }
 }
 
 let months: ReturnType<typeof indexNames> | undefined

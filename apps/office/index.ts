@@ -1,7 +1,4 @@
-/**
- * Exports the operations that founders, clerks, registrars, trustees and auditors perform. They do not depend
- * on the user interface, whether terminal or web pages.
- */
+/** Exports the reader of voters' lists for the enrolment server. Other apps import the office's files directly. */
 
 export { listSummary } from './reading/voters/list-summary.ts'
 export {

@@ -6,7 +6,7 @@
 
 import type { Result } from '../../../../core/base/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
-import { readDelimited } from '../tables/delimited.ts'
+import { readDelimited, SEPARATORS, type Separator } from '../tables/delimited.ts'
 import { readList } from '../tables/read.ts'
 import { isZip } from '../tables/workbook.ts'
 import { isArchive, readArchivedRankings } from './archive.ts'
@@ -66,13 +66,11 @@ const FORMATS = [
 const SAMPLE_LENGTH_MAX = 1 << 16
 
 /** Returns the separator that most lines have outside quotation marks. Cells can contain the other ones. */
-function guessSeparator(text: string): '\t' | ';' | ',' | '|' {
+function guessSeparator(text: string): Separator {
   const lines = text
     .slice(0, SAMPLE_LENGTH_MAX)
     .replace(/"[^"]*"/g, '')
     .split('\n')
   const linesWith = (sign: string): number => lines.filter((line) => line.includes(sign)).length
-  return (['\t', ';', ',', '|'] as const).reduce((best, sign) =>
-    linesWith(sign) > linesWith(best) ? sign : best,
-  )
+  return SEPARATORS.reduce((best, sign) => (linesWith(sign) > linesWith(best) ? sign : best))
 }

@@ -1,5 +1,6 @@
 /** Saves and loads a mapping (`mapping.ts`) as JSON. */
 import type { z } from 'zod'
+import { jsonOf } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readText, writeNewFile } from '../../files/read-write.ts'
 import { MAPPING_BYTES_MAX } from '../../limits.ts'
@@ -19,13 +20,8 @@ export async function loadMapping<T>(path: string, schema: z.ZodType<T>): Promis
       `${path}: ${detail}. A mapping has the form {"headingRow": 1, "columns": {"ROLE": ["HEADING"]}}`,
     )
 
-  const text = await readText(path, MAPPING_BYTES_MAX)
-  let json: unknown
-  try {
-    json = JSON.parse(text)
-  } catch {
-    throw invalid('this is no valid JSON')
-  }
+  const json = jsonOf(await readText(path, MAPPING_BYTES_MAX))
+  if (json === undefined) throw invalid('this is no valid JSON')
 
   const parsed = schema.safeParse(json)
   if (parsed.success) return parsed.data

@@ -3,6 +3,7 @@
  * with these fields. As in Belenios, the login defaults to the address, and the weight to 1.
  */
 import * as z from 'zod'
+import { jsonOf } from '../../../../core/base/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { ROWS_MAX } from '../../limits.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'
@@ -22,7 +23,7 @@ const ENTRIES = z
 export function convertBeleniosJson(bytes: Uint8Array): TableSheet | undefined {
   if (!bytes.subarray(0, 16).includes('['.charCodeAt(0))) return undefined
   const text = readTextBytes(bytes)
-  const entries = ENTRIES.safeParse(text.ok ? jsonIn(text.value.text) : undefined).data
+  const entries = ENTRIES.safeParse(text.ok ? jsonOf(text.value.text) : undefined).data
   if (entries === undefined) return undefined
 
   const width = entries.some(({ weight }) => (weight ?? '') !== '') ? 3 : 2
@@ -31,14 +32,6 @@ export function convertBeleniosJson(bytes: Uint8Array): TableSheet | undefined {
   )
   const rows = [['email', 'name', 'weight'], ...lines]
   return { rows: rows.map((cells, i) => ({ number: i + 1, cells: cells.slice(0, width) })) }
-}
-
-function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** Whether all rows of a text file have Belenios' form, and some have more than an address. */

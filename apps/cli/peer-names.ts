@@ -10,6 +10,14 @@ export function peerName(
   return validators.find((validator) => isPeerOfValidator(validator, peer))?.name ?? peer
 }
 
+/** Whether each of these peers is the node of a validator. */
+export function arePeersNamed(
+  validators: readonly Pick<GenesisValidator, 'addresses'>[],
+  peers: readonly { readonly id: string }[],
+): boolean {
+  return peers.every(({ id }) => validators.some((validator) => isPeerOfValidator(validator, id)))
+}
+
 /** Shortens the multiaddrs in a text to their hosts and ports. With its peer id, none fits 80 columns. */
 export function withoutPeerIds(text: string): string {
   return text.replace(/\/p2p\/\w+/g, '')

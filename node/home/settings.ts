@@ -163,7 +163,8 @@ export function checkSettings(file: string | Uint8Array): CheckedSettings {
 
   const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
-  const parsed = NODE_SETTINGS.safeParse(value)
+  // For a single file, generating a parser would take longer than it saves.
+  const parsed = NODE_SETTINGS.safeParse(value, { jitless: true })
   if (!parsed.success) {
     const faults = parsed.error.issues.flatMap((issue) => {
       if (issue.code === 'unrecognized_keys')

@@ -6,6 +6,7 @@
  * The bundle is plain JavaScript, because precompiled code would suit only one version of V8.
  */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
+import { isBuiltin } from 'node:module'
 import { join, sep } from 'node:path'
 import { build, type Metafile, type Plugin, transform } from 'esbuild'
 import { directImports } from './direct-imports.ts'
@@ -29,11 +30,16 @@ const PROGRAMS = [
 ]
 
 /**
- * Bundled CommonJS packages call `require`, which ES modules lack. An old Node.js must get past this line, so
- * that `scripts/require-node.js` can refuse it.
+ * Defines `require`, which ES modules lack. An old Node.js must get past this line, so that
+ * `scripts/require-node.js` can refuse it.
  */
 const REQUIRE =
-  "const require = process.getBuiltinModule && process.getBuiltinModule('node:module').createRequire(import.meta.url);"
+  "const require = globalThis.process.getBuiltinModule && globalThis.process.getBuiltinModule('node:module').createRequire(import.meta.url);\n"
+
+const SHEBANG = '#!/usr/bin/env node\n'
+
+/** An import of a package or of a part of Node.js, as esbuild writes it. */
+const IMPORT = /^import (?:(?:\* as )?([\w$]+))?(?:, )?(\{[^{}]*\})? from "([\w:/]+)";\n/gm
 
 /** Leaves out the legacy interface of `acme-client`, and with it `node-forge`. psephos calls neither. */
 const WITHOUT_FORGE: Plugin = {
@@ -95,7 +101,7 @@ export async function buildProgram(): Promise<readonly string[]> {
   const outdir = join(ROOT, 'dist/program')
   await mkdir(outdir, { recursive: true })
   const wideKernel = buildWideKernel(outdir)
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
     absWorkingDir: ROOT,
     entryPoints: PROGRAMS,
     outdir,
@@ -106,7 +112,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     format: 'esm',
     platform: 'node',
     target: NODE_TARGET,
-    banner: { js: REQUIRE },
+    write: false,
     plugins: [WITHOUT_FORGE, WITHOUT_SCHEMA_COMPILERS, LATE_NUMFMT, PAST_ENTRIES],
     metafile: true,
     logLevel: 'warning',
@@ -114,17 +120,18 @@ export async function buildProgram(): Promise<readonly string[]> {
   })
   checkLateImports(metafile, ROOT)
   checkZod(metafile)
-  await unescapeTranslations(metafile)
   // Mark the files as ES modules here, because the top-level package.json in the zip files of the clerk's
   // desk has no `type` field.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
+
   const main = join(outdir, 'main.js')
   const check = await readFile(join(ROOT, 'scripts/require-node.js'), 'utf8')
-  await writeFile(
-    main,
-    (await readFile(main, 'utf8')).replace(REQUIRE, () => check + REQUIRE),
-  )
+  for (const { path, text } of outputFiles) {
+    const code = requireBuiltins(text.replace(SHEBANG, ''))
+    await writeFile(path, path === main ? SHEBANG + check + code : code)
+  }
   await chmod(main, 0o755)
+  await unescapeTranslations(metafile)
   await wideKernel
   return bundledIn(metafile)
 }
@@ -141,6 +148,21 @@ async function unescapeTranslations({ outputs }: Metafile): Promise<void> {
     const { code } = await transform(await readFile(path, 'utf8'), { charset: 'utf8' })
     await writeFile(path, code)
   }
+}
+
+/**
+ * Makes a module take the parts of Node.js with `require`. An `import` would load all that a part can export:
+ * `node:http` then brings the whole of `fetch`, and `node:fs` brings streams.
+ */
+function requireBuiltins(module: string): string {
+  let head = ''
+  const code = module.replace(IMPORT, (statement, whole = '', names = '', from: string) => {
+    if (!isBuiltin(from)) return statement
+    for (const pattern of [whole, names.replaceAll(' as ', ': ')])
+      if (pattern !== '') head += `const ${pattern} = require("${from}");\n`
+    return ''
+  })
+  return /\brequire\b/.test(head + code) ? REQUIRE + head + code : code
 }
 
 /** Throws if the bundle has all of zod, which is three times what psephos uses. Every command loads it. */

@@ -32,8 +32,7 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
-import { sheetsField } from '../../office/output/letters/sheets.ts'
-import { resultFileOf, type SaveOptions, saveResult } from '../../office/output/results/result-file.ts'
+import type { SaveOptions } from '../../office/output/results/result-file.ts'
 import { changedFields, changedLines, courseFields } from '../../office/output/text/course.ts'
 import {
   ballotsText,
@@ -52,7 +51,6 @@ import {
 import { paperText, paperView } from '../../office/output/text/paper-text.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { selectedRecords } from '../../office/plans/changes/subjects.ts'
-import { papersJson, requirePapers } from '../../office/reading/chain/papers.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -145,16 +143,20 @@ export async function runShow(
       fields = electionJson(read, genesis, exchanges)
     } else {
       const members = group.members.map((member) => electionJson(member.read, genesis))
+      const { papersJson, requirePapers } = await import('../../office/reading/chain/papers.ts')
       fields =
         group.kind === 'papers'
           ? papersJson(requirePapers(group))
           : { election: id, name: group.name, members }
       context.say(seriesText(group, genesis))
     }
+
+    // The code for letters is large, and only the JSON has their texts.
+    const sheets = context.isJson ? await import('../../office/output/letters/sheets.ts') : undefined
     context.end({
       ok: true,
       ...fields,
-      ...sheetsField(trust.networkId, currentRecords(group)),
+      ...sheets?.sheetsField(trust.networkId, currentRecords(group)),
       ...(await organiserField(client, read.record, context)),
     })
   })
@@ -170,6 +172,7 @@ interface ShownResult {
 }
 
 export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
+  const { resultFileOf, saveResult } = await import('../../office/output/results/result-file.ts')
   const file = await resultFileOf(options)
   await withNetwork(options, context, async ({ client }) => {
     if (options.wait) await waitForEnd(client, id, context)

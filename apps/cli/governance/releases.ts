@@ -5,8 +5,8 @@ import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
+import { withNode } from '../operating/ask-node.ts'
 import type { StatusReport } from '../operating/report.ts'
-import { withNode } from '../operating/status.ts'
 
 type Upgrade = Extract<Measure, { readonly kind: 'upgrade' }>
 

@@ -13,8 +13,8 @@ import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import type { CommandContext } from '../context.ts'
+import { withNode } from '../operating/ask-node.ts'
 import { fetchCheckedReport } from '../operating/report.ts'
-import { withNode } from '../operating/status.ts'
 import type { GovernanceState } from './decisions.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>

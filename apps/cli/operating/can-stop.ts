@@ -4,10 +4,16 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
-import type { StatusReport } from './report.ts'
+import { withNode } from './ask-node.ts'
+import { fetchCheckedReport, type StatusReport } from './report.ts'
+
+export async function runCanStop(options: ConnectionOptions, context: CommandContext): Promise<void> {
+  await requireOneNode(options)
+  answerCanStop(await withNode(options, context, (ask) => ask(fetchCheckedReport)), context)
+}
 
 /** Refuses options with which any node of the network could answer. */
-export async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> {
+async function requireOneNode({ home, peer }: ConnectionOptions): Promise<void> {
   if (
     peer === undefined
       ? home !== undefined && (await readHome(home)).settings.listen.length > 0
@@ -17,7 +23,7 @@ export async function requireOneNode({ home, peer }: ConnectionOptions): Promise
   throw usageError('--can-stop is about one node: give its home with --home, or its address with one --peer')
 }
 
-export function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
+function answerCanStop({ name, tolerance }: StatusReport, context: CommandContext): void {
   const harms = tolerance?.stopHarms ?? ['It runs an older release, which does not know who needs it.']
   if (harms.length > 0) {
     const reasons = [...harms, ...(tolerance?.weakPoints ?? []), ...(tolerance?.unknowns ?? [])]

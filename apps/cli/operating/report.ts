@@ -156,7 +156,12 @@ const REPORT = z.looseObject({
 const REPORT_BYTES_MAX = 4 * 1024 * 1024
 
 export async function fetchReport(transport: Transport, peer: string): Promise<StatusReport> {
-  const bytes = await readAtMost(transport.request(peer, 'diagnostics', new Uint8Array(0)), REPORT_BYTES_MAX)
+  return receiveReport(transport.request(peer, 'diagnostics', new Uint8Array(0)))
+}
+
+/** Reads a report from the chunks of a node's response. */
+export async function receiveReport(chunks: AsyncIterable<Uint8Array>): Promise<StatusReport> {
+  const bytes = await readAtMost(chunks, REPORT_BYTES_MAX)
   if (bytes === undefined) throw new Error('its report is too long')
   return readReport(bytes)
 }
@@ -172,7 +177,7 @@ export async function fetchCheckedReport(transport: Transport, peer: string): Pr
 }
 
 export function readReport(bytes: Uint8Array): StatusReport {
-  const report = REPORT.safeParse(fromJson(bytes))
+  const report = REPORT.safeParse(fromJson(bytes), { jitless: true })
   if (!report.success)
     throw new Error('its report has an unknown form; use the same release of psephos as the node')
   return report.data as unknown as StatusReport

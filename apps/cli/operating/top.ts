@@ -8,7 +8,8 @@ import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { sayAdvice } from '../say-advice.ts'
-import { loadTasks, withNode } from './status.ts'
+import { withNode } from './ask-node.ts'
+import { loadTasks } from './status.ts'
 import { frameOf, pipeText, sectionsOf, type TopReport } from './top-frame.ts'
 
 export interface TopOptions extends ConnectionOptions {

@@ -1,7 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { freePorts } from '../../../apps/cli/ports.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { createHome } from '../../../node/index.ts'
+import { createHome, SILENT, startDaemon } from '../../../node/index.ts'
+import type { RootLogger } from '../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -19,6 +21,33 @@ describe('psephos status', () => {
         const { exitCode, stderr } = await runCommand([...command, '--home', home])
         assert.equal(exitCode, 1)
         assert.match(stderr, /listen: .*\/tcp\/0.*give the TCP address .* with --peer/)
+      }
+    }))
+
+  it("reads the report from the node's HTTP server, but not that of another node at this address", () =>
+    inTemporaryDirectory(async (directory) => {
+      const httpListen = `127.0.0.1:${(await freePorts(1))[0]}`
+      // The command cannot dial a random port, so only HTTP is left.
+      const makeHome = (name: string) =>
+        createHome(join(directory, name), {
+          genesisFile: genesisFile(aGenesis({ validators: 4 })),
+          settings: { name, listen: ['/ip4/127.0.0.1/tcp/0'], peers: [], logLevel: 'info', httpListen },
+          keys: { network: privateKeyOf(name) },
+        })
+      const [running, stopped] = [await makeHome('running'), await makeHome('stopped')]
+
+      const daemon = await startDaemon({ home: running, logger: SILENT as RootLogger })
+      try {
+        const { stdout } = await runCommand(['status', '--home', running.directory, '--json'])
+        assert.equal(JSON.parse(stdout).peerId, running.peerId)
+
+        for (const options of [[stopped.directory], [running.directory, '--can-stop']]) {
+          const { exitCode, stderr } = await runCommand(['status', '--home', ...options])
+          assert.equal(exitCode, 1)
+          assert.match(stderr, /no-peer/)
+        }
+      } finally {
+        await daemon.stop()
       }
     }))
 })

@@ -88,6 +88,10 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./telephone.ts'),
   },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
+  demo: {
+    what: 'how long the demo takes',
+    load: async () => ({ run: (await import('./start.ts')).runDemo }),
+  },
   storage: {
     what: 'bytes of a ballot on disk, in memory, in messages and in proofs',
     options: { ballots: 20_000 },

@@ -1,0 +1,112 @@
+/** Asks a node for its status report over libp2p, as a peer does. */
+import { join } from 'node:path'
+import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
+import { isWebAddress, type Transport } from '../../../network/index.ts'
+import { detectStartStopCommands, readHome } from '../../../node/home/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
+import { networkOf } from '../connect.ts'
+import type { CommandContext } from '../context.ts'
+import { arePeersNamed } from '../peer-names.ts'
+import { fetchReport, type StatusReport } from './report.ts'
+
+/** A report, and the validators that give its peers their names. */
+export interface NamedReport {
+  readonly report: StatusReport
+  readonly validators: TrustRoot['genesis']['validators']
+}
+
+/** Fetches a report. Reads the chain only if `needsNames` is set, and the genesis file lacks a peer's name. */
+export function fetchNamedReport(
+  options: ConnectionOptions,
+  context: CommandContext,
+  needsNames: boolean,
+): Promise<NamedReport> {
+  return withNode(options, context, async (ask, { genesis }, client) => {
+    const report = await ask()
+    const { validators } = genesis
+    if (!needsNames || arePeersNamed(validators, report.peers)) return { report, validators }
+
+    const read = await asResult(client.genesis())
+    return { report, validators: read.ok ? read.value.next.validators : validators }
+  })
+}
+
+/**
+ * Calls `use` with a function `ask`. Each call to `ask` fetches a fresh report, over the same connection if
+ * possible.
+ */
+export async function withNode<T>(
+  options: ConnectionOptions,
+  context: CommandContext,
+  use: (
+    ask: (fetch?: typeof fetchReport) => Promise<StatusReport>,
+    trust: TrustRoot,
+    client: Client,
+  ) => Promise<T>,
+): Promise<T> {
+  const { trust, peers, ownPeers } = await networkOf(options, context)
+  const own = ownPeers.length > 0 && options.peer === undefined
+  if (!own && options.home !== undefined && options.peer === undefined) await requireNoNode(options.home)
+  const asked = own ? ownPeers : peers
+  const isBrief = context.columns('stderr') !== undefined && !context.isJson
+  return withClient(trust, asked, context, ({ transport, client }) =>
+    use(
+      (fetch = fetchReport) => firstReport(fetch, transport, asked, own ? options.home : undefined, isBrief),
+      trust,
+      client,
+    ),
+  )
+}
+
+/**
+ * Fails if the home has listen addresses. It is called when the settings do not reveal the node's actual
+ * address, for example because the port is random. Without this check, the command would show another node's
+ * report as if it were this node's.
+ */
+async function requireNoNode(home: string): Promise<void> {
+  const { listen } = (await readHome(home)).settings
+  if (listen.length > 0)
+    throw new OfficeError(
+      'no-peer',
+      `this command cannot find the address of the node of ${home} in its settings (listen: ` +
+        `${listen.join(', ')}); give the TCP address that the node printed when it was ready with --peer, ` +
+        'or set a fixed port in node.yaml',
+    )
+}
+
+/**
+ * Returns the report of the first node that answers. `home` is set only when `addresses` belong to the node
+ * in that home directory.
+ */
+async function firstReport(
+  fetch: typeof fetchReport,
+  transport: Transport,
+  addresses: readonly string[],
+  home: string | undefined,
+  isBrief: boolean,
+): Promise<StatusReport> {
+  const reasons: string[] = []
+  for (const address of addresses) {
+    try {
+      if (isWebAddress(address))
+        throw new Error(`${address}: a node shows its status only at its multiaddr, which ends in /p2p/PEER`)
+      const peer = await transport.dial(address)
+      return await fetch(transport, peer)
+    } catch (error) {
+      reasons.push(error instanceof Error ? error.message : 'no answer')
+    }
+  }
+  const why = reasons.join('; ') || 'no address is known'
+  if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
+  const start = `To start it: ${detectStartStopCommands(home).start}`
+  if (isBrief && reasons.every((reason) => reason.endsWith('nobody listens there')))
+    throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
+  throw new OfficeError(
+    'no-peer',
+    `the node of ${home} does not answer: ${why}. ` +
+      shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}; ` +
+      `the last line of the log says why it stopped. ${start}`,
+  )
+}

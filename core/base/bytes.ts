@@ -21,11 +21,12 @@ const VALUES = Uint8Array.from({ length: 128 }, (_, code) => ALPHABET.indexOf(St
 const SHORT_BYTES = 64
 
 type Written = 'hex' | 'base64'
-const textOfNode = findTextOfNode()
+const writeWithBuffer = createBufferWriter()
 
-function findTextOfNode(): ((bytes: Uint8Array, as: Written) => string) | undefined {
+function createBufferWriter(): ((bytes: Uint8Array, as: Written) => string) | undefined {
   if (typeof Buffer !== 'function') return undefined
-  const [buffer, copy] = [Buffer, Buffer.alloc(SHORT_BYTES)]
+  const buffer = Buffer
+  const copy = Buffer.alloc(SHORT_BYTES)
   return (bytes, as) => {
     if (bytes.length > SHORT_BYTES)
       return buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString(as)
@@ -35,7 +36,7 @@ function findTextOfNode(): ((bytes: Uint8Array, as: Written) => string) | undefi
 }
 
 export function toHex(bytes: Uint8Array): string {
-  return textOfNode?.(bytes, 'hex') ?? bytesToHex(bytes)
+  return writeWithBuffer?.(bytes, 'hex') ?? bytesToHex(bytes)
 }
 
 /**
@@ -70,12 +71,12 @@ export function hexDigit(code: number): number {
 
 /** Encodes bytes as base64 without padding (RFC 4648). */
 export function toBase64(bytes: Uint8Array): string {
-  const padded = textOfNode?.(bytes, 'base64')
-  return padded === undefined ? writtenBase64(bytes) : padded.replace(/=+$/, '')
+  const padded = writeWithBuffer?.(bytes, 'base64')
+  return padded === undefined ? writeBase64(bytes) : padded.replace(/=+$/, '')
 }
 
 /** Like {@link toBase64}, for engines without `Buffer`. */
-export function writtenBase64(bytes: Uint8Array): string {
+export function writeBase64(bytes: Uint8Array): string {
   let text = ''
   for (let i = 0; i < bytes.length; i += 3) {
     const count = Math.min(3, bytes.length - i)
@@ -91,6 +92,7 @@ export function fromBase64(text: string, length?: number): Uint8Array | undefine
   // The bits of the last character that belong to no byte must be 0.
   const spareBits = (6 * text.length) % 8
   if (spareBits > 0 && VALUES[text.charCodeAt(text.length - 1)]! % 2 ** spareBits !== 0) return undefined
+
   const bytes = typeof Buffer === 'function' ? new Uint8Array(Buffer.from(text, 'base64')) : readBase64(text)
   return length === undefined || bytes.length === length ? bytes : undefined
 }
@@ -149,13 +151,13 @@ export function concat(...parts: readonly Uint8Array[]): Uint8Array {
 export function concatAll(parts: readonly Uint8Array[]): Uint8Array {
   let length = 0
   for (const part of parts) length += part.length
-  const all = new Uint8Array(length)
+  const joined = new Uint8Array(length)
   let at = 0
   for (const part of parts) {
-    all.set(part, at)
+    joined.set(part, at)
     at += part.length
   }
-  return all
+  return joined
 }
 
 /**

@@ -31,6 +31,7 @@ export function lazyProperties<P extends object>(
       return values.made[name]
     },
   }))
+
   return <T extends object>(object: T, make: () => P) => {
     Object.defineProperty(object, VALUES, { value: { make, made: undefined } })
     for (const [i, name] of names.entries()) Object.defineProperty(object, name, getters[i]!)

@@ -3,12 +3,12 @@
  * objects must never change.
  */
 export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
-  const known = new WeakMap<K, V>()
+  const cache = new WeakMap<K, V>()
   return (key) => {
-    let value = known.get(key)
+    let value = cache.get(key)
     if (value === undefined) {
       value = compute(key)
-      known.set(key, value)
+      cache.set(key, value)
     }
     return value
   }

@@ -18,11 +18,11 @@ export class RateLimiter {
 
   /** Takes `amount` from the bucket of a key. Returns false and takes nothing if it has too little. */
   consume(key: string, amount: number, nowMs: number): boolean {
-    const known = this.#levels.get(key)
+    const bucket = this.#levels.get(key)
     const refilled =
-      known === undefined
+      bucket === undefined
         ? this.#burst
-        : Math.min(this.#burst, known.level + (Math.max(0, nowMs - known.at) / 1000) * this.#perSecond)
+        : Math.min(this.#burst, bucket.level + (Math.max(0, nowMs - bucket.at) / 1000) * this.#perSecond)
     const isEnough = refilled >= amount
     this.#levels.set(key, { level: isEnough ? refilled - amount : refilled, at: nowMs })
     return isEnough

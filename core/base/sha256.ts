@@ -16,7 +16,7 @@ const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:c
  * OpenSSL's SHA-256, or undefined without Node.js. It returns the digest as a string: in hexadecimal (`hex`),
  * or with one character for each byte (`binary`).
  */
-const hashOfOpenssl =
+const opensslHash =
   builtin && ((input: Uint8Array | string, as: 'hex' | 'binary'): string => builtin.hash('sha256', input, as))
 
 export function sha256(input: Uint8Array | string): Uint8Array {
@@ -27,17 +27,17 @@ export function sha256(input: Uint8Array | string): Uint8Array {
 
 /** Like {@link sha256}, but writes the digest into `to` at position `at`. */
 export function writeSha256(to: Uint8Array, at: number, input: Uint8Array | string): void {
-  if (hashOfOpenssl === undefined) {
+  if (opensslHash === undefined) {
     to.set(nobleSha256(typeof input === 'string' ? utf8(input) : input), at)
     return
   }
   // Getting the digest as a string is three times as fast as getting it as a `Buffer`.
-  const digest = hashOfOpenssl(input, 'binary')
+  const digest = opensslHash(input, 'binary')
   for (let i = 0; i < SHA256_BYTES; i++) to[at + i] = digest.charCodeAt(i)
 }
 
 export function sha256Hex(input: Uint8Array | string): string {
-  return hashOfOpenssl?.(input, 'hex') ?? toHex(sha256(input))
+  return opensslHash?.(input, 'hex') ?? toHex(sha256(input))
 }
 
 /** The SHA-256 of an input that grows. Immutable. */
@@ -50,16 +50,16 @@ export interface RunningSha256 {
 /** Returns the running hash of an empty input. */
 export function runningSha256(): RunningSha256 {
   return builtin === undefined
-    ? running(nobleSha256.create(), (hash) => hash.clone())
-    : running(builtin.createHash('sha256'), (hash) => hash.copy())
+    ? wrapRunningHash(nobleSha256.create(), (hash) => hash.clone())
+    : wrapRunningHash(builtin.createHash('sha256'), (hash) => hash.copy())
 }
 
-function running<H extends { update(bytes: Uint8Array): H; digest(): Uint8Array }>(
+function wrapRunningHash<H extends { update(bytes: Uint8Array): H; digest(): Uint8Array }>(
   hash: H,
   copy: (hash: H) => H,
 ): RunningSha256 {
   return {
-    with: (text) => running(copy(hash).update(utf8(text)), copy),
+    with: (text) => wrapRunningHash(copy(hash).update(utf8(text)), copy),
     digest: () => new Uint8Array(copy(hash).digest()),
   }
 }

@@ -34,15 +34,15 @@ export function shell(literals: TemplateStringsArray, ...values: readonly ShellV
   return values.reduce<string>((before, value, i) => {
     const after = literals[i + 1]!
     return literals[i]!.endsWith('"') && after.startsWith('"')
-      ? appended(before.slice(0, -1), value, FLAG) + after.slice(1)
-      : appended(before, value, PLAIN) + after
+      ? appendValue(before.slice(0, -1), value, FLAG) + after.slice(1)
+      : appendValue(before, value, PLAIN) + after
   }, literals[0]!)
 }
 
 /** Returns the words of an option with its values; none if there is no value. */
 export function optionArgs(flag: string, value: ShellValue | undefined): readonly string[] {
   const values = [value ?? []].flat().map(String)
-  if (values.some((one) => LIKE_OPTION.test(one))) return values.map((one) => `${flag}=${one}`)
+  if (values.some((word) => LIKE_OPTION.test(word))) return values.map((word) => `${flag}=${word}`)
   return values.length === 0 ? [] : [flag, ...values]
 }
 
@@ -52,11 +52,12 @@ export function lastArgument(name: string): readonly string[] {
 }
 
 /** Adds a value to a command. Words that match `bare` get no quotes. */
-function appended(before: string, value: ShellValue, bare: RegExp): string {
+function appendValue(before: string, value: ShellValue, bare: RegExp): string {
   const quote = (word: string): string => {
     const [flag = ''] = /^--[a-z-]+=/.exec(word) ?? []
-    return bare.test(word) ? word : flag + quoted(word.slice(flag.length))
+    return bare.test(word) ? word : flag + quoteWord(word.slice(flag.length))
   }
+
   if (typeof value === 'string' && LIKE_OPTION.test(value) && before.endsWith(' '))
     return /(?:^| )--[\w-]+ $/.test(before)
       ? `${before.trimEnd()}=${quote(value)}`
@@ -66,8 +67,8 @@ function appended(before: string, value: ShellValue, bare: RegExp): string {
 }
 
 /** Prefers double quotes, because the command prompt of Windows knows no others. */
-function quoted(word: string): string {
-  if (HIDDEN.test(word)) return spelledOut(word)
+function quoteWord(word: string): string {
+  if (HIDDEN.test(word)) return spellOut(word)
   return ACTIVE.test(word) ? `'${word.replaceAll("'", "'\\''")}'` : `"${word}"`
 }
 
@@ -75,7 +76,7 @@ function quoted(word: string): string {
  * Lets `printf` make the word. The shell drops line feeds at the end of its output, so these need the quotes
  * `$'…'` of POSIX.1-2024, which an older `sh` reads as harmless text.
  */
-function spelledOut(word: string): string {
+function spellOut(word: string): string {
   const body = word.replace(/(?<!\n)\n+$/, '')
   const format = body.replace(ESCAPED, (character) =>
     Array.from(utf8(character), (byte) => `\\${byte.toString(8).padStart(3, '0')}`).join(''),

@@ -12,7 +12,7 @@ export interface UnicodeText {
 
 /** Decodes a text. Undefined if the bytes are not Unicode. */
 export function unicodeText(bytes: Uint8Array): UnicodeText | undefined {
-  const encoding = encodingOf(bytes)
+  const encoding = detectEncoding(bytes)
   try {
     const text = new TextDecoder(encoding, { fatal: true }).decode(bytes)
     return { text: withPlainLineEnds(text).replace(/^\ufeff+/, ''), encoding }
@@ -33,7 +33,7 @@ export function unicodeJson(bytes: Uint8Array): unknown {
  * Maximum number of consecutive accents (combining marks) that `normalised` keeps. No real text has that
  * many.
  */
-const ACCENTS_MAX = 256
+const MAX_ACCENTS = 256
 /**
  * Matches a run of accents. The half-width Japanese sound marks U+FF9E and U+FF9F are included, because they
  * normalise to accents. The run's length is limited, because the regular expression uses stack space for each
@@ -46,12 +46,13 @@ const ACCENTS = /[\p{M}\uff9e\uff9f]{1,4096}/gu
  * each run in quadratic time.
  */
 export function normalised(text: string, form: 'NFC' | 'NFKC' | 'NFKD'): string {
-  if (text.length <= ACCENTS_MAX) return text.normalize(form)
+  if (text.length <= MAX_ACCENTS) return text.normalize(form)
+
   let end = -1
   const short = text.replace(ACCENTS, (run: string, at: number) => {
     const goesOn = at === end
     end = at + run.length
-    return goesOn ? '' : [...run].slice(0, ACCENTS_MAX).join('')
+    return goesOn ? '' : [...run].slice(0, MAX_ACCENTS).join('')
   })
   return short.normalize(form)
 }
@@ -69,17 +70,20 @@ const SAMPLE_BYTES = 1 << 16
  * separators and line ends. UTF-8 text normally has no zero bytes, although some programs leave a few behind
  * after a table cell.
  */
-function encodingOf(bytes: Uint8Array): UnicodeText['encoding'] {
+function detectEncoding(bytes: Uint8Array): UnicodeText['encoding'] {
   const [first, second] = bytes
   if (first === 0xff && second === 0xfe) return 'utf-16le'
   if (first === 0xfe && second === 0xff) return 'utf-16be'
+
   const sample = bytes.subarray(0, SAMPLE_BYTES)
-  let [even, odd] = [0, 0]
+  let even = 0
+  let odd = 0
   for (const [i, byte] of sample.entries())
     if (byte === 0) {
       if (i % 2 === 0) even++
       else odd++
     }
+
   if ((even + odd) * 20 < sample.length || bytes.length % 2 === 1) return 'utf-8'
   return odd > even ? 'utf-16le' : 'utf-16be'
 }

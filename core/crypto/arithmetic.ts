@@ -35,6 +35,7 @@ export interface SchnorrStatement {
   readonly challenge: bigint
   readonly response: bigint
 }
+
 export interface SchnorrCommitment {
   readonly verdict: PointValidity
   /** The encoded commitment g^response point^challenge. Empty unless `verdict` is `GOOD_POINT`. */
@@ -48,6 +49,7 @@ export interface PowerStatement {
   readonly challenge: bigint
   readonly response: bigint
 }
+
 /**
  * The commitments g^response key^challenge and base^response power^challenge, encoded in 64 bytes. Empty if
  * `base` or `power` is malformed or outside the subgroup.
@@ -65,12 +67,14 @@ export interface CiphertextEquation {
   readonly challenge: bigint
   readonly response: bigint
 }
+
 export interface CiphertextGroup {
   readonly ciphertexts: readonly EncodedPair[]
   /** Each entry is a non-empty range from..to-1 of ciphertexts to add up. */
   readonly sums: readonly (readonly [from: number, to: number])[]
   readonly equations: readonly CiphertextEquation[]
 }
+
 export interface CiphertextCommitments {
   /**
    * The check results for alpha and beta of each ciphertext. If any result is not `GOOD_POINT`, `sums` and

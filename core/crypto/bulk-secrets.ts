@@ -29,23 +29,26 @@ export const publicWork: PublicWork = {
   quarters: (points) => bulkFor(points.length / POINT_BYTES).quarters(points),
 }
 
-const pointsOf = (points: Uint8Array): readonly Point[] => decodeCoordinates(publicWork.coordinates(points))!
+const decodePublicPoints = (points: Uint8Array): readonly Point[] =>
+  decodeCoordinates(publicWork.coordinates(points))!
 
 /** Implements the bulk operations with `multiplySecrets`, which takes an object for each point. */
 export const plainBulkSecrets: BulkSecrets = {
   ofBases: (bases, scalars, plus) => {
     for (const base of bases) if (base !== GENERATOR) precompute(base)
     const sums = multiplySecrets(scalars[0]!.map((_, i) => bases.map((base, k) => [base, scalars[k]![i]!])))
-    return encodePoints(plus === undefined ? sums : pointsOf(plus).map((point, i) => point.add(sums[i]!)))
+    return encodePoints(
+      plus === undefined ? sums : decodePublicPoints(plus).map((point, i) => point.add(sums[i]!)),
+    )
   },
   sum: (points, scalars) => {
-    const terms: SecretSum = pointsOf(points).map((point, i) => [point, scalars[i]!])
+    const terms: SecretSum = decodePublicPoints(points).map((point, i) => [point, scalars[i]!])
     // The kernel computes two sums in the time of one.
     const [first, second] = multiplySecrets([0, 1].map((half) => terms.filter((_, i) => i % 2 === half)))
     return first!.add(second!)
   },
   powers: (points, key, nonces) => {
-    const bases = pointsOf(points)
+    const bases = decodePublicPoints(points)
     return [
       encodePoints(multiplySecrets(bases.map((base) => [[base, key]]))),
       encodePoints(multiplySecrets(bases.map((base, i) => [[base, nonces[i]!]]))),

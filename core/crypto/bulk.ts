@@ -18,7 +18,7 @@ import { arithmetic } from './points.ts'
 /** Returns the fastest implementation for lists of this length. All implementations give the same results. */
 export function bulkFor(length: number): BulkArithmetic {
   const by = arithmetic()
-  return length >= MIN_BULK_LENGTH && by.bulk !== undefined ? by.bulk : plainBulk(by)
+  return length >= MIN_BULK_LENGTH && by.bulk !== undefined ? by.bulk : createPlainBulk(by)
 }
 
 /** Computes [k1]P1 + [k2]P2 + ... Returns undefined unless all points are `within` that set. */
@@ -34,16 +34,18 @@ export function sumOfPoints(
 }
 
 /** Implements the bulk operations with the ordinary ones, which check each point by itself. */
-export function plainBulk(by: GroupArithmetic): BulkArithmetic {
-  const added = (rows: readonly WeightedPoints[]): readonly Point[] => {
+export function createPlainBulk(by: GroupArithmetic): BulkArithmetic {
+  const addUpRows = (rows: readonly WeightedPoints[]): readonly Point[] => {
     const sums = by.addWeighted(Array(rows[0]!.points.length / POINT_BYTES).fill(IDENTITY), rows)
     assert(sums !== undefined, 'the points of rows are on the curve')
     return sums
   }
+
   return {
     sumsOfPairs: (pairs, lists, within) => {
       if (within === 'subgroup' && by.check(pairs).some((validity) => validity !== GOOD_POINT))
         return undefined
+
       const length = pairs.length / (2 * POINT_BYTES)
       const pointAt = (i: number): Uint8Array => pairs.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
       const sums = lists.map((list): PairSums | undefined => {
@@ -58,8 +60,8 @@ export function plainBulk(by: GroupArithmetic): BulkArithmetic {
       return sums.every((sum) => sum !== undefined) ? sums : undefined
     },
     areOnCurve: (points) => by.check(points).map((validity) => validity !== MALFORMED_POINT),
-    addRows: (rows) => encodePoints(added(rows)),
+    addRows: (rows) => encodePoints(addUpRows(rows)),
     quarters: (points) =>
-      [0n, 64n, 128n, 192n].map((bits) => encodeCoordinates(added([{ points, weight: 1n << bits }]))),
+      [0n, 64n, 128n, 192n].map((bits) => encodeCoordinates(addUpRows([{ points, weight: 1n << bits }]))),
   }
 }

@@ -27,13 +27,15 @@ export function encodeCoordinates(points: readonly Point[]): Uint8Array {
  */
 export function decodeCoordinates(bytes: Uint8Array): readonly Point[] | undefined {
   if (bytes.length % COORDINATES_BYTES !== 0) return undefined
+
   const points: Point[] = []
   const view = new DataView(bytes.buffer, bytes.byteOffset)
   for (let at = 0; at < bytes.length; at += COORDINATES_BYTES) {
     const x = littleEndian(view, at)
     const y = littleEndian(view, at + FIELD_BYTES)
     if (x >= P || y >= P) return undefined
-    const [xx, yy] = [(x * x) % P, (y * y) % P]
+    const xx = (x * x) % P
+    const yy = (y * y) % P
     // -x^2 + y^2 = 1 + d x^2 y^2 (RFC 8032, 5.1)
     if ((yy - xx - 1n - D * xx * yy) % P !== 0n) return undefined
     points.push(ed25519.Point.fromAffine({ x, y }))

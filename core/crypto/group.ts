@@ -56,7 +56,7 @@ export function decodeCurvePoint(bytes: Uint8Array): Result<Point, PointRejectio
   }
 }
 
-export function outsideSubgroup(): RejectedPoint {
+export function refuseOutsideSubgroup(): RejectedPoint {
   return refuse('point-outside-subgroup', 'outside the prime-order subgroup')
 }
 

@@ -31,7 +31,7 @@ export function deriveScalar(seed: Uint8Array, domain: string): bigint {
  * Derives the 128-bit weights with indexes from..from+count-1, with which many equations are checked in one
  * sum. Weights 2i and 2i + 1 are the halves of the SHA-256 of `SEED|i`.
  */
-export function shortWeights(seed: string, from: number, count: number): readonly bigint[] {
+export function deriveShortWeights(seed: string, from: number, count: number): readonly bigint[] {
   let hash = ''
   return Array.from({ length: count }, (_, i) => {
     const isFirstHalf = (from + i) % 2 === 0

@@ -52,17 +52,17 @@ export {
   pointToHex,
   precompute,
 } from './group.ts'
-export { deriveBytes, deriveScalar, hashToScalar, sha256, sha256Hex, shortWeights } from './hash.ts'
+export { deriveBytes, deriveScalar, deriveShortWeights, hashToScalar, sha256, sha256Hex } from './hash.ts'
 export { MAX_BATCH_POINTS, MAX_BULK_PAIRS, MAX_LOGARITHM } from './limits.ts'
 export type { SecretSum } from './plain-secrets.ts'
 export {
   arithmetic,
   decodePoint,
   decodePoints,
+  findPointFaults,
   linearCombination,
   loadArithmetic,
   pointFromHex,
-  pointRejections,
 } from './points.ts'
 export { type Random, randomScalar, randomScalars } from './random.ts'
 export { loadSecrets, multiplySecret, multiplySecrets } from './secrets.ts'

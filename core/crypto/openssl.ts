@@ -31,37 +31,42 @@ function findOpenssl(): Openssl | undefined {
   // biome-ignore lint/style/noRestrictedGlobals: see the head of this file
   const builtin = typeof process === 'object' ? process.getBuiltinModule?.('node:crypto') : undefined
   if (builtin === undefined) return undefined
+
   type Key = ReturnType<typeof builtin.createPublicKey>
   /**
    * Caches imported keys by their hexadecimal form. The cache is cleared when it is full, which only affects
    * speed.
    */
-  const remembered = new Map<string, Key>()
-  const keyOf = (publicKey: Uint8Array): Key => {
+  const cache = new Map<string, Key>()
+  const importPublicKey = (publicKey: Uint8Array): Key => {
     const name = toHex(publicKey)
-    const known = remembered.get(name)
-    if (known !== undefined) return known
+    const cached = cache.get(name)
+    if (cached !== undefined) return cached
     const der = concat(SPKI_PREFIX, publicKey) as Buffer
     const key = builtin.createPublicKey({ key: der, format: 'der', type: 'spki' })
-    if (remembered.size >= MAX_CACHED_KEYS) remembered.clear()
-    remembered.set(name, key)
+    if (cache.size >= MAX_CACHED_KEYS) cache.clear()
+    cache.set(name, key)
     return key
   }
-  const privateKeyOf = (privateKey: Uint8Array): Key => {
+
+  const importPrivateKey = (privateKey: Uint8Array): Key => {
     const der = concat(PKCS8_PREFIX, privateKey) as Buffer
     const key = builtin.createPrivateKey({ key: der, format: 'der', type: 'pkcs8' })
     der.fill(0)
     return key
   }
+
   return {
     verifyEquation: (message, signature, publicKey) =>
-      builtin.verify(null, message, keyOf(publicKey), signature),
+      builtin.verify(null, message, importPublicKey(publicKey), signature),
     publicKeyOf: (privateKey) => {
-      const der = builtin.createPublicKey(privateKeyOf(privateKey)).export({ format: 'der', type: 'spki' })
+      const der = builtin
+        .createPublicKey(importPrivateKey(privateKey))
+        .export({ format: 'der', type: 'spki' })
       return Uint8Array.from(der.subarray(SPKI_PREFIX.length))
     },
     signerOf: (privateKey) => {
-      const key = privateKeyOf(privateKey)
+      const key = importPrivateKey(privateKey)
       return (message) => Uint8Array.from(builtin.sign(null, message, key))
     },
   }

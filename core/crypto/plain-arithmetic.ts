@@ -36,21 +36,21 @@ const NO_BYTES = new Uint8Array()
 export function createPlainArithmetic(): GroupArithmetic {
   return {
     kind: 'plain',
-    check: (encoded) => chunksOf(encoded).map((bytes) => validityOf(decode(bytes))),
+    check: (encoded) => splitPoints(encoded).map((bytes) => validityOf(decode(bytes))),
     decode,
     coordinates: (encoded) => {
-      const points = curvePoints(encoded)
+      const points = decodeCurvePoints(encoded)
       return points && encodeCoordinates(points)
     },
     combination,
     sumOfMultiples: (encoded, scalars) => {
       assert(encoded.length === scalars.length * POINT_BYTES, 'every point has 32 bytes and a scalar')
-      const points = curvePoints(encoded)
+      const points = decodeCurvePoints(encoded)
       return points && combination(points.map((point, i) => [point, scalars[i]!]))
     },
-    schnorrCommitments: (statements) => statements.map(schnorrCommitment),
-    powerCommitments: (key, statements) => statements.map((statement) => powerCommitments(key, statement)),
-    ciphertextCommitments: (key, groups) => groups.map((group) => groupCommitments(key, group)),
+    schnorrCommitments: (statements) => statements.map(commitSchnorr),
+    powerCommitments: (key, statements) => statements.map((statement) => commitPower(key, statement)),
+    ciphertextCommitments: (key, groups) => groups.map((group) => commitGroup(key, group)),
     withBatch: withPlainBatch,
     proveTexts: (_plan, _key, records) => ({ isProven: records.map(() => false), sums: NO_BYTES }),
     readTexts: (_plan, texts) => texts.map(() => undefined),
@@ -60,14 +60,14 @@ export function createPlainArithmetic(): GroupArithmetic {
   }
 }
 
-function chunksOf(encoded: Uint8Array): readonly Uint8Array[] {
+function splitPoints(encoded: Uint8Array): readonly Uint8Array[] {
   return Array.from({ length: encoded.length / POINT_BYTES }, (_, i) =>
     encoded.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
 }
 
-function curvePoints(encoded: Uint8Array): readonly Point[] | undefined {
-  const points = chunksOf(encoded).map(decodeCurvePoint)
+function decodeCurvePoints(encoded: Uint8Array): readonly Point[] | undefined {
+  const points = splitPoints(encoded).map(decodeCurvePoint)
   return points.every((point) => point.ok) ? points.map(({ value }) => value) : undefined
 }
 
@@ -90,7 +90,7 @@ function addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): r
   let totals = sums
   for (const { points: encoded, weight } of rows) {
     assert(encoded.length === sums.length * POINT_BYTES, 'a row has a point for each sum')
-    const points = curvePoints(encoded)
+    const points = decodeCurvePoints(encoded)
     if (points === undefined) return undefined
     const size = weight < 0n ? -weight : weight
     totals = totals.map((total, i) => {
@@ -101,7 +101,8 @@ function addWeighted(sums: readonly Point[], rows: readonly WeightedPoints[]): r
   return totals
 }
 
-function schnorrCommitment({ point, challenge, response }: SchnorrStatement): SchnorrCommitment {
+/** Computes A = g^response point^challenge (specification 4.11.2, 4.16). */
+function commitSchnorr({ point, challenge, response }: SchnorrStatement): SchnorrCommitment {
   const decoded = decode(point)
   const validity = validityOf(decoded)
   if (typeof decoded === 'string') return { verdict: validity, commitment: NO_BYTES }
@@ -112,50 +113,54 @@ function schnorrCommitment({ point, challenge, response }: SchnorrStatement): Sc
   return { verdict: validity, commitment: encodePoint(commitment) }
 }
 
-function powerCommitments(
-  key: Point,
-  { base, power, challenge, response }: PowerStatement,
-): PowerCommitments {
-  const [ofBase, ofPower] = [decode(base), decode(power)]
-  if (typeof ofBase === 'string' || typeof ofPower === 'string') return NO_BYTES
-  const commitment = (of: Point, result: Point): Point =>
-    combination([
-      [of, response],
-      [result, challenge],
-    ])
-  return encoded([commitment(GENERATOR, key), commitment(ofBase, ofPower)])
+/** Computes A = g^response X^challenge and B = alpha^response factor^challenge (specification 4.20). */
+function commitPower(X: Point, { base, power, challenge, response }: PowerStatement): PowerCommitments {
+  const alpha = decode(base)
+  const factor = decode(power)
+  if (typeof alpha === 'string' || typeof factor === 'string') return NO_BYTES
+
+  const A = combination([
+    [GENERATOR, response],
+    [X, challenge],
+  ])
+  const B = combination([
+    [alpha, response],
+    [factor, challenge],
+  ])
+  return encodeEach([A, B])
 }
 
-function groupCommitments(
-  key: Point,
-  { ciphertexts, sums, equations }: CiphertextGroup,
-): CiphertextCommitments {
+function commitGroup(y: Point, { ciphertexts, sums, equations }: CiphertextGroup): CiphertextCommitments {
   const decoded = ciphertexts.flatMap(({ alpha, beta }) => [decode(alpha), decode(beta)])
   const verdicts = decoded.map(validityOf)
   const halves = decoded.filter((point) => typeof point !== 'string')
   if (halves.length < decoded.length) return { verdicts, sums: NO_BYTES, commitments: NO_BYTES }
+
   /** Adds up alpha (`half` = 0) or beta (`half` = 1) over a range of ciphertexts. */
-  const sumOf = ([from, to]: readonly [number, number], half: 0 | 1): Point =>
+  const addRange = ([from, to]: readonly [number, number], half: 0 | 1): Point =>
     halves
       .slice(2 * from, 2 * to)
       .filter((_, i) => i % 2 === half)
       .reduce((sum, point) => sum.add(point), IDENTITY)
-  const added = sums.flatMap((range) => [sumOf(range, 0), sumOf(range, 1)])
-  const all = [...halves, ...added]
-  const commitments = equations.flatMap(({ of, value, challenge, response }) => [
-    combination([
+  const added = sums.flatMap((range) => [addRange(range, 0), addRange(range, 1)])
+
+  const points = [...halves, ...added]
+  const commitments = equations.flatMap(({ of, value, challenge, response }) => {
+    // A = g^response alpha^challenge, and B = y^response (beta / g^value)^challenge (specification 4.12).
+    const A = combination([
       [GENERATOR, response],
-      [all[2 * of]!, challenge],
-    ]),
-    combination([
-      [key, response],
-      [all[2 * of + 1]!, challenge],
+      [points[2 * of]!, challenge],
+    ])
+    const B = combination([
+      [y, response],
+      [points[2 * of + 1]!, challenge],
       [GENERATOR, modOrder(-challenge * BigInt(value))],
-    ]),
-  ])
-  return { verdicts, sums: encoded(added), commitments: encoded(commitments) }
+    ])
+    return [A, B]
+  })
+  return { verdicts, sums: encodeEach(added), commitments: encodeEach(commitments) }
 }
 
-function encoded(points: readonly Point[]): Uint8Array {
+function encodeEach(points: readonly Point[]): Uint8Array {
   return concatAll(points.map(encodePoint))
 }

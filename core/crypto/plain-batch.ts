@@ -56,6 +56,7 @@ interface Opened {
 function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch {
   const stored = groups.reduce((sum, { plan, records }) => sum + batchPoints(plan, records.length), 0)
   assert(stored <= MAX_BATCH_POINTS, 'a batch has at most MAX_BATCH_POINTS points')
+
   const opened = groups.map(({ plan, records }) =>
     records.map((record): Opened => {
       const points = openRecord(plan, record)
@@ -65,12 +66,13 @@ function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch 
       }
     }),
   )
+
   let weighed: readonly (WeightedRecord | undefined)[] | undefined
   return {
     isFaithful: opened.flat().map(({ isFaithful }) => isFaithful),
-    vanishes: (some) => {
+    vanishes: (indexes) => {
       weighed ??= groups.flatMap((group, index) => weighRecords(group, opened[index]!, random))
-      const chosen = some.map((index) => {
+      const chosen = indexes.map((index) => {
         const record = weighed?.[index]
         assert(record !== undefined, 'only faithful records are added up')
         return record
@@ -82,7 +84,7 @@ function createBatch(groups: readonly BatchGroup[], random: Random): ProofBatch 
       assert(group !== undefined && others.length === 0, 'only the ciphertexts of one plan are added up')
       assert(weights.length === group.records.length, 'every record has a weight')
       return encodeCoordinates(
-        ciphertextIndexes(group.plan).map((place) => weightedSum(opened[0]!, place, weights)),
+        ciphertextIndexes(group.plan).map((place) => sumWeighted(opened[0]!, place, weights)),
       )
     },
   }
@@ -94,7 +96,7 @@ function ciphertextIndexes({ written }: BatchPlan): readonly number[] {
   return [...places].filter((place) => places.has(place ^ 1)).sort((a, b) => a - b)
 }
 
-function weightedSum(opened: readonly Opened[], place: number, weights: readonly bigint[]): Point {
+function sumWeighted(opened: readonly Opened[], place: number, weights: readonly bigint[]): Point {
   return weights.reduce((sum, weight, index) => {
     return weight === 0n ? sum : sum.add(multiply(opened[index]!.points![place]!, weight))
   }, IDENTITY)
@@ -109,14 +111,18 @@ function openRecord(
     eighths.length === points * COORDINATES_BYTES,
     'a record comes with as many points as its plan defines',
   )
+
   const decoded = decodeCoordinates(eighths)
   if (decoded === undefined) return undefined
   const octuples = decoded.map(octupled)
-  const added = sums.flatMap(([from, to]) => [sumOf(octuples, [from, to]), sumOf(octuples, [from + 1, to])])
+  const added = sums.flatMap(([from, to]) => [
+    addRange(octuples, [from, to]),
+    addRange(octuples, [from + 1, to]),
+  ])
   return [...octuples, ...added]
 }
 
-function sumOf(points: readonly Point[], [from, to]: readonly [number, number]): Point {
+function addRange(points: readonly Point[], [from, to]: readonly [number, number]): Point {
   let sum = points[from]!
   for (let place = from + 2; place < to; place += 2) sum = sum.add(points[place]!)
   return sum
@@ -167,12 +173,12 @@ function hashParts(
   encoding: (place: number) => Uint8Array,
   hash: (message: number) => Uint8Array,
 ): Uint8Array {
-  const bytesOf = (part: MessagePart): Uint8Array => {
+  const writePart = (part: MessagePart): Uint8Array => {
     if ('bytes' in part) return part.bytes
     if ('point' in part) return utf8(toHex(encoding(part.point)))
     return utf8('scalar' in part ? scalarAt(record, part.scalar).toString() : toBase64(hash(part.hash)))
   }
-  return sha256(concatAll(parts.map(bytesOf)))
+  return sha256(concatAll(parts.map(writePart)))
 }
 
 export function hashPlainText({ written, messages, text = [] }: BatchPlan, record: Uint8Array): Uint8Array {
@@ -182,9 +188,9 @@ export function hashPlainText({ written, messages, text = [] }: BatchPlan, recor
     assert(at !== undefined, 'a text has no points but written ones')
     return record.subarray(at, at + POINT_BYTES)
   }
-  const hashed = (parts: readonly MessagePart[]): Uint8Array =>
-    hashParts(parts, record, encoding, (message) => hashed(messages[message]!.parts))
-  return hashed(text)
+  const hashMessage = (parts: readonly MessagePart[]): Uint8Array =>
+    hashParts(parts, record, encoding, (message) => hashMessage(messages[message]!.parts))
+  return hashMessage(text)
 }
 
 function scalarAt(record: Uint8Array, at: number): bigint {
@@ -207,17 +213,20 @@ function weighRecords(
   return records.map(({ bytes }, index) => {
     const { points, isFaithful } = opened[index]!
     if (points === undefined || !isFaithful) return undefined
+
     const sums: WeightedRecord = [new Map(), new Map()]
     const weigh = (weight: bigint, { challenge, response }: BatchProof): readonly [c: bigint, r: bigint] => [
       weight * scalarAt(bytes, challenge),
       weight * scalarAt(bytes, response),
     ]
-    const own = sums[index % 2]!
+
+    const signatureSum = sums[index % 2]!
     const weight = scalarAt(weights, (index >> 1) * WEIGHT_BYTES)
     const [challenge, response] = weigh(weight, signature)
-    addTerm(own, points[1]!, weight)
-    addTerm(own, points[0]!, -challenge)
-    addTerm(own, GENERATOR, -response)
+    addTerm(signatureSum, points[1]!, weight)
+    addTerm(signatureSum, points[0]!, -challenge)
+    addTerm(signatureSum, GENERATOR, -response)
+
     for (const [i, { commitment, of, value, ...proof }] of equations.entries()) {
       const weight = scalarAt(weights, (signatures + index * equations.length + i) * WEIGHT_BYTES)
       const [challenge, response] = weigh(weight, proof)
@@ -237,8 +246,8 @@ function addTerm(terms: Terms, point: Point, scalar: bigint): void {
 }
 
 function isNeutralSum(records: readonly Terms[]): boolean {
-  const all: Terms = new Map()
-  for (const terms of records) for (const [point, scalar] of terms) addTerm(all, point, scalar)
-  const sum = pippenger(ed25519.Point, [...all.keys()], [...all.values()].map(modOrder))
+  const merged: Terms = new Map()
+  for (const terms of records) for (const [point, scalar] of terms) addTerm(merged, point, scalar)
+  const sum = pippenger(ed25519.Point, [...merged.keys()], [...merged.values()].map(modOrder))
   return sum.equals(IDENTITY)
 }

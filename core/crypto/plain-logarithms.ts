@@ -19,16 +19,16 @@ export function createPlainLogarithms(bound: bigint, count: number): DiscreteLog
   let babies: Map<bigint, number> | undefined
   return {
     find: (point) => {
-      babies ??= new Map(stepsFrom(IDENTITY, GENERATOR, size + 1))
+      babies ??= new Map(walkSteps(IDENTITY, GENERATOR, size + 1))
       const first = point.subtract(multiply(GENERATOR, BigInt(size)))
-      for (const [y, giant] of stepsFrom(first, stride, giants)) {
+      for (const [y, giant] of walkSteps(first, stride, giants)) {
         const baby = babies.get(y)
         if (baby === undefined) continue
         const middle = width * giant + size
-        const found = [middle + baby, middle - baby]
+        const logarithm = [middle + baby, middle - baby]
           .map(BigInt)
           .find((m) => m >= 0n && m <= bound && multiply(GENERATOR, m).equals(point))
-        if (found !== undefined) return found
+        if (logarithm !== undefined) return logarithm
       }
       return undefined
     },
@@ -36,7 +36,7 @@ export function createPlainLogarithms(bound: bigint, count: number): DiscreteLog
 }
 
 /** Yields the y coordinates of start + [i]step, each with its i, for i = 0..count-1. */
-function* stepsFrom(start: Point, step: Point, count: number): Generator<readonly [y: bigint, i: number]> {
+function* walkSteps(start: Point, step: Point, count: number): Generator<readonly [y: bigint, i: number]> {
   let next = start
   for (let from = 0; from < count; from += BLOCK) {
     const points = Array.from({ length: Math.min(BLOCK, count - from) }, () => {

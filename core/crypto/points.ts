@@ -5,7 +5,13 @@
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
 import { GOOD_POINT, type GroupArithmetic, MALFORMED_POINT } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
-import { outsideSubgroup, POINT_BYTES, type Point, type PointRejection, type RejectedPoint } from './group.ts'
+import {
+  POINT_BYTES,
+  type Point,
+  type PointRejection,
+  type RejectedPoint,
+  refuseOutsideSubgroup,
+} from './group.ts'
 import { loadKernel, startKernel } from './kernel/start.ts'
 import { createPlainArithmetic } from './plain-arithmetic.ts'
 
@@ -40,10 +46,10 @@ export function provideKernel(from: () => GroupArithmetic | undefined): void {
  * and in the prime-order subgroup.
  */
 export function decodePoint(bytes: Uint8Array): Result<Point, PointRejection> {
-  if (bytes.length !== POINT_BYTES) return wrongLength(bytes)
+  if (bytes.length !== POINT_BYTES) return refuseLength(bytes)
   const point = arithmetic().decode(bytes)
-  if (point === 'malformed') return notOnCurve()
-  return point === 'outside' ? outsideSubgroup() : ok(point)
+  if (point === 'malformed') return refuseMalformed()
+  return point === 'outside' ? refuseOutsideSubgroup() : ok(point)
 }
 
 /**
@@ -60,7 +66,7 @@ export function decodePoints(encoded: Uint8Array): readonly Point[] | undefined 
  * Returns for each point the reason why {@link decodePoint} would refuse it, or undefined for a valid point.
  * This is faster than decoding the points one by one.
  */
-export function pointRejections(points: readonly Uint8Array[]): readonly (PointRejection | undefined)[] {
+export function findPointFaults(points: readonly Uint8Array[]): readonly (PointRejection | undefined)[] {
   const encoded = new Uint8Array(points.length * POINT_BYTES)
   for (const [i, point] of points.entries())
     if (point.length === POINT_BYTES) encoded.set(point, i * POINT_BYTES)
@@ -68,15 +74,15 @@ export function pointRejections(points: readonly Uint8Array[]): readonly (PointR
     .check(encoded)
     .map((validity, i) => {
       const point = points[i]!
-      if (point.length !== POINT_BYTES) return wrongLength(point).error
-      if (validity === MALFORMED_POINT) return notOnCurve().error
-      return validity === GOOD_POINT ? undefined : outsideSubgroup().error
+      if (point.length !== POINT_BYTES) return refuseLength(point).error
+      if (validity === MALFORMED_POINT) return refuseMalformed().error
+      return validity === GOOD_POINT ? undefined : refuseOutsideSubgroup().error
     })
 }
 
-const wrongLength = ({ length }: Uint8Array): RejectedPoint =>
+const refuseLength = ({ length }: Uint8Array): RejectedPoint =>
   refuse('point-malformed', `a point has ${POINT_BYTES} bytes, not ${length}`)
-const notOnCurve = (): RejectedPoint =>
+const refuseMalformed = (): RejectedPoint =>
   refuse('point-malformed', 'not the canonical encoding of a point on the curve')
 
 /** Decodes 64 hexadecimal digits to a point, with the checks of {@link decodePoint}. */

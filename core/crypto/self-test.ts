@@ -19,7 +19,7 @@ const OF_ORDER_4 = new Uint8Array(POINT_BYTES)
 const NOT_CANONICAL = new Uint8Array(POINT_BYTES).fill(255)
 
 /**
- * g^a, g^b and g^c, where a is `scalar('a')`, and so on. The points are written as constants, because
+ * g^a, g^b and g^c, where a is `deriveTestScalar('a')`, and so on. The points are written as constants, because
  * computing them would take longer than the rest of the test.
  */
 const POINTS = [
@@ -29,7 +29,7 @@ const POINTS = [
 ] as const
 
 /** Derives a scalar that looks random but is always the same for a name. */
-function scalar(name: string): bigint {
+function deriveTestScalar(name: string): bigint {
   return modOrder(bigEndian(sha256(`psephos kernel self-test ${name}`)))
 }
 
@@ -59,7 +59,7 @@ const PLAN: BatchPlan = {
  * A valid record for the public key, which is the last of {@link POINTS}. `EIGHTHS` holds each of the
  * record's points divided by 8. Both are precomputed to keep the test fast.
  *
- * P and the four points of the ciphertexts are multiples of g. Their {@link scalar}s have the names k, l, m,
+ * P and the four points of the ciphertexts are multiples of g. Their test scalars have the names k, l, m,
  * o, p and q. The number to hash has the name n.
  */
 const RECORD = [
@@ -88,7 +88,7 @@ const EIGHTHS = [
 ] as const
 
 /** Returns three records: the valid one, one with a changed response, and one with a changed number. */
-function records(): readonly BatchRecord[] {
+function createRecords(): readonly BatchRecord[] {
   const right = fromHex(RECORD.join(''))!
   const eighths = fromHex(EIGHTHS.join(''))!
   const changedAt = (at: number): Uint8Array => right.map((byte, index) => (index === at ? byte ^ 1 : byte))
@@ -103,24 +103,26 @@ function anyWeights(length: number): Uint8Array {
   return Uint8Array.from({ length }, (_, index) => (index * 151 + 7) % 256)
 }
 
-/** Whether an `GroupArithmetic` implementation passes the self-test. An exception counts as a failure. */
+/** Whether a `GroupArithmetic` implementation passes the self-test. An exception counts as a failure. */
 export function passesSelfTest(arithmetic: GroupArithmetic): boolean {
   try {
-    return selfTestOutputs(arithmetic) === RIGHT_ANSWERS
+    return runSelfTest(arithmetic) === RIGHT_ANSWERS
   } catch {
     return false
   }
 }
 
 /**
- * Runs the self-test on an `GroupArithmetic` implementation, and returns the hash of all results in
+ * Runs the self-test on a `GroupArithmetic` implementation, and returns the hash of all results in
  * hexadecimal.
  */
-export function selfTestOutputs(arithmetic: GroupArithmetic): string {
+function runSelfTest(arithmetic: GroupArithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]
-  const [first, second] = [encodePoint(p), encodePoint(q)]
+  const first = encodePoint(p)
+  const second = encodePoint(q)
+
   const [signature] = arithmetic.schnorrCommitments([
-    { point: first, challenge: scalar('d'), response: scalar('e') },
+    { point: first, challenge: deriveTestScalar('d'), response: deriveTestScalar('e') },
   ])
   const [group] = arithmetic.ciphertextCommitments(key, [
     {
@@ -130,24 +132,33 @@ export function selfTestOutputs(arithmetic: GroupArithmetic): string {
       ],
       sums: [[0, 2]],
       equations: [0, 1, 2].map((of) => {
-        return { of, value: of, challenge: scalar(`f${of}`), response: scalar(`g${of}`) }
+        return { of, value: of, challenge: deriveTestScalar(`f${of}`), response: deriveTestScalar(`g${of}`) }
       }),
     },
   ])
+
   const sum = arithmetic.combination([
-    [GENERATOR, scalar('h')],
-    [p, scalar('i')],
-    [q, scalar('j')],
+    [GENERATOR, deriveTestScalar('h')],
+    [p, deriveTestScalar('i')],
+    [q, deriveTestScalar('j')],
   ])
-  const many = arithmetic.sumOfMultiples(concatAll([first, second]), [scalar('i'), scalar('j')])
+  const many = arithmetic.sumOfMultiples(concatAll([first, second]), [
+    deriveTestScalar('i'),
+    deriveTestScalar('j'),
+  ])
   const [powers] = arithmetic.powerCommitments(key, [
-    { base: first, power: second, challenge: scalar('d'), response: scalar('e') },
+    { base: first, power: second, challenge: deriveTestScalar('d'), response: deriveTestScalar('e') },
   ])
   const sums = arithmetic.addWeighted([p, q], [{ points: concatAll([second, first]), weight: -3n }]) ?? []
-  const batch = arithmetic.withBatch([{ plan: PLAN, key, records: records() }], anyWeights, (proofs) => {
-    const sums = [[0], [1], [0, 1]].map((some) => proofs.vanishes(some))
-    return Uint8Array.from([...proofs.isFaithful, ...sums].map(Number))
-  })
+  const batch = arithmetic.withBatch(
+    [{ plan: PLAN, key, records: createRecords() }],
+    anyWeights,
+    (proofs) => {
+      const sums = [[0], [1], [0, 1]].map((indexes) => proofs.vanishes(indexes))
+      return Uint8Array.from([...proofs.isFaithful, ...sums].map(Number))
+    },
+  )
+
   const answers = [
     Uint8Array.from(arithmetic.check(concatAll([first, second, OF_ORDER_4, NOT_CANONICAL]))),
     signature?.commitment ?? utf8('none'),

@@ -54,8 +54,8 @@ export interface Signer {
 /** Creates a signer. It imports the key only once, so it is faster than {@link sign} for many signatures. */
 export function createSigner(privateKey: Uint8Array): Signer {
   const publicKey = publicKeyOf(privateKey)
-  const own = privateKey.slice()
-  const signWith = OPENSSL?.signerOf(own) ?? ((message: Uint8Array) => ed25519.sign(message, own))
+  const keyCopy = privateKey.slice()
+  const signWith = OPENSSL?.signerOf(keyCopy) ?? ((message: Uint8Array) => ed25519.sign(message, keyCopy))
   return { publicKey, sign: signWith }
 }
 
@@ -68,7 +68,7 @@ export function sign(message: Uint8Array, privateKey: Uint8Array): Uint8Array {
  * identity. Never throws.
  */
 export function isStrictPublicKey(publicKey: Uint8Array): boolean {
-  return keyPoint(publicKey) !== undefined
+  return decodeKey(publicKey) !== undefined
 }
 
 /**
@@ -78,7 +78,7 @@ export function isStrictPublicKey(publicKey: Uint8Array): boolean {
 export function isStrictSignature(signature: Uint8Array, publicKey: Uint8Array): boolean {
   if (signature.length !== SIGNATURE_BYTES) return false
   if (littleEndian(signature.subarray(32)) >= ORDER) return false
-  return !equalBytes(signature.subarray(0, 32), IDENTITY_BYTES) && keyPoint(publicKey) !== undefined
+  return !equalBytes(signature.subarray(0, 32), IDENTITY_BYTES) && decodeKey(publicKey) !== undefined
 }
 
 export function verifySignature(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
@@ -91,15 +91,16 @@ export function verifySignature(message: Uint8Array, signature: Uint8Array, publ
  * this only for signatures that have passed rules 1 to 3.
  */
 export function verifyEquation(message: Uint8Array, signature: Uint8Array, publicKey: Uint8Array): boolean {
-  const key = keyPoint(publicKey)
+  const key = decodeKey(publicKey)
   if (key === undefined) return false
-  const r = signature.subarray(0, 32)
-  const k = littleEndian(sha512(concat(r, publicKey, message))) % ORDER
+
+  const R = signature.subarray(0, 32)
+  const k = littleEndian(sha512(concat(R, publicKey, message))) % ORDER
   const commitment = linearCombination([
     [GENERATOR, littleEndian(signature.subarray(32))],
     [key, modOrder(-k)],
   ])
-  return equalBytes(commitment.toBytes(), r)
+  return equalBytes(commitment.toBytes(), R)
 }
 
 const IDENTITY_BYTES = IDENTITY.toBytes()
@@ -110,10 +111,11 @@ const IDENTITY_BYTES = IDENTITY.toBytes()
  */
 const cachedKeys = new Map<string, Point | undefined>()
 
-function keyPoint(publicKey: Uint8Array): Point | undefined {
+function decodeKey(publicKey: Uint8Array): Point | undefined {
   if (publicKey.length !== PUBLIC_KEY_BYTES) return undefined
   const name = toHex(publicKey)
   if (cachedKeys.has(name)) return cachedKeys.get(name)
+
   const decoded = decodePoint(Uint8Array.from(publicKey).reverse())
   const point = decoded.ok && !decoded.value.is0() ? decoded.value : undefined
   if (cachedKeys.size >= MAX_CACHED_KEYS) cachedKeys.clear()

@@ -55,6 +55,7 @@ export function drawWeights(random: Random, count: number): Uint8Array {
       bytes = random(wanted * DIGITS * DIGIT_BYTES)
       next = 0
     }
+
     // Floyd's sampling (Bentley and Floyd 1987). `taken` has one bit per digit position. If the drawn
     // position is taken, position `last` is used, which is always free.
     let taken = 0
@@ -63,13 +64,14 @@ export function drawWeights(random: Random, count: number): Uint8Array {
       // part of the product gives the position, and the fractional part gives the digit.
       const product = (bytes[next]! | (bytes[next + 1]! << 8) | (bytes[next + 2]! << 16)) * (last + 1)
       next += DIGIT_BYTES
-      const any = product >> 24
-      const place = any + (last - any) * ((taken >> any) & 1)
+      const drawn = product >> 24
+      const place = drawn + (last - drawn) * ((taken >> drawn) & 1)
       taken |= 1 << place
       const digit = (Math.imul(product & 0xffffff, 2 * LARGEST_DIGIT) >>> 24) - LARGEST_DIGIT
       // Add 1 to each non-negative digit, so that no digit is 0.
       weights[from + place] = digit + 1 + (digit >> 31)
     }
+
     const top = from + 31 - Math.clz32(taken)
     weights[top] = Math.abs(weights[top]!)
     // Converts signed digits to the bytes of a number: each negative digit borrows from the next higher

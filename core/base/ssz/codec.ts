@@ -126,7 +126,9 @@ function isWithin(type: Type<unknown>, plain: any): boolean {
   if (type instanceof ByteVectorType) return plain.length === type.lengthBytes
   if (type instanceof ByteListType) return plain.length <= type.limitBytes
   if (type instanceof ListCompositeType || type instanceof ListBasicType)
-    return plain.length <= type.limit && plain.every((one: unknown) => isWithin(type.elementType, one))
+    return (
+      plain.length <= type.limit && plain.every((element: unknown) => isWithin(type.elementType, element))
+    )
   if (type instanceof UintNumberType)
     return Number.isSafeInteger(plain) && plain >= 0 && plain < 256 ** type.byteLength
   return true

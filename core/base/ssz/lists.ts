@@ -28,6 +28,7 @@ const lent = {
 function lend(): void {
   names.Buffer ??= lent
 }
+
 function takeBack(): void {
   if (names.Buffer === lent) delete names.Buffer
 }

@@ -97,8 +97,8 @@ export function listOf<V>({ type, toSsz, fromSsz }: SszSchema<V>, limit: number)
     type: type.isBasic
       ? new ListBasicType(type as never, limit)
       : new ListCompositeType(type as never, limit),
-    toSsz: toSsz === same ? same : (all) => all.map(toSsz),
-    fromSsz: fromSsz === same ? same : (all) => all.map(fromSsz),
+    toSsz: toSsz === same ? same : (values) => values.map(toSsz),
+    fromSsz: fromSsz === same ? same : (values) => values.map(fromSsz),
   }
 }
 
@@ -119,24 +119,25 @@ export function optional<V>(element: SszSchema<V>): SszSchema<V | undefined> {
  * Declares a record. TypeScript infers its type from the context; otherwise write `container<Party>({...})`.
  */
 export function container<T extends object>(fields: SszFields<NoInfer<T>>, isRootKept = false): SszSchema<T> {
-  const all = Object.entries(fields) as [keyof T & string, SszSchema<unknown>][]
-  const types = Object.fromEntries(all.map(([name, { type }]) => [name, type]))
+  const entries = Object.entries(fields) as [keyof T & string, SszSchema<unknown>][]
+  const types = Object.fromEntries(entries.map(([name, { type }]) => [name, type]))
+
   return {
     // Errors show this name. The library's default name would list all fields.
     type: new ContainerType(types, { typeName: 'record', cachePermanentRootStruct: isRootKept }),
-    toSsz: all.every(([, { toSsz }]) => toSsz === same)
+    toSsz: entries.every(([, { toSsz }]) => toSsz === same)
       ? same
       : (value) => {
           const encoded: Record<string, unknown> = {}
-          for (const [name, { toSsz }] of all) encoded[name] = toSsz(value[name])
+          for (const [name, { toSsz }] of entries) encoded[name] = toSsz(value[name])
           return encoded
         },
-    fromSsz: all.every(([, { fromSsz }]) => fromSsz === same)
+    fromSsz: entries.every(([, { fromSsz }]) => fromSsz === same)
       ? same
-      : (read) => {
+      : (decoded) => {
           const value: Partial<Record<keyof T, unknown>> = {}
-          for (const [name, { fromSsz }] of all) {
-            const property = fromSsz(read[name])
+          for (const [name, { fromSsz }] of entries) {
+            const property = fromSsz(decoded[name])
             if (property !== undefined) value[name] = property
           }
           return value as T
@@ -167,5 +168,5 @@ export function converted<V, W>(
   back: (encoded: W) => V,
 ): SszSchema<V> {
   const { type, toSsz, fromSsz } = schema
-  return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (read) => back(fromSsz(read)) }
+  return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (decoded) => back(fromSsz(decoded)) }
 }

@@ -8,14 +8,14 @@
  * no associated data, and keys have 32 bytes. The caller must never encrypt two messages with the same key
  * and nonce.
  *
- * Deviation: {@link sealBlocks} also supports associated data and other key sizes, because the RFC's test
+ * Deviation: {@link encryptBlocks} also supports associated data and other key sizes, because the RFC's test
  * vectors use them.
  */
 import { cbc, ctr } from '@noble/ciphers/aes.js'
 import { assert, concat } from '../../base/index.ts'
 
 /** Length of a key, of a nonce, and of the tag after the encrypted message. */
-export const CCM_KEY_BYTES = 32
+const CCM_KEY_BYTES = 32
 export const CCM_NONCE_BYTES = 13
 export const CCM_TAG_BYTES = 8
 /** Maximum length of a message, because the length is written in L = 2 bytes. */
@@ -31,7 +31,7 @@ const NO_DATA = new Uint8Array(0)
  */
 export function encryptCcm(key: Uint8Array, nonce: Uint8Array, plaintext: Uint8Array): Uint8Array {
   assert(key.length === CCM_KEY_BYTES, 'a key of AES-256 has 32 bytes')
-  return sealBlocks(key, nonce, plaintext, NO_DATA)
+  return encryptBlocks(key, nonce, plaintext, NO_DATA)
 }
 
 /**
@@ -46,7 +46,7 @@ export function decryptCcm(key: Uint8Array, nonce: Uint8Array, bytes: Uint8Array
 /**
  * Like {@link encryptCcm}, but with any key size of AES, and with associated data of less than 65,280 bytes.
  */
-export function sealBlocks(
+export function encryptBlocks(
   key: Uint8Array,
   nonce: Uint8Array,
   plaintext: Uint8Array,
@@ -67,10 +67,12 @@ export function openBlocks(
 ): Uint8Array | undefined {
   const length = bytes.length - CCM_TAG_BYTES
   if (length < 0 || length > MAX_CCM_BYTES) return undefined
+
   const block = new Uint8Array(BLOCK_BYTES)
   block.set(bytes.subarray(length))
   const decrypted = applyStream(key, nonce, concat(block, bytes.subarray(0, length)))
   const plaintext = decrypted.slice(BLOCK_BYTES)
+
   const expected = authenticate(key, nonce, plaintext, associated)
   let difference = 0
   for (let i = 0; i < CCM_TAG_BYTES; i++) difference |= expected[i]! ^ decrypted[i]!
@@ -90,8 +92,8 @@ function authenticate(
   assert(associated.length < 0xff00, 'the length of associated data is written in two bytes')
   const hasData = associated.length > 0 ? 64 : 0
   const flags = hasData + 8 * ((CCM_TAG_BYTES - 2) / 2) + (LENGTH_BYTES - 1)
-  const data = hasData === 0 ? NO_DATA : padded(concat(twoBytes(associated.length), associated))
-  const blocks = concat(counterBlock(flags, nonce, plaintext.length), data, padded(plaintext))
+  const data = hasData === 0 ? NO_DATA : padToBlocks(concat(twoBytes(associated.length), associated))
+  const blocks = concat(counterBlock(flags, nonce, plaintext.length), data, padToBlocks(plaintext))
   return cbc(key, new Uint8Array(BLOCK_BYTES), { disablePadding: true }).encrypt(blocks).slice(-BLOCK_BYTES)
 }
 
@@ -110,7 +112,7 @@ function counterBlock(flags: number, nonce: Uint8Array, last: number): Uint8Arra
 
 const twoBytes = (value: number): Uint8Array => Uint8Array.of(value >> 8, value & 255)
 
-function padded(bytes: Uint8Array): Uint8Array {
+function padToBlocks(bytes: Uint8Array): Uint8Array {
   const blocks = new Uint8Array(Math.ceil(bytes.length / BLOCK_BYTES) * BLOCK_BYTES)
   blocks.set(bytes)
   return blocks

@@ -44,18 +44,20 @@ export function batchProgram(plan: BatchPlan): BatchProgram {
 function writeProgram(plan: BatchPlan): BatchProgram {
   checkPlan(plan)
   const { points, sums, written, signature, equations } = plan
-  const messages = allMessages(plan)
+  const messages = listMessages(plan)
   const offsets = new Map(written.map(({ place, at }) => [place, at]))
-  const [sentPairs, pairs] = [points / 2, points / 2 + sums.length]
-  const ranges = [...new Map(equations.map((equation) => [rangeOf(equation), equation])).values()]
-  const numberOf = new Map(ranges.map((equation, index) => [rangeOf(equation), index]))
+  const sentPairs = points / 2
+  const pairs = sentPairs + sums.length
+  const ranges = [...new Map(equations.map((equation) => [rangeKey(equation), equation])).values()]
+  const rangeIndexes = new Map(ranges.map((equation, index) => [rangeKey(equation), index]))
+
   const body = createBody(HEAD_BYTES)
   const lists = [
     body.numbers(sums.flatMap(pairsOf)),
     body.numbers(written.flatMap(({ place, at }) => [place, at])),
     body.numbers(
       messages.flatMap(({ parts, challenges }) => [
-        body.numbers(parts.flatMap((part) => partNumbers(part, offsets, body.put))),
+        body.numbers(parts.flatMap((part) => encodePart(part, offsets, body.put))),
         parts.length,
         body.numbers(challenges),
         challenges.length,
@@ -64,17 +66,18 @@ function writeProgram(plan: BatchPlan): BatchProgram {
     body.numbers(
       equations.flatMap((equation) => [
         equation.commitment / 2,
-        numberOf.get(rangeOf(equation))!,
+        rangeIndexes.get(rangeKey(equation))!,
         equation.challenge,
         equation.response,
       ]),
     ),
     body.numbers(ranges.flatMap(({ of, value }) => [...pairsOf(of), value])),
   ]
+
   const lengths = [sums, written, messages, equations, ranges].map(({ length }) => length)
   const head = [...lists.flatMap((at, index) => [at, lengths[index]!]), sentPairs, pairs]
   return {
-    bytes: concatAll([asBytes([...head, signature.challenge, signature.response]), ...body.parts]),
+    bytes: concatAll([encodeNumbers([...head, signature.challenge, signature.response]), ...body.parts]),
     sentPairs,
     pairs,
     ranges: ranges.length,
@@ -84,11 +87,11 @@ function writeProgram(plan: BatchPlan): BatchProgram {
         parts.reduce((sum, part) => sum + ('bytes' in part ? part.bytes.length : MAX_PART_BYTES), 0),
       ),
     ),
-    inText: hashesIn(plan.text),
+    inText: listHashes(plan.text),
   }
 }
 
-function hashesIn(parts: readonly MessagePart[] = []): readonly number[] {
+function listHashes(parts: readonly MessagePart[] = []): readonly number[] {
   return parts.flatMap((part) => ('hash' in part ? [part.hash] : []))
 }
 
@@ -96,11 +99,11 @@ function hashesIn(parts: readonly MessagePart[] = []): readonly number[] {
  * Returns the map key of an equation's range. Equations with the same ciphertexts and value share one range,
  * so that their challenges can be added up first.
  */
-function rangeOf({ of, value }: BatchEquation): string {
+function rangeKey({ of, value }: BatchEquation): string {
   return `${of.join()} ${value}`
 }
 
-function allMessages({ messages, text }: BatchPlan): BatchPlan['messages'] {
+function listMessages({ messages, text }: BatchPlan): BatchPlan['messages'] {
   return text === undefined ? messages : [...messages, { parts: text, challenges: [] }]
 }
 
@@ -108,7 +111,7 @@ function allMessages({ messages, text }: BatchPlan): BatchPlan['messages'] {
  * Encodes a message part as three numbers: its kind and two values. For a point, the second value is the
  * point's offset in the record.
  */
-function partNumbers(
+function encodePart(
   part: MessagePart,
   offsets: ReadonlyMap<number, number>,
   put: (bytes: Uint8Array) => number,
@@ -136,10 +139,10 @@ function createBody(start: number): Body {
     end += padded.length
     return at
   }
-  return { parts, put, numbers: (values) => put(asBytes(values)) }
+  return { parts, put, numbers: (values) => put(encodeNumbers(values)) }
 }
 
-function asBytes(values: readonly number[]): Uint8Array {
+function encodeNumbers(values: readonly number[]): Uint8Array {
   const view = new DataView(new ArrayBuffer(values.length * NUMBER_BYTES))
   for (const [index, value] of values.entries()) view.setUint32(index * NUMBER_BYTES, value, true)
   return new Uint8Array(view.buffer)
@@ -163,18 +166,21 @@ function checkPlan(plan: BatchPlan): void {
     Number.isInteger(from) && Number.isInteger(to) && from >= 0 && from % 2 === 0 && from < to && to <= points
   const isProof = ({ challenge, response }: BatchProof): boolean =>
     isWithin(challenge, 32) && isWithin(response, 32)
+
   assert(points > 0 && points % 2 === 0, 'the points beside a record are pairs')
   for (const sum of sums) assert(isRange(sum), 'a sum is one of pairs')
   for (const { place, at } of written)
     assert(isPlace(place) && isWithin(at, 32), 'a written point is within a record')
-  const hashed = hashesIn(text).flatMap((message) => messages[message]?.parts ?? [])
-  assert(hashesIn(hashed).length === 0, 'what is hashed in a text has no hashes')
+
+  const hashed = listHashes(text).flatMap((message) => messages[message]?.parts ?? [])
+  assert(listHashes(hashed).length === 0, 'what is hashed in a text has no hashes')
   for (const part of [...text, ...hashed])
     assert(
       !('point' in part) || written.some(({ place }) => place === part.point),
       'a text has no points but written ones',
     )
-  for (const [index, { parts, challenges }] of allMessages(plan).entries()) {
+
+  for (const [index, { parts, challenges }] of listMessages(plan).entries()) {
     for (const at of challenges) assert(isWithin(at, 32), 'a challenge is within a record')
     for (const part of parts)
       assert(
@@ -187,6 +193,7 @@ function checkPlan(plan: BatchPlan): void {
         'a part of a message is a value of the record',
       )
   }
+
   assert(isProof(signature), 'a signature is a value of the record')
   const commitments = new Set(equations.map(({ commitment }) => commitment))
   assert(commitments.size === equations.length, 'a commitment is in one equation')

@@ -27,7 +27,7 @@ interface Tables {
  * Recomputes both commitments of each proof. All commitments share one inversion, so all `statements` must
  * fit into the kernel's memory at once.
  */
-export function powerCommitments(
+export function commitPowers(
   memory: KernelMemory,
   tables: Tables,
   key: Point,
@@ -36,11 +36,13 @@ export function powerCommitments(
   const { functions, sizes } = memory
   const count = statements.length
   if (count === 0) return []
+
   const encoded = new Uint8Array(count * PAIR_BYTES)
   for (const [i, { base, power }] of statements.entries()) {
     encoded.set(base, i * PAIR_BYTES)
     encoded.set(power, i * PAIR_BYTES + POINT_BYTES)
   }
+
   const results = memory.reserve(count * sizes.point)
   const [first, second, spread] = [0, 1, 2].map(() => memory.reserve(sizes.point)) as [number, number, number]
   const [response, challenge, zero] = [0, 1, 2].map(() => memory.reserve(SCALAR_BYTES)) as [
@@ -52,6 +54,7 @@ export function powerCommitments(
   const keys = memory.reserve(sizes.point)
   functions.readExtended(keys, memory.put(writeCoordinates([key, key])), 2)
   const table = count < TABLE_FROM ? undefined : tables.key(key)
+
   const pairs = memory.reserve(count * sizes.point)
   const flags = memory.reserve(2 * count)
   functions.decode(pairs, flags, memory.put(encoded), 2 * count)
@@ -60,6 +63,7 @@ export function powerCommitments(
     functions.spreadPoint(spread, pair, 1)
     functions.addPoint(pair, pair, spread)
   }
+
   const areGood = statements.map((statement, i) => {
     memory.writeScalar(response, statement.response)
     memory.writeScalar(challenge, statement.challenge)
@@ -75,6 +79,7 @@ export function powerCommitments(
     functions.blendPoint(results + i * sizes.point, first, spread)
     return [0, 1].every((lane) => validityOf(memory.byte(flags + 2 * i + lane), inside, lane) === GOOD_POINT)
   })
+
   functions.normalise(results, count, memory.reserve(count * sizes.field))
   const commitments = memory.reserve(count * PAIR_BYTES)
   functions.encode(commitments, results, 2 * count)

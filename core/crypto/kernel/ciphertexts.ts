@@ -17,7 +17,7 @@ export interface CiphertextLocation {
 }
 
 /** Lists the ciphertexts that the records of a plan contain, sorted by place. */
-export function ciphertextsOf({ written }: BatchPlan): readonly CiphertextLocation[] {
+export function locateCiphertexts({ written }: BatchPlan): readonly CiphertextLocation[] {
   const offsets = new Map(written.map(({ place, at }) => [place, at]))
   return [...offsets]
     .filter(([place]) => place % 2 === 0 && offsets.has(place + 1))
@@ -29,7 +29,7 @@ export function ciphertextsOf({ written }: BatchPlan): readonly CiphertextLocati
  * Computes one sum for each of the `ciphertexts`: that ciphertext of every record, multiplied by the record's
  * weight. Returns the coordinates of the sums. `pairsOf` gives the address of a record's pairs.
  */
-export function sumsOf(
+export function sumCiphertexts(
   memory: KernelMemory,
   ciphertexts: readonly CiphertextLocation[],
   weights: readonly bigint[],
@@ -41,6 +41,7 @@ export function sumsOf(
   const totals = memory.reserve(count * sizes.point)
   const scalar = memory.reserve(SCALAR_BYTES)
   for (let i = 0; i < count; i++) functions.setNeutral(totals + i * sizes.point)
+
   for (const [index, weight] of weights.entries()) {
     if (weight === 0n) continue
     memory.writeScalar(scalar, weight)
@@ -53,6 +54,7 @@ export function sumsOf(
         0,
       )
   }
+
   functions.normalise(totals, count, memory.reserve(count * sizes.field))
   const coordinates = memory.reserve(2 * count * COORDINATES_BYTES)
   functions.writeAffine(coordinates, totals, 2 * count)

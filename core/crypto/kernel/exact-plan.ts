@@ -5,7 +5,7 @@
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
-import { type CiphertextLocation, ciphertextsOf } from './ciphertexts.ts'
+import { type CiphertextLocation, locateCiphertexts } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
 /** The addresses in the kernel's memory of a record's bytes (`record`) and of its pairs of points (`own`). */
@@ -39,10 +39,10 @@ export function exactPlan(plan: BatchPlan): ExactPlan {
   const known = plans.get(plan)
   if (known !== undefined) return known
   const credential = plan.written.find(({ place }) => place === 0)
-  const ciphertexts = ciphertextsOf(plan)
+  const ciphertexts = locateCiphertexts(plan)
   const numbers = new Map(ciphertexts.map(({ place }, number) => [place, number]))
   const sums = new Map<string, readonly [number, number]>()
-  const numberOf = ([from, to]: BatchEquation['of']): number => {
+  const findNumber = ([from, to]: BatchEquation['of']): number => {
     const first = numbers.get(from)
     const end = numbers.get(to - 2)
     assert(first !== undefined && end !== undefined, 'equations are about written ciphertexts')
@@ -50,14 +50,16 @@ export function exactPlan(plan: BatchPlan): ExactPlan {
     sums.set(`${first} ${end}`, [first, end + 1])
     return ciphertexts.length + [...sums.keys()].indexOf(`${first} ${end}`)
   }
+
   assert(credential !== undefined, 'a record begins with the point of its signature')
-  const branches = plan.equations.map((equation) => ({ ...equation, number: numberOf(equation.of) }))
+  const branches = plan.equations.map((equation) => ({ ...equation, number: findNumber(equation.of) }))
   const hashed = plan.sums.map(([from, to], i) => {
     const first = numbers.get(from) ?? -1
     const sum = [...sums.keys()].indexOf(`${first} ${first + Math.ceil((to - from) / 2) - 1}`)
     assert(sum >= 0, 'a hashed sum is one that equations are about')
     return { sum, pair: plan.points / 2 + i }
   })
+
   const exact = {
     ciphertexts,
     sums: [...sums.values()],
@@ -72,7 +74,7 @@ export function exactPlan(plan: BatchPlan): ExactPlan {
 /** The target and source offsets of parts that the kernel copies in one call. */
 type Parts = readonly (readonly [to: number, from: number])[]
 
-export function copier(
+export function createCopier(
   memory: KernelMemory,
   parts: Parts,
   bytes: number,

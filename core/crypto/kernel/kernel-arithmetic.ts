@@ -28,7 +28,7 @@ import {
   pointFromCoordinates,
   writeCoordinates,
 } from '../group.ts'
-import { powerCommitments } from './chaum-pedersen.ts'
+import { commitPowers } from './chaum-pedersen.ts'
 import type { ExactPlan, RecordAddresses } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'
 import { createKernelBulk } from './kernel-bulk.ts'
@@ -38,7 +38,7 @@ import { createKernelLogarithms } from './logarithms.ts'
 import type { KernelMemory } from './memory.ts'
 import { commitInPairs } from './pair-commitments.ts'
 import { sumOfMultiples } from './pippenger.ts'
-import { checkPoints, coordinatesOf, decodeChecked, validityOf } from './point-checks.ts'
+import { checkPoints, decodeChecked, decodeToCoordinates, validityOf } from './point-checks.ts'
 import { addWeighted } from './sums.ts'
 import { createTables, type FixedBaseTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
@@ -245,7 +245,7 @@ export function createKernelArithmetic(
     kind: memory.kind,
     bulk: createKernelBulk(memory),
     check: (encoded) => checkPoints(memory, encoded),
-    coordinates: (encoded) => coordinatesOf(memory, encoded),
+    coordinates: (encoded) => decodeToCoordinates(memory, encoded),
     decode,
     combination,
     sumOfMultiples: (encoded, scalars) => sumOfMultiples(memory, encoded, scalars),
@@ -255,7 +255,7 @@ export function createKernelArithmetic(
       for (let from = 0; from < statements.length; from += COMMITMENTS_AT_ONCE) {
         memory.release()
         const some = statements.slice(from, from + COMMITMENTS_AT_ONCE)
-        answers.push(...powerCommitments(memory, tables, key, some))
+        answers.push(...commitPowers(memory, tables, key, some))
       }
       return answers
     },

@@ -10,7 +10,7 @@ import { MAX_BATCH_POINTS } from '../limits.ts'
 import type { Random } from '../random.ts'
 import { digitBits, drawWeights, WEIGHT_BYTES } from '../weights.ts'
 import { type BatchProgram, batchProgram } from './batch-program.ts'
-import { ciphertextsOf, sumsOf } from './ciphertexts.ts'
+import { locateCiphertexts, sumCiphertexts } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
@@ -51,6 +51,7 @@ export function createKernelBatch(
 ): ProofBatch {
   const stored = groups.reduce((sum, { plan, records }) => sum + batchPoints(plan, records.length), 0)
   assert(stored <= MAX_BATCH_POINTS, 'a batch has at most MAX_BATCH_POINTS points')
+
   let from = 0
   const opened = groups.map((group): Group => {
     const program = batchProgram(group.plan)
@@ -60,12 +61,13 @@ export function createKernelBatch(
     from += flags.length
     return { ...group, from: first, program, places, isFaithful }
   })
+
   let weighed: Weighed | undefined
   return {
     isFaithful: opened.flatMap(({ isFaithful }) => isFaithful),
-    vanishes: (some) => {
-      weighed ??= weigh(memory, opened, random)
-      return vanishes(memory, opened, weighed, some)
+    vanishes: (indexes) => {
+      weighed ??= weighGroups(memory, opened, random)
+      return vanishes(memory, opened, weighed, indexes)
     },
     sums: (weights) => {
       const [group, ...others] = opened
@@ -74,7 +76,7 @@ export function createKernelBatch(
       assert(weights.length === records.length, 'every record has a weight')
       const pairsOf = (index: number): number =>
         places.pairs + (1 + index * program.pairs) * memory.sizes.point
-      return sumsOf(memory, ciphertextsOf(plan), weights, pairsOf)
+      return sumCiphertexts(memory, locateCiphertexts(plan), weights, pairsOf)
     },
   }
 }
@@ -99,6 +101,7 @@ function openRecords(
     pairCount,
     encodings: memory.reserve(2 * pairCount * POINT_BYTES),
   }
+
   const mark = memory.mark()
   const flags = memory.reserve(count)
   const sent = memory.reserve(count * points * COORDINATES_BYTES)
@@ -111,6 +114,7 @@ function openRecords(
     memory.write(places.records + index * recordBytes, bytes)
     memory.write(sent + index * points * COORDINATES_BYTES, eighths)
   }
+
   functions.readExtended(places.pairs, memory.put(writeCoordinates([GENERATOR, key])), 2)
   functions.readEighths(places.pairs + sizes.point, flags, sent, count, program.sentPairs, program.pairs)
   functions.addSums(places.program, places.pairs + sizes.point, count)
@@ -141,13 +145,14 @@ export function checkRecords(
   const mark = memory.mark()
   const text = memory.reserve(messageBytes)
   const hashes = memory.reserve(messages.length * HASH_BYTES)
+
   const isFaithful = flags.map((isOnCurve, index) => {
     if (!isOnCurve) return false
     const record = records + index * recordBytes
-    const own = encodings + 2 * (1 + index * pairs) * POINT_BYTES
-    if (functions.isWritten(program, record, own) === 0) return false
+    const recordEncodings = encodings + 2 * (1 + index * pairs) * POINT_BYTES
+    if (functions.isWritten(program, record, recordEncodings) === 0) return false
     for (let message = 0; message < messages.length; message++) {
-      const length = functions.writeMessage(program, message, record, own, hashes, text)
+      const length = functions.writeMessage(program, message, record, recordEncodings, hashes, text)
       const hash = hashes + message * HASH_BYTES
       memory.hash(hash, text, length)
       if (functions.isChallenge(program, message, record, hash) === 0) return false
@@ -170,13 +175,13 @@ interface Weighed {
   readonly groups: readonly { readonly scalars: number; readonly shared: number }[]
 }
 
-function weigh(memory: KernelMemory, groups: readonly Group[], random: Random): Weighed {
+function weighGroups(memory: KernelMemory, groups: readonly Group[], random: Random): Weighed {
   const { functions, sizes } = memory
-  const addends = memory.reserve(pairsIn(memory, groups).all * sizes.affineAddend)
+  const addends = memory.reserve(countPairs(memory, groups).all * sizes.affineAddend)
   const arranged = groups.map(({ places, records }) => (to: number): void => {
     functions.arrangePairs(places.program, to, places.pairs, records.length)
   })
-  join(memory, groups, arranged, addends, { apart: sizes.affineAddend, other: sizes.affineAddend })
+  mergeOutputs(memory, groups, arranged, addends, { apart: sizes.affineAddend, other: sizes.affineAddend })
   return { addends, groups: groups.map((group) => weighGroup(memory, group, random)) }
 }
 
@@ -187,26 +192,29 @@ function weighGroup(
 ): Weighed['groups'][number] {
   const { functions } = memory
   const count = isFaithful.length
-  const ownBytes = (sentPairs + 1) * SCALAR_BYTES
+  const scalarsBytes = (sentPairs + 1) * SCALAR_BYTES
   const sharedBytes = 3 * WIDE_BYTES
-  const scalars = memory.reserve(count * ownBytes)
+  const scalars = memory.reserve(count * scalarsBytes)
   const shared = memory.reserve(count * sharedBytes)
+
   const mark = memory.mark()
   const signatures = Math.ceil(count / 2)
   const weights = memory.put(drawWeights(random, signatures + count * equations.length))
   const wide = memory.reserve(ranges * WIDE_BYTES)
-  for (const [index, isOne] of isFaithful.entries()) {
-    if (!isOne) continue
+
+  for (const [index, isIncluded] of isFaithful.entries()) {
+    if (!isIncluded) continue
     functions.weighRecord(
       places.program,
       places.records + index * recordBytes,
       weights + (index >> 1) * WEIGHT_BYTES,
       weights + (signatures + index * equations.length) * WEIGHT_BYTES,
-      scalars + index * ownBytes,
+      scalars + index * scalarsBytes,
       shared + index * sharedBytes,
       wide,
     )
   }
+
   memory.releaseTo(mark)
   return { scalars, shared }
 }
@@ -215,15 +223,16 @@ function weighGroup(
  * Counts the pairs that these groups contribute to the sums (`all`), and the pairs among them that have a
  * separate scalar per lane (`apart`). `assembly/record.ts` defines the order of a group's pairs.
  */
-function pairsIn(
+function countPairs(
   { functions }: KernelMemory,
   groups: readonly Group[],
 ): { readonly apart: number; readonly all: number } {
-  let [apart, all] = [0, 0]
+  let apart = 0
+  let all = 0
   for (const { records, program } of groups) {
-    const own = functions.pairsApart(records.length)
-    apart += own
-    all += own + records.length * (program.sentPairs - 1)
+    const groupApart = functions.pairsApart(records.length)
+    apart += groupApart
+    all += groupApart + records.length * (program.sentPairs - 1)
   }
   return { apart, all }
 }
@@ -233,28 +242,30 @@ function pairsIn(
  * The values for pairs with a separate scalar per lane come first, followed by the values for all other
  * pairs. `bytes.apart` and `bytes.other` give the sizes of these two kinds of value.
  */
-function join(
+function mergeOutputs(
   memory: KernelMemory,
   groups: readonly Group[],
   write: readonly ((to: number) => void)[],
   to: number,
   bytes: { readonly apart: number; readonly other: number },
 ): void {
-  const [only, ...more] = write
-  if (only !== undefined && more.length === 0) {
+  const [writeSingle, ...more] = write
+  if (writeSingle !== undefined && more.length === 0) {
     // With a single group, the values are already in the right order.
-    only(to)
+    writeSingle(to)
     return
   }
-  let others = to + pairsIn(memory, groups).apart * bytes.apart
+
+  let others = to + countPairs(memory, groups).apart * bytes.apart
   for (const [index, group] of groups.entries()) {
-    const { apart, all } = pairsIn(memory, [group])
-    const [apartBytes, otherBytes] = [apart * bytes.apart, (all - apart) * bytes.other]
+    const { apart, all } = countPairs(memory, [group])
+    const apartBytes = apart * bytes.apart
+    const otherBytes = (all - apart) * bytes.other
     const mark = memory.mark()
-    const own = memory.reserve(apartBytes + otherBytes)
-    write[index]!(own)
-    memory.write(to, memory.view(own, apartBytes))
-    memory.write(others, memory.view(own + apartBytes, otherBytes))
+    const output = memory.reserve(apartBytes + otherBytes)
+    write[index]!(output)
+    memory.write(to, memory.view(output, apartBytes))
+    memory.write(others, memory.view(output + apartBytes, otherBytes))
     memory.releaseTo(mark)
     to += apartBytes
     others += otherBytes
@@ -265,28 +276,31 @@ function vanishes(
   memory: KernelMemory,
   groups: readonly Group[],
   weighed: Weighed,
-  some: readonly number[],
+  indexes: readonly number[],
 ): boolean {
   const { functions, sizes } = memory
   const mark = memory.mark()
   const selected = new Uint8Array(groups.reduce((sum, { records }) => sum + records.length, 0))
-  for (const index of some) selected[index] = 1
+  for (const index of indexes) selected[index] = 1
+
   let chosenPairs = 0
   const write = groups.map(({ from, places, program, isFaithful }, index) => {
-    const own = selected.subarray(from, from + isFaithful.length)
-    for (const [i, isOne] of own.entries()) {
-      assert(isOne === 0 || isFaithful[i] === true, 'only faithful records are added up')
-      chosenPairs += isOne * program.sentPairs
+    const groupSelected = selected.subarray(from, from + isFaithful.length)
+    for (const [i, isIncluded] of groupSelected.entries()) {
+      assert(isIncluded === 0 || isFaithful[i] === true, 'only faithful records are added up')
+      chosenPairs += isIncluded * program.sentPairs
     }
     const { scalars, shared } = weighed.groups[index]!
     return (to: number): void => {
-      const flags = memory.put(own)
-      functions.selectRecords(places.program, to, scalars, shared, flags, own.length)
+      const flags = memory.put(groupSelected)
+      functions.selectRecords(places.program, to, scalars, shared, flags, groupSelected.length)
     }
   })
-  const { apart, all } = pairsIn(memory, groups)
+
+  const { apart, all } = countPairs(memory, groups)
   const chosen = memory.reserve((apart + all) * SCALAR_BYTES)
-  join(memory, groups, write, chosen, { apart: 2 * SCALAR_BYTES, other: SCALAR_BYTES })
+  mergeOutputs(memory, groups, write, chosen, { apart: 2 * SCALAR_BYTES, other: SCALAR_BYTES })
+
   const sum = memory.reserve(sizes.point)
   const list = memory.reserve(all * LISTED_BYTES)
   functions.sumOfMultiples(sum, weighed.addends, chosen, apart, all, digitBits(chosenPairs), list)

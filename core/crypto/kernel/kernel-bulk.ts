@@ -18,27 +18,29 @@ export function createKernelBulk(memory: KernelMemory): BulkArithmetic {
   return {
     sumsOfPairs: (encoded, lists, within) => {
       memory.release()
-      const { pairs, count, flags } = decoded(memory, encoded)
+      const { pairs, count, flags } = decodePairs(memory, encoded)
       if (flags.some((flag) => flag !== 0)) return undefined
+
       const addends = memory.reserve(count * sizes.affineAddend)
       functions.arrangePoints(addends, pairs, count)
       if (within === 'subgroup') {
         const isInside =
           count < MIN_SUBSET_PAIRS || memory.kind === 'wide'
             ? areInSubgroup(memory, pairs, count)
-            : areInSubgroup(memory, subsetSums(memory, encoded, addends, count), SUBSETS)
+            : areInSubgroup(memory, sumSubsets(memory, encoded, addends, count), SUBSETS)
         if (!isInside) return undefined
       }
-      return lists.map((list) => sumsOf(memory, addends, count, list))
+
+      return lists.map((list) => sumPairs(memory, addends, count, list))
     },
     areOnCurve: (points) => {
       memory.release()
-      return Array.from(decoded(memory, points).flags, (flag) => flag === 0)
+      return Array.from(decodePairs(memory, points).flags, (flag) => flag === 0)
     },
     addRows: (rows) => addRows(memory, rows),
     quarters: (points) => {
       memory.release()
-      const { pairs, count, flags } = decoded(memory, points)
+      const { pairs, count, flags } = decodePairs(memory, points)
       assert(
         flags.every((flag) => flag === 0),
         'points to multiply are on the curve',
@@ -54,14 +56,15 @@ export function createKernelBulk(memory: KernelMemory): BulkArithmetic {
 }
 
 /** Decodes points to `count` pairs. A point's flag is 0 if the point is canonical and on the curve. */
-function decoded(
+function decodePairs(
   memory: KernelMemory,
   encoded: Uint8Array,
 ): { readonly pairs: number; readonly count: number; readonly flags: Uint8Array } {
   const points = encoded.length / POINT_BYTES
   assert(Number.isInteger(points) && points <= 2 * MAX_BULK_PAIRS, 'a list of points fits into the kernel')
   const count = Math.ceil(points / 2)
-  const [pairs, flags] = [memory.reserve(count * memory.sizes.point), memory.reserve(2 * count)]
+  const pairs = memory.reserve(count * memory.sizes.point)
+  const flags = memory.reserve(2 * count)
   memory.functions.decode(pairs, flags, memory.put(encoded), points)
   return { pairs, count, flags: memory.read(flags, points) }
 }
@@ -78,10 +81,11 @@ function areInSubgroup(memory: KernelMemory, pairs: number, count: number): bool
  * probability at most 2^-128, whatever the other points are (the random subset test of Bellare, Garay and
  * Rabin 1998). A hash of all points chooses the subsets.
  */
-function subsetSums(memory: KernelMemory, encoded: Uint8Array, addends: number, count: number): number {
+function sumSubsets(memory: KernelMemory, encoded: Uint8Array, addends: number, count: number): number {
   const { functions, sizes } = memory
-  const [sums, buckets] = [memory.reserve(SUBSETS * sizes.point), memory.reserve(256 * sizes.point)]
-  const labels = memory.put(subsetLabels(encoded))
+  const sums = memory.reserve(SUBSETS * sizes.point)
+  const buckets = memory.reserve(256 * sizes.point)
+  const labels = memory.put(deriveSubsetLabels(encoded))
   for (let round = 0; round < SUBSETS / 8; round++)
     functions.sumsOfSubsets(sums + 8 * round * sizes.point, addends, labels + round * count, count, buckets)
   functions.normalise(sums, SUBSETS, memory.reserve(SUBSETS * sizes.field))
@@ -89,7 +93,7 @@ function subsetSums(memory: KernelMemory, encoded: Uint8Array, addends: number, 
 }
 
 /** Derives one bit for each subset and each of these encoded pairs. */
-export function subsetLabels(pairs: Uint8Array): Uint8Array {
+export function deriveSubsetLabels(pairs: Uint8Array): Uint8Array {
   const seed = sha256Hex(pairs)
   const hashes = Math.ceil(((pairs.length / (2 * POINT_BYTES)) * SUBSETS) / (8 * HASH_BYTES))
   const labels = new Uint8Array(hashes * HASH_BYTES)
@@ -97,15 +101,17 @@ export function subsetLabels(pairs: Uint8Array): Uint8Array {
   return labels
 }
 
-function sumsOf(memory: KernelMemory, addends: number, count: number, list: readonly bigint[]): PairSums {
+function sumPairs(memory: KernelMemory, addends: number, count: number, list: readonly bigint[]): PairSums {
   const { functions, sizes } = memory
   const isApart = list.length !== count
   assert(!isApart || list.length === 2 * count, 'each pair or each point has a scalar')
-  const [sum, scalars] = [memory.reserve(sizes.point), memory.reserve(list.length * SCALAR_BYTES)]
+  const sum = memory.reserve(sizes.point)
+  const scalars = memory.reserve(list.length * SCALAR_BYTES)
   for (const [i, scalar] of list.entries()) {
     assert(scalar >= 0n && scalar < ORDER, 'a scalar is reduced modulo the order')
     memory.writeScalar(scalars + i * SCALAR_BYTES, scalar)
   }
+
   if (memory.kind === 'wide')
     functions.sumOfMultiples(sum, addends, scalars, isApart ? count : 0, count, 8, memory.reserve(4 * count))
   else {
@@ -114,6 +120,7 @@ function sumsOf(memory: KernelMemory, addends: number, count: number, list: read
     const buckets = memory.reserve((2 ** (width - 1) + 1) * sizes.point)
     functions.sumOfMany(sum, addends, scalars, isApart ? 1 : 0, count, width, buckets)
   }
+
   const coordinates = coordinatesAt(memory, sum, 2)
   return [pointFromCoordinates(coordinates), pointFromCoordinates(coordinates.subarray(COORDINATES_BYTES))]
 }
@@ -123,13 +130,15 @@ function addRows(memory: KernelMemory, rows: readonly WeightedPoints[]): Uint8Ar
   memory.release()
   const { length } = rows[0]!.points
   const count = Math.ceil(length / POINT_BYTES / 2)
-  const [sums, scalar] = [memory.reserve(count * sizes.point), memory.reserve(SCALAR_BYTES)]
+  const sums = memory.reserve(count * sizes.point)
+  const scalar = memory.reserve(SCALAR_BYTES)
   for (let i = 0; i < count; i++) functions.setNeutral(sums + i * sizes.point)
+
   const mark = memory.mark()
   for (const { points, weight } of rows) {
     assert(points.length === length, 'a row has a point for each sum')
     assert(-ORDER < weight && weight < ORDER, 'a weight is less than the order')
-    const { pairs, flags } = decoded(memory, points)
+    const { pairs, flags } = decodePairs(memory, points)
     assert(
       flags.every((flag) => flag === 0),
       'the points of rows are on the curve',
@@ -138,6 +147,7 @@ function addRows(memory: KernelMemory, rows: readonly WeightedPoints[]): Uint8Ar
     functions.addMultiples(sums, pairs, count, scalar, weight < 0n ? 1 : 0)
     memory.releaseTo(mark)
   }
+
   functions.normalise(sums, count, memory.reserve(count * sizes.field))
   const encoded = memory.reserve(length)
   functions.encode(encoded, sums, length / POINT_BYTES)

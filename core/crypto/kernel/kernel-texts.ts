@@ -10,7 +10,7 @@ import { assert } from '../../base/index.ts'
 import type { BatchPlan, ProvenTexts, TextRecord } from '../batch.ts'
 import { POINT_BYTES } from '../group.ts'
 import { batchProgram } from './batch-program.ts'
-import { sumsOf } from './ciphertexts.ts'
+import { sumCiphertexts } from './ciphertexts.ts'
 import { type ExactPlan, exactPlan, type RecordAddresses } from './exact-plan.ts'
 import { type BatchAddresses, checkRecords } from './kernel-batch.ts'
 import type { KernelMemory } from './memory.ts'
@@ -38,6 +38,7 @@ export function proveTexts(
     pairCount,
     encodings: memory.reserve(2 * pairCount * POINT_BYTES),
   }
+
   const texts = records.map(({ text }) => {
     const at = memory.reserve(program.messageBytes)
     memory.write(at, text.subarray(0, program.messageBytes))
@@ -45,27 +46,37 @@ export function proveTexts(
   })
   const recordAt = (index: number): number => places.records + index * plan.recordBytes
   const pairsOf = (index: number): number => places.pairs + (1 + index * program.pairs) * sizes.point
-  const placed = texts.map((text, index) => {
+  const addresses = texts.map((text, index) => {
     functions.readMessage(places.program, plan.messages.length, recordAt(index), text)
     return { record: recordAt(index), own: pairsOf(index) }
   })
-  const areInside = commit(exact, placed)
+
+  const areInside = commit(exact, addresses)
   // In a batch, the first pair holds g and the key. Here that pair is unused, but it must be a valid point,
   // because `normalise` inverts all pairs together.
   functions.setNeutral(places.pairs)
   functions.normalise(places.pairs, pairCount, memory.reserve(pairCount * sizes.field))
   functions.encode(places.encodings, places.pairs, 2 * pairCount)
+
   const written = memory.reserve(program.messageBytes)
   const isProven = checkRecords(memory, plan, program, places, areInside, (index, hashes) => {
-    const own = places.encodings + 2 * (1 + index * program.pairs) * POINT_BYTES
+    const recordEncodings = places.encodings + 2 * (1 + index * program.pairs) * POINT_BYTES
     const text = plan.messages.length
-    const length = functions.writeMessage(places.program, text, recordAt(index), own, hashes, written)
+    const length = functions.writeMessage(
+      places.program,
+      text,
+      recordAt(index),
+      recordEncodings,
+      hashes,
+      written,
+    )
     return (
       length === records[index]!.text.length && functions.isSameText(texts[index]!, written, length) !== 0
     )
   })
+
   const weights = records.map(({ weight }, index) => (isProven[index] === true ? weight : 0n))
-  return { isProven, sums: sumsOf(memory, exact.ciphertexts, weights, pairsOf) }
+  return { isProven, sums: sumCiphertexts(memory, exact.ciphertexts, weights, pairsOf) }
 }
 
 export function hashText(memory: KernelMemory, plan: BatchPlan, record: Uint8Array): Uint8Array {
@@ -76,6 +87,7 @@ export function hashText(memory: KernelMemory, plan: BatchPlan, record: Uint8Arr
   const at = memory.put(record)
   const hashes = memory.reserve(Math.max(1, messages.length) * HASH_BYTES)
   const text = memory.reserve(messageBytes)
+
   const { functions } = memory
   for (const message of inText)
     memory.hash(
@@ -98,16 +110,18 @@ export function readTexts(
   const program = memory.put(bytes)
   const record = memory.reserve(plan.recordBytes)
   const hashes = memory.reserve(plan.messages.length * HASH_BYTES)
-  const [given, written] = [memory.reserve(messageBytes), memory.reserve(messageBytes)]
+  const received = memory.reserve(messageBytes)
+  const written = memory.reserve(messageBytes)
   const write = (message: number): number =>
     functions.writeMessage(program, message, record, 0, hashes, written)
+
   return texts.map((text) => {
     if (text.length > messageBytes) return undefined
-    memory.write(given, text)
-    functions.readMessage(program, plan.messages.length, record, given)
+    memory.write(received, text)
+    functions.readMessage(program, plan.messages.length, record, received)
     for (const message of inText) memory.hash(hashes + message * HASH_BYTES, written, write(message))
     const length = write(plan.messages.length)
-    const isSame = length === text.length && functions.isSameText(given, written, length) !== 0
+    const isSame = length === text.length && functions.isSameText(received, written, length) !== 0
     return isSame ? memory.read(record, plan.recordBytes) : undefined
   })
 }

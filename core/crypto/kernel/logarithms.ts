@@ -34,8 +34,8 @@ export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, coun
         bound <= MAX_SHARED_LOGARITHM
           ? sharedSearch(kernel)
           : createSearch(createWalker(kernel.sibling()), plan)
-      const found = find(point)
-      return found !== undefined && found <= bound ? found : undefined
+      const logarithm = find(point)
+      return logarithm !== undefined && logarithm <= bound ? logarithm : undefined
     },
   }
 }
@@ -73,6 +73,7 @@ function createWalker(memory: KernelMemory): Walker {
   const scratch = memory.reserve((STRIDE_PAIRS + 1) * sizes.stepScratch)
   const running = memory.reserve(sizes.point)
   const centre = memory.reserve(sizes.point)
+
   const put = (point: Point): number => {
     const at = memory.reserve(sizes.point)
     functions.readExtended(at, memory.put(writeCoordinates([point, point])), 2)
@@ -83,6 +84,7 @@ function createWalker(memory: KernelMemory): Walker {
     memory.writeScalar(scalar, k < 0n ? -k : k)
     functions.addMultiples(to, point, 1, scalar, k < 0n ? 1 : 0)
   }
+
   const generator = put(GENERATOR)
   const addMultiple = (to: number, k: number): void => add(to, generator, BigInt(k))
   const multiple = (k: number): number => {
@@ -96,6 +98,7 @@ function createWalker(memory: KernelMemory): Walker {
     normalise(at)
     return at
   }
+
   return {
     memory,
     keys,
@@ -105,7 +108,8 @@ function createWalker(memory: KernelMemory): Walker {
       const pairs = Math.min(STRIDE_PAIRS, Math.ceil((steps - 1) / 4))
       const strides = memory.reserve(pairs * sizes.stride)
       functions.prepareStrides(strides, multiple(k), pairs, scratch)
-      const [toCentre, toNext] = [affineMultiple(2 * pairs * k), affineMultiple((4 * pairs + 1) * k)]
+      const toCentre = affineMultiple(2 * pairs * k)
+      const toNext = affineMultiple((4 * pairs + 1) * k)
       return { steps, pairs, strides, toCentre, toNext }
     },
     walk: ({ steps, pairs, strides, toCentre, toNext }, start, visit) => {
@@ -131,6 +135,7 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
   const cursor = memory.reserve(NEW_CURSOR.length)
   const difference = memory.reserve(sizes.point)
   const neutral = memory.reserve(sizes.point)
+
   functions.setNeutral(neutral)
   walker.walk(walker.createStrides(1, size + 1), neutral, (first, count) => {
     functions.insertSteps(table, slots - 1, keys, count, first)
@@ -143,7 +148,7 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
    * in the block and the number of the baby step. Only a little more than 32 bits are compared, so a match
    * may be a false positive.
    */
-  function* matches(count: number): Generator<readonly [place: number, baby: number]> {
+  function* listMatches(count: number): Generator<readonly [place: number, baby: number]> {
     memory.write(cursor, NEW_CURSOR)
     while (functions.nextMatch(table, slots - 1, keys, count, cursor) !== 0) {
       const view = new DataView(memory.read(cursor, NEW_CURSOR.length).buffer)
@@ -157,22 +162,24 @@ function createSearch(walker: Walker, { bound, size, width, giants }: LogarithmP
     const start = memory.reserve(sizes.point)
     functions.copyPoint(start, wanted)
     walker.addMultiple(start, -size)
+
     const isRight = (candidate: number): boolean => {
       if (candidate < 0 || candidate > bound) return false
       functions.copyPoint(difference, wanted)
       walker.addMultiple(difference, -candidate)
       return functions.isNeutral(difference) !== 0
     }
-    let found: number | undefined
+
+    let logarithm: number | undefined
     walker.walk(giantStrides, start, (first, count) => {
-      for (const [place, baby] of matches(count)) {
+      for (const [place, baby] of listMatches(count)) {
         const middle = width * (first + place) + size
-        found = [middle + baby, middle - baby].find(isRight)
-        if (found !== undefined) return true
+        logarithm = [middle + baby, middle - baby].find(isRight)
+        if (logarithm !== undefined) return true
       }
       return false
     })
     memory.releaseTo(mark)
-    return found === undefined ? undefined : BigInt(found)
+    return logarithm === undefined ? undefined : BigInt(logarithm)
   }
 }

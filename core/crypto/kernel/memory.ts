@@ -120,12 +120,13 @@ export class KernelMemory {
     this.kind = typeof build === 'string' ? build : 'wide'
     this.#module = module
     this.#build = build
-    const own = new WebAssembly.Instance(module, {}).exports as unknown as KernelFunctions
-    this.functions = typeof build === 'string' ? own : { ...own, ...this.#functionsOf(build) }
+    const exported = new WebAssembly.Instance(module, {}).exports as unknown as KernelFunctions
+    this.functions = typeof build === 'string' ? exported : { ...exported, ...this.#functionsOf(build) }
     const { functions } = this
     this.sizes = Object.fromEntries(
       SIZES.map((size) => [size, functions[`${size}Bytes`].value]),
     ) as KernelSizes
+
     this.#tables = functions.heap()
     this.#tableCount = tables
     this.#scratch = this.#tables + tables * this.sizes.fixed
@@ -274,6 +275,7 @@ export function createKernelMemory(
   binary: Uint8Array | undefined = fromBase64(BINARIES[kindOf(build)]),
 ): KernelMemory | undefined {
   if (typeof WebAssembly === 'undefined') return undefined
+
   assert(binary !== undefined, 'the kernel is base64')
   const bytes = binary as Uint8Array<ArrayBuffer>
   if (kindOf(build) === 'fused') allowRelaxedVectors()

@@ -5,7 +5,7 @@
  */
 import { concatAll } from '../../base/index.ts'
 import { POINT_BYTES } from '../group.ts'
-import { copier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
+import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
@@ -51,19 +51,21 @@ function createGroup(
   const stated = memory.reserve(branches.length * equation)
   const results = memory.reserve((sums.length + branches.length) * point)
   const inside = memory.reserve(count)
+
   for (const [i, number] of sums.flat().entries()) memory.writeNumber(ranges + 4 * i, number)
   for (const [i, { number, value }] of branches.entries()) {
     memory.writeNumber(stated + i * equation + 2 * SCALAR_BYTES, number)
     memory.writeNumber(stated + i * equation + 2 * SCALAR_BYTES + 4, value)
   }
-  const takeCiphertexts = copier(
+
+  const takeCiphertexts = createCopier(
     memory,
     ciphertexts.flatMap(({ halves }, i) =>
       halves.map((at, half) => [(2 * i + half) * POINT_BYTES, at] as const),
     ),
     POINT_BYTES,
   )
-  const takeScalars = copier(
+  const takeScalars = createCopier(
     memory,
     branches.flatMap(({ challenge, response }, i) => [
       [i * equation, challenge] as const,
@@ -71,7 +73,7 @@ function createGroup(
     ]),
     SCALAR_BYTES,
   )
-  const placeCiphertexts = copier(
+  const placeCiphertexts = createCopier(
     memory,
     ciphertexts.map(({ place }, i) => [(place / 2) * point, i * point]),
     point,
@@ -80,7 +82,8 @@ function createGroup(
   const committed = branches.map(
     ({ commitment }, i) => [(commitment / 2) * point, (sums.length + i) * point] as const,
   )
-  const placeResults = copier(memory, [...placedSums, ...committed], point)
+  const placeResults = createCopier(memory, [...placedSums, ...committed], point)
+
   const operands = [pairs, count, ranges, sums.length, stated, branches.length, results, inside] as const
   return (record, own) => {
     takeCiphertexts(encoded, record)
@@ -112,16 +115,20 @@ function commitSignatures(
   const points = memory.reserve(sizes.point)
   const commitments = memory.reserve(sizes.point)
   const spread = memory.reserve(sizes.point)
+
   const take = (from: number): number =>
     memory.put(concatAll(records.map(({ record }) => memory.view(record + from, SCALAR_BYTES))))
-  const [responses, challenges] = [take(response), take(challenge)]
+  const responses = take(response)
+  const challenges = take(challenge)
   functions.decode(points, flags, take(at), 2)
   functions.multiplyFirstApart(commitments, table, responses, responses + SCALAR_BYTES)
   const inside = functions.addGivenApart(commitments, points, challenges, challenges + SCALAR_BYTES, 1)
+
   functions.spreadPoint(spread, commitments, 0)
   functions.blendPoint(records[0].own, points, spread)
   functions.spreadPoint(spread, points, 1)
   functions.blendPoint(records[1].own, spread, commitments)
+
   const areGood = [0, 1].map((lane) => memory.byte(flags + lane) === 0 && (inside & (1 << lane)) !== 0)
   memory.releaseTo(mark)
   return areGood

@@ -25,7 +25,7 @@ export function sumOfMultiples(
   let sum = IDENTITY
   for (let from = 0; from < scalars.length; from += MAX_BATCH_POINTS) {
     const to = Math.min(from + MAX_BATCH_POINTS, scalars.length)
-    const part = sumOfPart(
+    const part = sumChunk(
       memory,
       encoded.subarray(from * POINT_BYTES, to * POINT_BYTES),
       scalars.slice(from, to),
@@ -36,7 +36,7 @@ export function sumOfMultiples(
   return sum
 }
 
-function sumOfPart(memory: KernelMemory, encoded: Uint8Array, factors: readonly bigint[]): Point | undefined {
+function sumChunk(memory: KernelMemory, encoded: Uint8Array, factors: readonly bigint[]): Point | undefined {
   const { functions, sizes } = memory
   const count = Math.ceil(factors.length / 2)
   memory.release()
@@ -46,6 +46,7 @@ function sumOfPart(memory: KernelMemory, encoded: Uint8Array, factors: readonly 
   const flags = memory.reserve(2 * count)
   functions.decode(pairs, flags, memory.put(encoded), factors.length)
   if (memory.view(flags, factors.length).some((flag) => flag !== 0)) return undefined
+
   const addends = memory.reserve(count * sizes.affineAddend)
   functions.arrangePoints(addends, pairs, count)
   const scalars = memory.reserve(2 * count * SCALAR_BYTES)
@@ -54,6 +55,7 @@ function sumOfPart(memory: KernelMemory, encoded: Uint8Array, factors: readonly 
     assert(factor >= 0n && factor < ORDER, 'a scalar is reduced modulo the order')
     memory.writeScalar(scalars + i * SCALAR_BYTES, factor)
   }
+
   const list = memory.reserve(count * LISTED_BYTES)
   functions.sumOfMultiples(sum, addends, scalars, count, count, digitBits(count), list)
   functions.spreadPoint(second, sum, 1)

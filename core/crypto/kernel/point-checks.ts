@@ -21,15 +21,17 @@ export function checkPoints(memory: KernelMemory, encoded: Uint8Array): readonly
   return verdicts
 }
 
-export function coordinatesOf(memory: KernelMemory, encoded: Uint8Array): Uint8Array | undefined {
+export function decodeToCoordinates(memory: KernelMemory, encoded: Uint8Array): Uint8Array | undefined {
   const { functions, sizes } = memory
   assert(encoded.length % POINT_BYTES === 0, 'every point has 32 bytes')
   const count = encoded.length / POINT_BYTES
+
   memory.release()
   const pairs = memory.reserve(Math.ceil(count / 2) * sizes.point)
   const flags = memory.reserve(count)
   functions.decode(pairs, flags, memory.put(encoded), count)
   if (memory.read(flags, count).some((flag) => flag !== 0)) return undefined
+
   const coordinates = memory.reserve(count * COORDINATES_BYTES)
   functions.writeAffine(coordinates, pairs, count)
   return memory.read(coordinates, count * COORDINATES_BYTES)
@@ -49,6 +51,7 @@ export function decodeChecked(
   const pairs = memory.reserve(pairCount * sizes.point)
   const flags = memory.reserve(count)
   const results = memory.reserve(pairCount)
+
   functions.decode(pairs, flags, memory.put(encoded), count)
   functions.checkSubgroup(results, pairs, pairCount)
   const malformed = memory.read(flags, count)

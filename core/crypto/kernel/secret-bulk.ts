@@ -14,14 +14,14 @@ import { assertReduced, type BulkSecrets, type PublicWork } from '../plain-secre
 import { FIXED_TERMS, GIVEN_AT_ONCE, SUMS_AT_ONCE } from './limits.ts'
 import {
   AFFINE_BYTES,
-  bytesOf,
   createTables,
+  createTestedKernel,
   EXTENDED_BYTES,
   FIELD_BYTES,
+  loadBinary,
   MULTIPLES_BYTES,
   POINT_BYTES,
   SCALAR_BYTES,
-  soundKernel,
   TABLES_BYTES,
 } from './secret-kernel.ts'
 import { SecretMemory } from './secret-memory.ts'
@@ -29,8 +29,8 @@ import { SecretMemory } from './secret-memory.ts'
 /** Starts the kernel from its base64-encoded binary. Returns undefined if the kernel does not work here. */
 export function startSecretBulk(binary: string, work: PublicWork): BulkSecrets | undefined {
   try {
-    const module = new WebAssembly.Module(bytesOf(binary))
-    return soundKernel(module) && createSecretBulk(new SecretMemory(module, TABLES_BYTES), work)
+    const module = new WebAssembly.Module(loadBinary(binary))
+    return createTestedKernel(module) && createSecretBulk(new SecretMemory(module, TABLES_BYTES), work)
   } catch {
     return undefined
   }
@@ -39,7 +39,7 @@ export function startSecretBulk(binary: string, work: PublicWork): BulkSecrets |
 export function createSecretBulk(memory: SecretMemory, work: PublicWork): BulkSecrets {
   const tableOf = createTables(memory)
   /** Computes a list in parts, and wipes the kernel after each part. */
-  const inParts = <T>(length: number, compute: (from: number, to: number) => T): readonly T[] =>
+  const computeInParts = <T>(length: number, compute: (from: number, to: number) => T): readonly T[] =>
     Array.from({ length: Math.ceil(length / SUMS_AT_ONCE) }, (_, i) => {
       try {
         return compute(i * SUMS_AT_ONCE, Math.min(length, (i + 1) * SUMS_AT_ONCE))
@@ -47,25 +47,26 @@ export function createSecretBulk(memory: SecretMemory, work: PublicWork): BulkSe
         memory.forget()
       }
     })
-  const some = (points: Uint8Array, from: number, to: number): Uint8Array =>
+  const slicePoints = (points: Uint8Array, from: number, to: number): Uint8Array =>
     points.subarray(from * ENCODED_BYTES, to * ENCODED_BYTES)
+
   return {
     ofBases: (bases, scalars, plus) => {
       assert(bases.length <= FIXED_TERMS, 'every base has room for its table')
-      const parts = inParts(scalars[0]!.length, (from, to) => {
+      const parts = computeInParts(scalars[0]!.length, (from, to) => {
         const tables = bases.map((base) => tableOf(base === GENERATOR ? base : precompute(base))!)
         const lists = scalars.map((list) => list.slice(from, to))
-        return multiplyBases(memory, tables, lists, plus && work.coordinates(some(plus, from, to)))
+        return multiplyBases(memory, tables, lists, plus && work.coordinates(slicePoints(plus, from, to)))
       })
       return concatAll(parts)
     },
     sum: (points, scalars) =>
-      inParts(scalars.length, (from, to) =>
-        addUp(memory, work.coordinates(some(points, from, to)), scalars.slice(from, to)),
+      computeInParts(scalars.length, (from, to) =>
+        addUp(memory, work.coordinates(slicePoints(points, from, to)), scalars.slice(from, to)),
       ).reduce((sum, part) => sum.add(pointFromCoordinates(part)), IDENTITY),
     powers: (points, key, nonces) => {
-      const parts = inParts(nonces.length, (from, to) =>
-        multiplyTwice(memory, work.quarters(some(points, from, to)), key, nonces.slice(from, to)),
+      const parts = computeInParts(nonces.length, (from, to) =>
+        multiplyTwice(memory, work.quarters(slicePoints(points, from, to)), key, nonces.slice(from, to)),
       )
       return [concatAll(parts.map(([first]) => first!)), concatAll(parts.map(([, second]) => second!))]
     },
@@ -85,6 +86,7 @@ function multiplyBases(
   for (let i = 0; i < 2 * tables.length; i++) memory.writeNumber(addresses + 4 * i, tables[i >> 1]!)
   // Reserve four more bytes, because the kernel reads past the end of the last scalar.
   const scalars = memory.reserve(2 * tables.length * SCALAR_BYTES + 4)
+
   for (let pair = 0; 2 * pair < length; pair++) {
     const out = results + pair * POINT_BYTES
     for (const [k, list] of lists.entries())
@@ -92,25 +94,28 @@ function multiplyBases(
     memory.functions.multiplyFixed(out, addresses, scalars, tables.length)
     if (added !== undefined) memory.functions.addPoint(out, out, added + pair * POINT_BYTES)
   }
-  return encoded(coordinatesAt(memory, results, length))
+  return encodeAndWipe(readCoordinates(memory, results, length))
 }
 
 /** Returns the coordinates of the sum of multiples. */
 function addUp(memory: SecretMemory, coordinates: Uint8Array, factors: readonly bigint[]): Uint8Array {
   const { functions } = memory
   const pairs = putPairs(memory, coordinates)
-  const [sum, part] = [memory.reserve(POINT_BYTES), memory.reserve(POINT_BYTES)]
+  const sum = memory.reserve(POINT_BYTES)
+  const part = memory.reserve(POINT_BYTES)
   const scalars = memory.reserve(2 * GIVEN_AT_ONCE * SCALAR_BYTES)
   const scratch = memory.reserve(GIVEN_AT_ONCE * MULTIPLES_BYTES)
+
   for (let from = 0; 2 * from < factors.length; from += GIVEN_AT_ONCE) {
     const count = Math.min(GIVEN_AT_ONCE, Math.ceil(factors.length / 2) - from)
     writeScalars(memory, scalars, factors, 2 * from, 2 * count)
     functions.multiplyGiven(from === 0 ? sum : part, pairs + from * POINT_BYTES, scalars, count, scratch)
     if (from > 0) functions.addPoint(sum, sum, part)
   }
+
   functions.spreadPoint(part, sum, 1)
   functions.addPoint(sum, sum, part)
-  return coordinatesAt(memory, sum, 1)
+  return readCoordinates(memory, sum, 1)
 }
 
 function multiplyTwice(
@@ -122,10 +127,13 @@ function multiplyTwice(
   const { length } = nonces
   const sources = quarters.map((coordinates) => putPairs(memory, coordinates))
   const results = [reservePairs(memory, length), reservePairs(memory, length)]
-  const [pairs, products] = [memory.reserve(4 * POINT_BYTES), memory.reserve(2 * POINT_BYTES)]
-  const [scalars, scratch] = [memory.reserve(4 * SCALAR_BYTES), memory.reserve(4 * MULTIPLES_BYTES)]
+  const pairs = memory.reserve(4 * POINT_BYTES)
+  const products = memory.reserve(2 * POINT_BYTES)
+  const scalars = memory.reserve(4 * SCALAR_BYTES)
+  const scratch = memory.reserve(4 * MULTIPLES_BYTES)
   const bytes = new Uint8Array(memory.functions.memory.buffer)
   const copyPair = (to: number, from: number): unknown => bytes.copyWithin(to, from, from + POINT_BYTES)
+
   for (let pair = 0; 2 * pair < length; pair++) {
     for (const [k, source] of sources.entries())
       copyPair(pairs + k * POINT_BYTES, source + pair * POINT_BYTES)
@@ -134,7 +142,7 @@ function multiplyTwice(
     for (const [k, result] of results.entries())
       copyPair(result + pair * POINT_BYTES, products + k * POINT_BYTES)
   }
-  return results.map((result) => encoded(coordinatesAt(memory, result, length)))
+  return results.map((result) => encodeAndWipe(readCoordinates(memory, result, length)))
 }
 
 function writeScalars(
@@ -163,7 +171,9 @@ function putPairs(memory: SecretMemory, coordinates: Uint8Array): number {
     extended.set(coordinates.subarray(i * AFFINE_BYTES, (i + 1) * AFFINE_BYTES), i * EXTENDED_BYTES)
     extended[i * EXTENDED_BYTES + AFFINE_BYTES] = 1
   }
-  const [pairs, source] = [reservePairs(memory, count), memory.reserve(extended.length)]
+
+  const pairs = reservePairs(memory, count)
+  const source = memory.reserve(extended.length)
   memory.write(source, extended)
   memory.functions.readExtended(pairs, source, count)
   for (let i = 0; 2 * i < count; i++) {
@@ -173,7 +183,7 @@ function putPairs(memory: SecretMemory, coordinates: Uint8Array): number {
   return pairs
 }
 
-function coordinatesAt(memory: SecretMemory, pairs: number, points: number): Uint8Array {
+function readCoordinates(memory: SecretMemory, pairs: number, points: number): Uint8Array {
   const count = Math.ceil(points / 2)
   memory.functions.normalise(pairs, count, memory.reserve(count * FIELD_BYTES))
   const coordinates = memory.reserve(points * AFFINE_BYTES)
@@ -182,7 +192,7 @@ function coordinatesAt(memory: SecretMemory, pairs: number, points: number): Uin
 }
 
 /** Encodes points from their coordinates, which it wipes: y in reverse, with the lowest bit of x on top. */
-function encoded(coordinates: Uint8Array): Uint8Array {
+function encodeAndWipe(coordinates: Uint8Array): Uint8Array {
   const points = new Uint8Array(coordinates.length / 2)
   for (let at = 0; at < points.length; at += ENCODED_BYTES) {
     for (let i = 0; i < ENCODED_BYTES; i++) points[at + i] = coordinates[2 * at + AFFINE_BYTES - 1 - i]!

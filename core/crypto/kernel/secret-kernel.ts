@@ -36,7 +36,7 @@ const TABLE_SCRATCH_BYTES = 208 * (POINT_BYTES + FIELD_BYTES)
  */
 export function startSecretKernel(binary: string): SecretSums | undefined {
   try {
-    return soundKernel(new WebAssembly.Module(bytesOf(binary)))
+    return createTestedKernel(new WebAssembly.Module(loadBinary(binary)))
   } catch {
     return undefined
   }
@@ -48,7 +48,7 @@ export function startSecretKernel(binary: string): SecretSums | undefined {
  */
 export async function compileSecretKernel(binary: string): Promise<SecretSums | undefined> {
   try {
-    return soundKernel(await WebAssembly.compile(bytesOf(binary)))
+    return createTestedKernel(await WebAssembly.compile(loadBinary(binary)))
   } catch {
     // WebAssembly or its vector instructions are missing, or the page's content security policy forbids
     // WebAssembly.
@@ -56,7 +56,7 @@ export async function compileSecretKernel(binary: string): Promise<SecretSums | 
   }
 }
 
-export function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
+export function loadBinary(binary: string): Uint8Array<ArrayBuffer> {
   return fromBase64(binary) as Uint8Array<ArrayBuffer>
 }
 
@@ -68,7 +68,7 @@ export function bytesOf(binary: string): Uint8Array<ArrayBuffer> {
 const TEST_SCALAR = 0x0123456789abcdeffedcba98765432100f1e2d3c4b5a69788796a5b4c3d2e1f0n
 const TEST_SUM = '39f112f7c3f97c7aadb4d96c6b95b6526e6cf7c5ea823dba7e9389f201dd4ad6'
 
-export function soundKernel(module: WebAssembly.Module): SecretSums | undefined {
+export function createTestedKernel(module: WebAssembly.Module): SecretSums | undefined {
   const sums = createSecretSums(new SecretMemory(module, TABLES_BYTES))
   const terms: SecretSum = [
     [GENERATOR, TEST_SCALAR],
@@ -112,14 +112,16 @@ export function createSecretSums(memory: SecretMemory): SecretSums {
   /** Computes a sum in each lane of `out`. */
   const computePair = (out: number, sums: readonly [SecretSum, SecretSum]): void => {
     const mark = memory.mark()
-    const [a, b] = [sortTerms(sums[0], tableOf), sortTerms(sums[1], tableOf)]
+    const a = sortTerms(sums[0], tableOf)
+    const b = sortTerms(sums[1], tableOf)
     multiplyFixed(out, [a.fixed, b.fixed])
-    const some = memory.reserve(POINT_BYTES)
+
+    const partial = memory.reserve(POINT_BYTES)
     const inner = memory.mark()
     for (let from = 0; from < Math.max(a.given.length, b.given.length); from += GIVEN_AT_ONCE) {
       const part = (terms: SecretSum): SecretSum => terms.slice(from, from + GIVEN_AT_ONCE)
-      multiplyGiven(some, [part(a.given), part(b.given)])
-      functions.addPoint(out, out, some)
+      multiplyGiven(partial, [part(a.given), part(b.given)])
+      functions.addPoint(out, out, partial)
       memory.releaseTo(inner)
     }
     memory.releaseTo(mark)
@@ -184,6 +186,7 @@ export function createTables(memory: SecretMemory): (point: Point) => number | u
     functions.prepareFixed(memory.tables + slot * TABLE_BYTES, pair, memory.reserve(TABLE_SCRATCH_BYTES))
     memory.releaseTo(mark)
   }
+
   let isStarted = false
   /** Maps each point, in hexadecimal, to the slot of its table. The least recently used point comes first. */
   const slots = new Map<string, number>()
@@ -193,6 +196,7 @@ export function createTables(memory: SecretMemory): (point: Point) => number | u
     isStarted = true
     if (point === GENERATOR) return memory.tables
     if (!isPrecomputed(point)) return undefined
+
     const name = names.get(point) ?? pointToHex(point)
     names.set(point, name)
     let slot = slots.get(name)
@@ -212,6 +216,7 @@ export function createTables(memory: SecretMemory): (point: Point) => number | u
         throw error
       }
     }
+
     slots.delete(name)
     slots.set(name, slot)
     return memory.tables + slot * TABLE_BYTES

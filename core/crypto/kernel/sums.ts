@@ -22,12 +22,14 @@ export function addWeighted(
   const totals = memory.reserve(count * sizes.point)
   const coordinates = memory.put(writeCoordinates(sums))
   functions.readExtended(totals, coordinates, sums.length)
+
   const atOnce = Math.ceil(POINTS_AT_ONCE / Math.max(1, sums.length))
   for (let from = 0; from < rows.length; from += atOnce) {
     const mark = memory.mark()
     if (!addRows(memory, totals, sums.length, rows.slice(from, from + atOnce))) return undefined
     memory.releaseTo(mark)
   }
+
   functions.normalise(totals, count, memory.reserve(count * sizes.field))
   functions.writeAffine(coordinates, totals, sums.length)
   const affine = memory.read(coordinates, sums.length * 2 * SCALAR_BYTES)
@@ -46,11 +48,12 @@ function addRows(
   const { functions, sizes } = memory
   const count = Math.ceil(width / 2)
   const bytes = width * POINT_BYTES
-  const guessed = fromEighths(memory, width, rows)
+  const guessed = computeFromEighths(memory, width, rows)
   const decoded = memory.reserve(count * sizes.point)
   const flags = memory.reserve(width)
   const encoded = memory.reserve(bytes)
   const scalar = memory.reserve(SCALAR_BYTES)
+
   let written: bigint | undefined
   let next = 0
   for (const row of rows) {
@@ -64,6 +67,7 @@ function addRows(
       functions.decode(decoded, flags, encoded, width)
       if (memory.read(flags, width).some((flag) => flag !== 0)) return false
     }
+
     if (weight !== written) {
       const size = weight < 0n ? -weight : weight
       assert(size < ORDER, 'a weight is less than the order')
@@ -85,17 +89,18 @@ function hasEighths({ eighths }: WeightedPoints, width: number): boolean {
  * is always on the curve. So if its encoding equals the encoding in the row, it is the row's point. This
  * method needs only a sixth as many multiplications as decoding.
  */
-function fromEighths(
+function computeFromEighths(
   memory: KernelMemory,
   width: number,
-  all: readonly WeightedPoints[],
+  candidates: readonly WeightedPoints[],
 ): { readonly pairs: number; readonly encodings: number } {
   const { functions, sizes } = memory
-  const rows = all.filter((row) => hasEighths(row, width))
+  const rows = candidates.filter((row) => hasEighths(row, width))
   const count = rows.length * Math.floor(width / 2)
   const pairs = memory.reserve(count * sizes.point)
   const encodings = memory.reserve(2 * count * POINT_BYTES)
   if (count === 0) return { pairs, encodings }
+
   const source = memory.reserve(2 * count * COORDINATES_BYTES)
   for (const [i, { eighths }] of rows.entries())
     memory.write(source + i * width * COORDINATES_BYTES, eighths!)

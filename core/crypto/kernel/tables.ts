@@ -24,10 +24,12 @@ export function createTables(memory: KernelMemory): FixedBaseTables {
     memory.releaseTo(mark)
     return table
   }
+
   let isBuilt = false
   /** Maps each key, in hexadecimal, to the slot of its table. The least recently used key comes first. */
   const slots = new Map<string, number>()
   const names = new WeakMap<Point, string>()
+
   return {
     generator: () => {
       if (!isBuilt) build(0, GENERATOR, GENERATOR)
@@ -37,12 +39,13 @@ export function createTables(memory: KernelMemory): FixedBaseTables {
     key: (key) => {
       const name = names.get(key) ?? key.toHex()
       names.set(key, name)
-      const known = slots.get(name)
-      if (known !== undefined) {
+      const cached = slots.get(name)
+      if (cached !== undefined) {
         slots.delete(name)
-        slots.set(name, known)
-        return memory.table(known)
+        slots.set(name, cached)
+        return memory.table(cached)
       }
+
       let slot = slots.size + 1
       if (slot > MAX_KEY_TABLES) {
         const [oldest, freed] = slots.entries().next().value!

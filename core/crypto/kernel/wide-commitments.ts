@@ -9,7 +9,7 @@
  */
 import { assert } from '../../base/index.ts'
 import { modOrder, POINT_BYTES, type Point } from '../group.ts'
-import { copier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
+import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 import type { FixedBaseTables } from './tables.ts'
 
@@ -63,18 +63,22 @@ function decodeAll(
   const firstCredential = records.length * halves.length
   const count = firstCredential + records.length
   const pairCount = Math.ceil(count / 2)
+
   const encoded = memory.reserve(count * POINT_BYTES)
   const parts = halves.map((at, i) => [i * POINT_BYTES, at] as const)
-  const takeCiphertexts = copier(memory, parts, POINT_BYTES)
-  const takeCredential = copier(memory, [[0, signature.at]], POINT_BYTES)
+  const takeCiphertexts = createCopier(memory, parts, POINT_BYTES)
+  const takeCredential = createCopier(memory, [[0, signature.at]], POINT_BYTES)
   for (const [index, { record }] of records.entries()) {
     takeCiphertexts(encoded + index * halves.length * POINT_BYTES, record)
     takeCredential(encoded + (firstCredential + index) * POINT_BYTES, record)
   }
+
   const pairs = memory.reserve(pairCount * sizes.point)
-  const [flags, inside] = [memory.reserve(count), memory.reserve(pairCount)]
+  const flags = memory.reserve(count)
+  const inside = memory.reserve(pairCount)
   functions.decode(pairs, flags, encoded, count)
   functions.checkSubgroup(inside, pairs, pairCount)
+
   const isGood = (point: number): boolean =>
     memory.byte(flags + point) === 0 && (memory.byte(inside + (point >> 1)) & (1 << (point & 1))) !== 0
   return {
@@ -102,11 +106,12 @@ function commitEquations(
   const { functions } = memory
   const { point } = memory.sizes
   const placed = ciphertexts.map(({ place }, i) => [(place / 2) * point, i * point] as const)
-  const placeCiphertexts = copier(memory, placed, point)
+  const placeCiphertexts = createCopier(memory, placed, point)
   const shiftOf = createShifts(memory)
   const groups = groupsOf(exact)
   /** The fields of the combinations, by the length of their group. */
   const lists = new Map(groups.map(({ length }): [number, number[]] => [length, []]))
+
   for (const [index, { record, own }] of records.entries()) {
     const first = received + index * ciphertexts.length * point
     placeCiphertexts(own, first)
@@ -117,6 +122,7 @@ function commitEquations(
       for (let next = from + 1; next < to; next++) functions.addPoint(sum, sum, first + next * point)
     }
     for (const { sum, pair } of hashed) functions.copyPoint(own + pair * point, sums + sum * point)
+
     for (const group of groups) {
       const list = lists.get(group.length)!
       for (const { commitment, number, value, challenge, response } of group) {
@@ -163,14 +169,17 @@ function commitSignatures(
   const { functions, sizes } = memory
   const commitments = memory.reserve(Math.ceil(records.length / 2) * sizes.point)
   const zero = memory.put(new Uint8Array(SCALAR_BYTES))
+
   const list: number[] = []
   for (let i = 0; i < records.length; i += 2) {
-    const [a, b] = [records[i]!.record, (records[i + 1] ?? records[i]!).record]
+    const a = records[i]!.record
+    const b = (records[i + 1] ?? records[i]!).record
     const at = (i / 2) * sizes.point
     list.push(commitments + at, a + response, b + response)
     list.push(credentials + at, a + challenge, b + challenge, zero)
   }
   combine(memory, table, list, 1)
+
   const spread = memory.reserve(sizes.point)
   for (const [i, { own }] of records.entries()) {
     const at = (i >> 1) * sizes.point

@@ -32,17 +32,20 @@ export function combinesRightly(memory: KernelMemory, tables: FixedBaseTables): 
   memory.release()
   const [first, second] = COMBINATIONS
   const count = first + second
-  const [generators, results] = [memory.reserve(sizes.point), memory.reserve(count * sizes.point)]
+  const generators = memory.reserve(sizes.point)
+  const results = memory.reserve(count * sizes.point)
   const scalars = memory.reserve(SCALARS.length * SCALAR_BYTES)
   const zero = memory.put(new Uint8Array(SCALAR_BYTES))
   for (const [i, scalar] of SCALARS.entries()) memory.writeScalar(scalars + i * SCALAR_BYTES, scalar)
   functions.readExtended(generators, memory.put(writeCoordinates([GENERATOR, GENERATOR])), 2)
+
   const scalar = (number: number): number => scalars + (number % SCALARS.length) * SCALAR_BYTES
   const list = Array.from({ length: count }, (_, i) => {
     const q = i < first ? generators : results + ((i - first) >> 1) * sizes.point
     const shift = i < first ? zero : scalar(i + 4)
     return [results + i * sizes.point, scalar(i), scalar(i + 1), q, scalar(i + 2), scalar(i + 3), shift]
   })
+
   const encoded = memory.reserve(2 * count * POINT_BYTES)
   try {
     combine(memory, tables.generator(), list.slice(0, first).flat(), 1)

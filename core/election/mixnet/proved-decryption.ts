@@ -15,6 +15,7 @@ import { assert, sha256HexOf, toHex } from '../../base/index.ts'
 import {
   bulkFor,
   bulkSecretsFor,
+  deriveShortWeights,
   GENERATOR,
   hashToScalar,
   IDENTITY,
@@ -25,7 +26,6 @@ import {
   type Random,
   randomScalar,
   sha256Hex,
-  shortWeights,
 } from '../../crypto/index.ts'
 import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import {
@@ -138,7 +138,7 @@ export function findDecryptionError(
     if (!areReduced(responses)) return 'a scalar is not reduced modulo the order'
 
     const challenges = deriveChallenges(election, X, records)
-    const weights = shortWeights(seed, chunk[0], responses.length)
+    const weights = deriveShortWeights(seed, chunk[0], responses.length)
     // Pairs of alpha and its factor.
     const pairs = new Uint8Array(chunkIn(ciphertexts, chunk, 2))
     setField(pairs, BETA, fieldIn(records, FIELDS.factor))

@@ -20,6 +20,7 @@ import {
   bulkFor,
   decodePoint,
   decodePoints,
+  deriveShortWeights,
   encodePoint,
   GENERATOR,
   IDENTITY,
@@ -27,7 +28,6 @@ import {
   MAX_BULK_PAIRS,
   modOrder,
   type Point,
-  shortWeights,
   sumOfPoints,
 } from '../../crypto/index.ts'
 import type { EncodedCiphertext } from '../types.ts'
@@ -127,7 +127,7 @@ function findRowError(
 
   const k = deriveChallenge(election, before, row)
   const seed = weightsSeed(k, row)
-  const w1 = shortWeights(seed, 0, 1)[0]!
+  const w1 = deriveShortWeights(seed, 0, 1)[0]!
   const sums = computeSums(election, before, row, { k, seed, w1 }, atOnce)
   if (typeof sums === 'string') return sums
 
@@ -183,7 +183,7 @@ function computeSums(
 
     const u = challenges(chunk)
     const ku = u.map((value) => modOrder(k * value))
-    const w = shortWeights(seed, 1 + chunk[0], u.length)
+    const w = deriveShortWeights(seed, 1 + chunk[0], u.length)
     const kw1 = modOrder(k * w1)
 
     // Each c^ is on the left side of its own equation, and on the right side of the next one.

@@ -18,6 +18,8 @@
 import { assert, concatAll, sha256HexOf, utf8 } from '../../base/index.ts'
 import {
   deriveScalar,
+  deriveShortWeights,
+  findPointFaults,
   GENERATOR,
   hashToScalar,
   IDENTITY,
@@ -26,11 +28,9 @@ import {
   multiplySecrets,
   POINT_BYTES,
   type Point,
-  pointRejections,
   pointsToHex,
   pointToHex,
   type Random,
-  shortWeights,
   sumOfPoints,
 } from '../../crypto/index.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
@@ -94,7 +94,7 @@ export function verifyFactors(
   proof: Uint8Array,
 ): boolean {
   return (
-    pointRejections(factors.flat()).every((rejection) => rejection === undefined) &&
+    findPointFaults(factors.flat()).every((rejection) => rejection === undefined) &&
     verifyCheckedFactors(election, tally, publicKey, factors, proof)
   )
 }
@@ -175,7 +175,7 @@ export function hashFactorStatement(
 
 /** Derives the 128-bit weights for a chunk of the factors. */
 export function deriveFactorWeights({ digest }: FactorStatement, [from, to]: RecordChunk): readonly bigint[] {
-  return shortWeights(`factor-weights|${digest}`, from, to - from)
+  return deriveShortWeights(`factor-weights|${digest}`, from, to - from)
 }
 
 function sumWithWeights(statement: FactorStatement, points: StoredBytes): Point {

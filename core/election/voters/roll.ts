@@ -23,7 +23,7 @@ import {
   toHex,
   utf8,
 } from '../../base/index.ts'
-import { bulkFor, encodePoint, IDENTITY, POINT_BYTES, pointRejections } from '../../crypto/index.ts'
+import { bulkFor, encodePoint, findPointFaults, IDENTITY, POINT_BYTES } from '../../crypto/index.ts'
 import type { ByteSource } from '../archive/tar.ts'
 import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import type { RollEntry } from '../types.ts'
@@ -182,7 +182,7 @@ export function findCredentialFault(
   const points = Array.from({ length: credentials.length / POINT_BYTES }, (_, i) =>
     credentials.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES),
   )
-  const refusals = areInSubgroup(credentials) ? [] : pointRejections(points)
+  const refusals = areInSubgroup(credentials) ? [] : findPointFaults(points)
 
   let before = last
   for (const [i, credential] of points.entries()) {

@@ -1,6 +1,6 @@
 /** Takes the chunks in which a registrar publishes a roll. */
 import { equalBytes, memoize, ok, refuse, toHex } from '../../base/index.ts'
-import { encodePoint, IDENTITY, pointRejections } from '../../crypto/index.ts'
+import { encodePoint, findPointFaults, IDENTITY } from '../../crypto/index.ts'
 import { CHUNK_ENTRIES, MAX_PENDING_CHUNKS, MAX_ROLL_REPLACEMENTS } from '../limits.ts'
 import { maxMixedVoters } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
@@ -153,7 +153,7 @@ function checkPendingRollChunkLimit({ inside }: State, registrar: Uint8Array): C
 
 function verifyRollChunk(chunk: TransactionOf<'rollChunk'>): Checked {
   const { index, entries } = chunk
-  const refusals = pointRejections(entries.map(({ credential }) => credential))
+  const refusals = findPointFaults(entries.map(({ credential }) => credential))
   for (const [i, { credential }] of entries.entries()) {
     const error =
       refusals[i]?.detail ?? (equalBytes(credential, NEUTRAL) ? 'the neutral element is nobody' : undefined)

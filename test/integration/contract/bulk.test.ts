@@ -1,6 +1,6 @@
 /** Every implementation of the operations on long lists of points gives the results of noble. */
 import { strict as assert } from 'node:assert'
-import { plainBulk } from '../../../core/crypto/bulk.ts'
+import { createPlainBulk } from '../../../core/crypto/bulk.ts'
 import { plainBulkSecrets, publicWork } from '../../../core/crypto/bulk-secrets.ts'
 import { bulkFor, encodePoints, GENERATOR, MAX_BULK_PAIRS, ORDER } from '../../../core/crypto/index.ts'
 import { SUMS_AT_ONCE } from '../../../core/crypto/kernel/limits.ts'
@@ -11,7 +11,7 @@ import { bulkSuite, checkSums, someScalars, timesG } from '../../support/contrac
 import { multiplesOfG } from '../../support/election/flat-rows.ts'
 import { everyKernel } from '../../support/election/kernels.ts'
 
-bulkSuite('plain', () => plainBulk(createPlainArithmetic()), 4)
+bulkSuite('plain', () => createPlainBulk(createPlainArithmetic()), 4)
 for (const [name, kernel] of await everyKernel())
   bulkSuite(`${name} kernel`, () => kernel.bulk!, name === 'portable wide' ? 40 : undefined)
 

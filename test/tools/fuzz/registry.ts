@@ -30,7 +30,7 @@ import type { FuzzTarget } from './types.ts'
 
 /** Functions that are named like decoders and are exercised by the targets of others, and why. */
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and pointRejections',
+  'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and findPointFaults',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
   'core/election/formats/json.ts decodeJson':

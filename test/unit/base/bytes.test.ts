@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { readBase64, writtenBase64 } from '../../../core/base/bytes.ts'
+import { readBase64, writeBase64 } from '../../../core/base/bytes.ts'
 import {
   compareBytes,
   concat,
@@ -19,7 +19,7 @@ describe('texts of bytes', () => {
   it('are the same with and without Node, and read back', () => {
     for (const bytes of samples) {
       assert.equal(toHex(bytes), bytesToHex(bytes))
-      assert.equal(toBase64(bytes), writtenBase64(bytes))
+      assert.equal(toBase64(bytes), writeBase64(bytes))
       assert.deepEqual(fromHex(toHex(bytes)), bytes)
       assert.deepEqual(fromBase64(toBase64(bytes)), bytes)
       assert.deepEqual(readBase64(toBase64(bytes)), bytes)

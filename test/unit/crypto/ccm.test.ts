@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import { concat, fromHex, toHex, utf8 } from '../../../core/base/index.ts'
-import { openBlocks, sealBlocks } from '../../../core/crypto/ccm/ccm.ts'
+import { encryptBlocks, openBlocks } from '../../../core/crypto/ccm/ccm.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,
@@ -144,7 +144,7 @@ describe('AES-CCM', () => {
   for (const [number, ...texts] of RFC_3610)
     it(`gives packet vector ${number} of RFC 3610, in both directions`, () => {
       const [rfcKey, rfcNonce, associated, message, result] = texts.map((text) => fromHex(text)!)
-      assert.equal(toHex(sealBlocks(rfcKey!, rfcNonce!, message!, associated!)), texts[4])
+      assert.equal(toHex(encryptBlocks(rfcKey!, rfcNonce!, message!, associated!)), texts[4])
       assert.deepEqual(openBlocks(rfcKey!, rfcNonce!, result!, associated!), message)
       assert.equal(openBlocks(rfcKey!, rfcNonce!, result!, NONE), undefined)
     })

@@ -4,6 +4,7 @@ import { toBigEndian } from '../../../core/base/index.ts'
 import {
   decodePoint,
   encodePoint,
+  findPointFaults,
   GENERATOR,
   GENERATOR_EIGHTH,
   IDENTITY,
@@ -14,7 +15,6 @@ import {
   octupled,
   type Point,
   pointFromHex,
-  pointRejections,
   pointsToHex,
   pointToHex,
   precompute,
@@ -94,8 +94,8 @@ describe('points of the group', () => {
       const read = decodePoint(point)
       return read.ok ? undefined : read.error
     })
-    assert.deepEqual(pointRejections(points), alone)
-    assert.deepEqual(pointRejections([]), [])
+    assert.deepEqual(findPointFaults(points), alone)
+    assert.deepEqual(findPointFaults([]), [])
     assert.deepEqual(
       alone.map((refusal) => refusal === undefined),
       points.map((_, i) => [0, 9, 11].includes(i)),

@@ -4,14 +4,14 @@
  */
 import { bigEndian, concat, sha256Hex, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
+  deriveShortWeights,
   encodePoint,
   GENERATOR,
   modOrder,
   multiply,
   type Point,
-  shortWeights,
 } from '../../../../core/crypto/index.ts'
-import { subsetLabels } from '../../../../core/crypto/kernel/kernel-bulk.ts'
+import { deriveSubsetLabels } from '../../../../core/crypto/kernel/kernel-bulk.ts'
 import { drawWeights } from '../../../../core/crypto/weights.ts'
 import { signAnyBallot } from '../../../../core/election/ballots/create-ballot.ts'
 import { createComplaint } from '../../../../core/election/dkg/complaint.ts'
@@ -185,14 +185,14 @@ export const PROOFS: Readonly<Record<string, ChallengeRow>> = {
     const afterPoints = (...names: string[]): Uint8Array =>
       concat(...Array(5).fill(ANY_POINT), scalarWords(names.map((name) => the.scalar(name))))
     const row = { head: afterPoints('s1', 's2', 's3', 's4'), records: afterPoints('s^', "s'") }
-    return shortWeights(weightsSeed(the.scalar('last challenge'), row), the.number('index'), 1)
+    return deriveShortWeights(weightsSeed(the.scalar('last challenge'), row), the.number('index'), 1)
   },
   'the weights of a decryption': (the) => {
     const points = ['factors', 'A', 'B'].map((name) => the.encoded(name))
     const seed = decryptionSeed(the.text('digest'), concat(...points, scalarWords([the.scalar('responses')])))
-    return shortWeights(seed, the.number('index'), 1)
+    return deriveShortWeights(seed, the.number('index'), 1)
   },
-  'the subsets of a subgroup check': (the) => subsetLabels(flatRow([the.ciphertext('points')])),
+  'the subsets of a subgroup check': (the) => deriveSubsetLabels(flatRow([the.ciphertext('points')])),
   "Belenios' decryption": (the) =>
     createPartialDecryption(
       { fingerprint: the.text('fingerprint') },

@@ -6,6 +6,7 @@ import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arith
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
 import type { KernelMemory } from './memory.ts'
 import { validityOf } from './point-checks.ts'
+import type { FixedBaseTables } from './tables.ts'
 
 const SCALAR_BYTES = 32
 const PAIR_BYTES: number = 2 * POINT_BYTES
@@ -17,26 +18,18 @@ const NO_BYTES = new Uint8Array()
  */
 const TABLE_FROM = 32
 
-/** Functions that return the addresses of the precomputed tables for (g, g) and (g, key). */
-interface Tables {
-  readonly generator: () => number
-  readonly key: (key: Point) => number
-}
-
 /**
  * Recomputes both commitments of each proof. All commitments share one inversion, so all `statements` must
  * fit into the kernel's memory at once.
  */
 export function commitPowers(
   memory: KernelMemory,
-  tables: Tables,
+  tables: FixedBaseTables,
   key: Point,
   statements: readonly PowerStatement[],
 ): readonly PowerCommitments[] {
   const { functions, sizes } = memory
   const count = statements.length
-  if (count === 0) return []
-
   const encoded = new Uint8Array(count * PAIR_BYTES)
   for (const [i, { base, power }] of statements.entries()) {
     encoded.set(base, i * PAIR_BYTES)
@@ -44,12 +37,12 @@ export function commitPowers(
   }
 
   const results = memory.reserve(count * sizes.point)
-  const [first, second, spread] = [0, 1, 2].map(() => memory.reserve(sizes.point)) as [number, number, number]
-  const [response, challenge, zero] = [0, 1, 2].map(() => memory.reserve(SCALAR_BYTES)) as [
-    number,
-    number,
-    number,
-  ]
+  const first = memory.reserve(sizes.point)
+  const second = memory.reserve(sizes.point)
+  const spread = memory.reserve(sizes.point)
+  const response = memory.reserve(SCALAR_BYTES)
+  const challenge = memory.reserve(SCALAR_BYTES)
+  const zero = memory.reserve(SCALAR_BYTES)
   memory.writeScalar(zero, 0n)
   const keys = memory.reserve(sizes.point)
   functions.readExtended(keys, memory.put(writeCoordinates([key, key])), 2)
@@ -80,11 +73,8 @@ export function commitPowers(
     return [0, 1].every((lane) => validityOf(memory.byte(flags + 2 * i + lane), inside, lane) === GOOD_POINT)
   })
 
-  functions.normalise(results, count, memory.reserve(count * sizes.field))
-  const commitments = memory.reserve(count * PAIR_BYTES)
-  functions.encode(commitments, results, 2 * count)
-  const all = memory.read(commitments, count * PAIR_BYTES)
-  return areGood.map((isGood, i) => {
-    return isGood ? all.subarray(i * PAIR_BYTES, (i + 1) * PAIR_BYTES) : NO_BYTES
-  })
+  const commitments = memory.readEncodings(results, 2 * count)
+  return areGood.map((isGood, i) =>
+    isGood ? commitments.subarray(i * PAIR_BYTES, (i + 1) * PAIR_BYTES) : NO_BYTES,
+  )
 }

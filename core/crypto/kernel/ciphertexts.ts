@@ -2,7 +2,6 @@
  * Locates the ciphertexts in the records of a batch plan, and uses the kernel to compute their weighted sums.
  */
 import type { BatchPlan } from '../batch.ts'
-import { COORDINATES_BYTES } from '../coordinates.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
@@ -55,10 +54,7 @@ export function sumCiphertexts(
       )
   }
 
-  functions.normalise(totals, count, memory.reserve(count * sizes.field))
-  const coordinates = memory.reserve(2 * count * COORDINATES_BYTES)
-  functions.writeAffine(coordinates, totals, 2 * count)
-  const sums = memory.read(coordinates, 2 * count * COORDINATES_BYTES)
+  const sums = memory.readCoordinates(totals, 2 * count)
   memory.releaseTo(mark)
   return sums
 }

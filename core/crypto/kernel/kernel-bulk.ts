@@ -49,7 +49,7 @@ export function createKernelBulk(memory: KernelMemory): BulkArithmetic {
         if (quarter > 0)
           for (let at = pairs; at < pairs + count * sizes.point; at += sizes.point)
             functions.doubleRepeatedly(at, at, 64)
-        return coordinatesAt(memory, pairs, flags.length)
+        return memory.readCoordinates(pairs, flags.length)
       })
     },
   }
@@ -121,7 +121,7 @@ function sumPairs(memory: KernelMemory, addends: number, count: number, list: re
     functions.sumOfMany(sum, addends, scalars, isApart ? 1 : 0, count, width, buckets)
   }
 
-  const coordinates = coordinatesAt(memory, sum, 2)
+  const coordinates = memory.readCoordinates(sum, 2)
   return [pointFromCoordinates(coordinates), pointFromCoordinates(coordinates.subarray(COORDINATES_BYTES))]
 }
 
@@ -148,16 +148,5 @@ function addRows(memory: KernelMemory, rows: readonly WeightedPoints[]): Uint8Ar
     memory.releaseTo(mark)
   }
 
-  functions.normalise(sums, count, memory.reserve(count * sizes.field))
-  const encoded = memory.reserve(length)
-  functions.encode(encoded, sums, length / POINT_BYTES)
-  return memory.read(encoded, length)
-}
-
-function coordinatesAt(memory: KernelMemory, pairs: number, points: number): Uint8Array {
-  const count = Math.ceil(points / 2)
-  memory.functions.normalise(pairs, count, memory.reserve(count * memory.sizes.field))
-  const coordinates = memory.reserve(points * COORDINATES_BYTES)
-  memory.functions.writeAffine(coordinates, pairs, points)
-  return memory.read(coordinates, points * COORDINATES_BYTES)
+  return memory.readEncodings(sums, length / POINT_BYTES)
 }

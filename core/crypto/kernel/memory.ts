@@ -4,6 +4,8 @@
  * start. Memory pages that were never written use no physical memory.
  */
 import { assert, fromBase64, littleEndian, writeSha256 } from '../../base/index.ts'
+import { COORDINATES_BYTES } from '../coordinates.ts'
+import { POINT_BYTES } from '../group.ts'
 import BINARIES from './binaries.json' with { type: 'json' }
 import type { KernelKind, WideFunctions } from './kinds.ts'
 import { MAX_KERNEL_BYTES, MAX_KEY_TABLES } from './limits.ts'
@@ -233,6 +235,16 @@ export class KernelMemory {
     return this.#bytes.slice(at, at + bytes)
   }
 
+  /** Encodes the first `points` points of a list of pairs. The pairs are normalised in place. */
+  readEncodings(pairs: number, points: number): Uint8Array {
+    return this.#readPoints(pairs, points, 'encode', POINT_BYTES)
+  }
+
+  /** Like {@link readEncodings}, but returns affine coordinates. */
+  readCoordinates(pairs: number, points: number): Uint8Array {
+    return this.#readPoints(pairs, points, 'writeAffine', COORDINATES_BYTES)
+  }
+
   /** Returns the bytes without copying them. The view is valid until more memory is reserved. */
   view(at: number, bytes: number): Uint8Array {
     return this.#bytes.subarray(at, at + bytes)
@@ -240,6 +252,14 @@ export class KernelMemory {
 
   byte(at: number): number {
     return this.#bytes[at]!
+  }
+
+  #readPoints(pairs: number, points: number, write: 'encode' | 'writeAffine', bytes: number): Uint8Array {
+    const count = Math.ceil(points / 2)
+    this.functions.normalise(pairs, count, this.reserve(count * this.sizes.field))
+    const target = this.reserve(points * bytes)
+    this.functions[write](target, pairs, points)
+    return this.read(target, points * bytes)
   }
 
   #functionsOf(wide: WideFunctions): Partial<KernelFunctions> {

@@ -60,8 +60,5 @@ function sumChunk(memory: KernelMemory, encoded: Uint8Array, factors: readonly b
   functions.sumOfMultiples(sum, addends, scalars, count, count, digitBits(count), list)
   functions.spreadPoint(second, sum, 1)
   functions.addPoint(sum, sum, second)
-  functions.normalise(sum, 1, memory.reserve(sizes.field))
-  const coordinates = memory.reserve(2 * SCALAR_BYTES)
-  functions.writeAffine(coordinates, sum, 1)
-  return pointFromCoordinates(memory.read(coordinates, 2 * SCALAR_BYTES))
+  return pointFromCoordinates(memory.readCoordinates(sum, 1))
 }

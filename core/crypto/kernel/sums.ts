@@ -20,8 +20,7 @@ export function addWeighted(
   memory.release()
   const count = Math.ceil(sums.length / 2)
   const totals = memory.reserve(count * sizes.point)
-  const coordinates = memory.put(writeCoordinates(sums))
-  functions.readExtended(totals, coordinates, sums.length)
+  functions.readExtended(totals, memory.put(writeCoordinates(sums)), sums.length)
 
   const atOnce = Math.ceil(POINTS_AT_ONCE / Math.max(1, sums.length))
   for (let from = 0; from < rows.length; from += atOnce) {
@@ -30,12 +29,8 @@ export function addWeighted(
     memory.releaseTo(mark)
   }
 
-  functions.normalise(totals, count, memory.reserve(count * sizes.field))
-  functions.writeAffine(coordinates, totals, sums.length)
-  const affine = memory.read(coordinates, sums.length * 2 * SCALAR_BYTES)
-  return sums.map((_, i) =>
-    pointFromCoordinates(affine.subarray(2 * SCALAR_BYTES * i, 2 * SCALAR_BYTES * (i + 1))),
-  )
+  const affine = memory.readCoordinates(totals, sums.length)
+  return sums.map((_, i) => pointFromCoordinates(affine.subarray(i * COORDINATES_BYTES)))
 }
 
 /** Adds rows of `width` points to the totals. Returns false if a point is not on the curve. */

@@ -115,6 +115,49 @@ export class BoardParts {
   }
 }
 
+/** The length of each kind of key. The first byte of a key names its kind. */
+const KEY_BYTES: Readonly<Record<string, number>> = {
+  h: 1,
+  g: 1,
+  a: 1,
+  v: 5,
+  r: 5,
+  u: 5,
+  o: 5,
+  k: 5,
+  b: 9,
+  s: 9,
+  n: 9,
+  t: 9,
+  m: 9,
+  p: 13,
+  c: 41,
+}
+
+function hasValidLength(kind: string, { length }: Uint8Array): boolean {
+  if (kind === 'o') return length <= MAX_COMPANION_BYTES
+  return kind !== 's' || length === STRIKERS_BYTES || length === WAITING_STRIKE_BYTES
+}
+
+/** Adds an entry whose key has the right length. The key's numbers follow the election's index. */
+function addElectionPart(election: ElectionParts, kind: string, key: Uint8Array, value: Uint8Array): void {
+  const numberAt = (offset: number): number => new DataView(key.buffer, key.byteOffset).getUint32(offset)
+  const addNested = <K>(map: Map<K, Map<number, Uint8Array>>, owner: K, index: number): unknown =>
+    map.set(owner, (map.get(owner) ?? new Map<number, Uint8Array>()).set(index, value))
+
+  if (kind === 'r') election.record = value
+  else if (kind === 'u') election.turnout = value
+  else if (kind === 'o') election.companion = fromUtf8(value) ?? throwDamagedState('a companion is not UTF-8')
+  else if (kind === 'k') election.ceremony = value
+  else if (kind === 'b') election.board.putBallots(numberAt(5), value)
+  else if (kind === 's') election.strikes.set(numberAt(5), value)
+  else if (kind === 'n') election.numbers.set(numberAt(5), value)
+  else if (kind === 't') election.tickets.set(numberAt(5), value)
+  else if (kind === 'm') election.mixed.set(numberAt(5), value)
+  else if (kind === 'p') addNested(election.parts, numberAt(5), numberAt(9))
+  else addNested(election.chunks, toHex(key.subarray(5, 37)), numberAt(37))
+}
+
 /** The entries of the stored state that have been read so far. Discarded after loading. */
 export class ImageParts {
   head: StoredHead | undefined
@@ -126,47 +169,15 @@ export class ImageParts {
   /** Throws {@link DamagedImageError} if the entry cannot occur in a valid stored state. */
   addStoredKeyValue(key: Uint8Array, value: Uint8Array): void {
     const kind = String.fromCharCode(key[0] ?? 0)
-    const view = new DataView(key.buffer, key.byteOffset, key.length)
-    const index = key.length < 5 ? -1 : view.getUint32(1)
+    if (key.length !== KEY_BYTES[kind] || !hasValidLength(kind, value))
+      throwDamagedState(`an unknown key ${toHex(key)}`)
 
-    if (kind === 'h' && key.length === 1) {
-      const decoded = headCodec.decode(value)
-      this.head = decoded.ok
-        ? decoded.value
-        : throwDamagedState(`the head is malformed: ${decoded.error.detail}`)
-    } else if (kind === 'g' && key.length === 1) this.governance = value
-    else if (kind === 'a' && key.length === 1) this.amendments = value
-    else if (kind === 'v' && key.length === 5) this.convictions.set(index, value)
-    else if (kind === 'r' && key.length === 5) this.getOrCreateElectionParts(index).record = value
-    else if (kind === 'u' && key.length === 5) this.getOrCreateElectionParts(index).turnout = value
-    else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
-      this.getOrCreateElectionParts(index).companion =
-        fromUtf8(value) ?? throwDamagedState('a companion is not UTF-8')
-    else if (kind === 'k' && key.length === 5) this.getOrCreateElectionParts(index).ceremony = value
-    else if (kind === 'b' && key.length === 9)
-      this.getOrCreateElectionParts(index).board.putBallots(view.getUint32(5), value)
-    else if (
-      kind === 's' &&
-      key.length === 9 &&
-      [STRIKERS_BYTES, WAITING_STRIKE_BYTES].includes(value.length)
-    )
-      this.getOrCreateElectionParts(index).strikes.set(view.getUint32(5), value)
-    else if (kind === 'n' && key.length === 9)
-      this.getOrCreateElectionParts(index).numbers.set(view.getUint32(5), value)
-    else if (kind === 't' && key.length === 9)
-      this.getOrCreateElectionParts(index).tickets.set(view.getUint32(5), value)
-    else if (kind === 'm' && key.length === 9)
-      this.getOrCreateElectionParts(index).mixed.set(view.getUint32(5), value)
-    else if (kind === 'p' && key.length === 13) {
-      const { parts } = this.getOrCreateElectionParts(index)
-      const ofTrustee = parts.get(view.getUint32(5)) ?? new Map<number, Uint8Array>()
-      parts.set(view.getUint32(5), ofTrustee.set(view.getUint32(9), value))
-    } else if (kind === 'c' && key.length === 41) {
-      const { chunks } = this.getOrCreateElectionParts(index)
-      const registrar = toHex(key.subarray(5, 37))
-      const ofRegistrar = chunks.get(registrar) ?? new Map<number, Uint8Array>()
-      chunks.set(registrar, ofRegistrar.set(view.getUint32(37), value))
-    } else throwDamagedState(`an unknown key ${toHex(key)}`)
+    const view = new DataView(key.buffer, key.byteOffset, key.length)
+    if (kind === 'h') this.head = unwrapOrThrowDamagedState('the head is malformed', headCodec.decode(value))
+    else if (kind === 'g') this.governance = value
+    else if (kind === 'a') this.amendments = value
+    else if (kind === 'v') this.convictions.set(view.getUint32(1), value)
+    else addElectionPart(this.getOrCreateElectionParts(view.getUint32(1)), kind, key, value)
   }
 
   /** Returns the parts of an election that have been read so far. */

@@ -31,6 +31,7 @@ export const ORDER: bigint = ed25519.Point.Fn.ORDER
 export const GENERATOR: Point = ed25519.Point.BASE
 export const IDENTITY: Point = ed25519.Point.ZERO
 export const POINT_BYTES = 32
+export const SCALAR_BYTES = 32
 
 export type PointRejection = CodedError<'point-malformed' | 'point-outside-subgroup'>
 export interface RejectedPoint {

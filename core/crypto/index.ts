@@ -51,6 +51,7 @@ export {
   pointsToHex,
   pointToHex,
   precompute,
+  SCALAR_BYTES,
 } from './group.ts'
 export { deriveBytes, deriveScalar, deriveShortWeights, hashToScalar, sha256, sha256Hex } from './hash.ts'
 export { MAX_BATCH_POINTS, MAX_BULK_PAIRS, MAX_LOGARITHM } from './limits.ts'

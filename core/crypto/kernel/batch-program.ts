@@ -2,7 +2,7 @@
  * Encodes a batch plan as a *program*, the binary form that the kernel reads. A program consists of 32-bit
  * numbers and byte strings. `assembly/record.ts` defines the layout.
  */
-import { assert, concatAll } from '../../base/index.ts'
+import { assert, concatAll, memoize } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof, MessagePart } from '../batch.ts'
 
 export interface BatchProgram {
@@ -29,17 +29,8 @@ const NUMBER_BYTES = 4
  */
 const MAX_PART_BYTES = 88
 
-const programs = new WeakMap<BatchPlan, BatchProgram>()
-
 /** Returns the program of a plan. Cached for each plan object. */
-export function batchProgram(plan: BatchPlan): BatchProgram {
-  let program = programs.get(plan)
-  if (program === undefined) {
-    program = writeProgram(plan)
-    programs.set(plan, program)
-  }
-  return program
-}
+export const batchProgram: (plan: BatchPlan) => BatchProgram = /* @__PURE__ */ memoize(writeProgram)
 
 function writeProgram(plan: BatchPlan): BatchProgram {
   checkPlan(plan)

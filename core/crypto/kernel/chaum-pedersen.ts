@@ -3,12 +3,11 @@
  * and power = base^x for the same x.
  */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
-import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
+import { POINT_BYTES, type Point, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import type { KernelMemory } from './memory.ts'
 import { validityOf } from './point-checks.ts'
 import type { FixedBaseTables } from './tables.ts'
 
-const SCALAR_BYTES = 32
 const PAIR_BYTES: number = 2 * POINT_BYTES
 const NO_BYTES = new Uint8Array()
 

@@ -1,10 +1,10 @@
 /**
  * Locates the ciphertexts in the records of a batch plan, and uses the kernel to compute their weighted sums.
  */
-import type { BatchPlan } from '../batch.ts'
-import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
+import type { BatchPlan } from '../batch.ts'
+import { SCALAR_BYTES } from '../group.ts'
+import type { KernelMemory } from './memory.ts'
 
 /**
  * Where a ciphertext (alpha, beta) is in a record. `place` is alpha's number among the record's points, and

@@ -3,7 +3,7 @@
  * checking a random combination of the equations. `pair-commitments.ts` and `wide-commitments.ts` both use
  * the result.
  */
-import { assert } from '../../base/index.ts'
+import { assert, memoize } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
 import { type CiphertextLocation, locateCiphertexts } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
@@ -33,11 +33,10 @@ export interface ExactPlan {
   readonly signature: BatchProof & { readonly at: number }
 }
 
-const plans = new WeakMap<BatchPlan, ExactPlan>()
+/** Rearranges a plan. Cached for each plan object. */
+export const exactPlan: (plan: BatchPlan) => ExactPlan = /* @__PURE__ */ memoize(rearrangePlan)
 
-export function exactPlan(plan: BatchPlan): ExactPlan {
-  const known = plans.get(plan)
-  if (known !== undefined) return known
+function rearrangePlan(plan: BatchPlan): ExactPlan {
   const credential = plan.written.find(({ place }) => place === 0)
   const ciphertexts = locateCiphertexts(plan)
   const numbers = new Map(ciphertexts.map(({ place }, number) => [place, number]))
@@ -60,15 +59,13 @@ export function exactPlan(plan: BatchPlan): ExactPlan {
     return { sum, pair: plan.points / 2 + i }
   })
 
-  const exact = {
+  return {
     ciphertexts,
     sums: [...sums.values()],
     hashed,
     branches,
     signature: { ...plan.signature, at: credential.at },
   }
-  plans.set(plan, exact)
-  return exact
 }
 
 /** The target and source offsets of parts that the kernel copies in one call. */

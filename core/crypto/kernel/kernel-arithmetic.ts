@@ -25,6 +25,7 @@ import {
   POINT_BYTES,
   type Point,
   pointFromCoordinates,
+  SCALAR_BYTES,
   writeCoordinates,
 } from '../group.ts'
 import { commitPowers } from './chaum-pedersen.ts'
@@ -42,7 +43,6 @@ import { addWeighted } from './sums.ts'
 import { createTables, type FixedBaseTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
 
-const SCALAR_BYTES = 32
 const EXTENDED_BYTES = 4 * SCALAR_BYTES
 const NO_BYTES = new Uint8Array()
 

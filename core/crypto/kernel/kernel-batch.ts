@@ -5,7 +5,7 @@
 import { assert } from '../../base/index.ts'
 import { type BatchGroup, type BatchPlan, batchPoints, type ProofBatch } from '../batch.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
-import { GENERATOR, POINT_BYTES, writeCoordinates } from '../group.ts'
+import { GENERATOR, POINT_BYTES, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { MAX_BATCH_POINTS } from '../limits.ts'
 import type { Random } from '../random.ts'
 import { digitBits, drawWeights, WEIGHT_BYTES } from '../weights.ts'
@@ -13,7 +13,6 @@ import { type BatchProgram, batchProgram } from './batch-program.ts'
 import { locateCiphertexts, sumCiphertexts } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
 const HASH_BYTES = 32
 const WIDE_BYTES = 64
 /** Bytes of scratch space that `sumOfMultiples` needs for each pair. */

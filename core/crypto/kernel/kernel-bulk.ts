@@ -2,12 +2,11 @@
 import { assert, sha256Hex, writeSha256 } from '../../base/index.ts'
 import type { BulkArithmetic, PairSums, WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
-import { ORDER, POINT_BYTES, pointFromCoordinates } from '../group.ts'
+import { ORDER, POINT_BYTES, pointFromCoordinates, SCALAR_BYTES } from '../group.ts'
 import { MAX_BULK_PAIRS } from '../limits.ts'
 import { MIN_SUBSET_PAIRS } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
 const HASH_BYTES = 32
 const SUBSETS = 128
 /** The result of `checkSubgroup` for a pair with both points in the subgroup. */

@@ -8,12 +8,11 @@
  */
 import { memoize } from '../../base/index.ts'
 import type { DiscreteLogs } from '../arithmetic.ts'
-import { GENERATOR, type Point, writeCoordinates } from '../group.ts'
+import { GENERATOR, type Point, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { type LogarithmPlan, planLogarithms } from '../logarithm-plan.ts'
 import { MAX_SHARED_LOGARITHM, STRIDE_PAIRS } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
 const KEY_BYTES = 8
 const SLOT_BYTES = 8
 const NEW_CURSOR = new Uint8Array(12)

@@ -4,11 +4,10 @@
  * ciphertext.
  */
 import { concatAll } from '../../base/index.ts'
-import { POINT_BYTES } from '../group.ts'
+import { POINT_BYTES, SCALAR_BYTES } from '../group.ts'
 import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
 /** The result of the kernel's subgroup check if both points of a pair are in the subgroup. */
 const BOTH_INSIDE = 3
 

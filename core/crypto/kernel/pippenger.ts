@@ -3,12 +3,11 @@
  * neighbouring points form a pair, but each point has its own scalar.
  */
 import { assert } from '../../base/index.ts'
-import { IDENTITY, ORDER, POINT_BYTES, type Point, pointFromCoordinates } from '../group.ts'
+import { IDENTITY, ORDER, POINT_BYTES, type Point, pointFromCoordinates, SCALAR_BYTES } from '../group.ts'
 import { MAX_BATCH_POINTS } from '../limits.ts'
 import { digitBits } from '../weights.ts'
 import type { KernelMemory } from './memory.ts'
 
-const SCALAR_BYTES = 32
 /** Bytes of scratch space that the kernel's `sumOfMultiples` needs for each pair. */
 const LISTED_BYTES = 4
 

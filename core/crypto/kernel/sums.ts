@@ -5,11 +5,16 @@
 import { assert } from '../../base/index.ts'
 import type { WeightedPoints } from '../arithmetic.ts'
 import { COORDINATES_BYTES } from '../coordinates.ts'
-import { ORDER, POINT_BYTES, type Point, pointFromCoordinates, writeCoordinates } from '../group.ts'
+import {
+  ORDER,
+  POINT_BYTES,
+  type Point,
+  pointFromCoordinates,
+  SCALAR_BYTES,
+  writeCoordinates,
+} from '../group.ts'
 import { POINTS_AT_ONCE } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
-
-const SCALAR_BYTES = 32
 
 export function addWeighted(
   memory: KernelMemory,

@@ -7,13 +7,12 @@
  *
  * For signatures, one `Combination` computes [response]g + [challenge]credential for two records.
  */
-import { assert } from '../../base/index.ts'
-import { modOrder, POINT_BYTES, type Point } from '../group.ts'
+import { assert, groupBy } from '../../base/index.ts'
+import { modOrder, POINT_BYTES, type Point, SCALAR_BYTES } from '../group.ts'
 import { createCopier, type ExactPlan, type RecordAddresses } from './exact-plan.ts'
 import type { KernelMemory } from './memory.ts'
 import type { FixedBaseTables } from './tables.ts'
 
-const SCALAR_BYTES = 32
 /**
  * Number of 32-bit fields in a `Combination`. The fields are addresses, in this order: the result, the fixed
  * pair's two scalars, Q, Q's two scalars, and the scalar of the shift.
@@ -108,7 +107,7 @@ function commitEquations(
   const placed = ciphertexts.map(({ place }, i) => [(place / 2) * point, i * point] as const)
   const placeCiphertexts = createCopier(memory, placed, point)
   const shiftOf = createShifts(memory)
-  const groups = groupsOf(exact)
+  const groups = [...groupBy(exact.branches, ({ number }) => number).values()]
   /** The fields of the combinations, by the length of their group. */
   const lists = new Map(groups.map(({ length }): [number, number[]] => [length, []]))
 
@@ -135,15 +134,6 @@ function commitEquations(
     }
   }
   for (const [each, list] of lists) combine(memory, table, list, each)
-}
-
-/** Groups the equations by the ciphertext or sum that they are about. */
-function groupsOf({ branches }: ExactPlan): readonly ExactPlan['branches'][] {
-  const groups = new Map(
-    branches.map(({ number }): [number, ExactPlan['branches'][number][]] => [number, []]),
-  )
-  for (const branch of branches) groups.get(branch.number)!.push(branch)
-  return [...groups.values()]
 }
 
 /** Returns a function that gives the address of `value` times the scalar at the address `challenge`. */

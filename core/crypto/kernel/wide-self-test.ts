@@ -4,7 +4,7 @@
  * gives that hash too.
  */
 import { bigEndian, sha256Hex } from '../../base/index.ts'
-import { GENERATOR, modOrder, POINT_BYTES, writeCoordinates } from '../group.ts'
+import { GENERATOR, modOrder, POINT_BYTES, SCALAR_BYTES, writeCoordinates } from '../group.ts'
 import { sha256 } from '../hash.ts'
 import type { KernelMemory } from './memory.ts'
 import type { FixedBaseTables } from './tables.ts'
@@ -20,7 +20,6 @@ export const COMBINATIONS: readonly [number, number] = [4, 8]
 export const SCALARS: readonly bigint[] = [0, 1, 2, 3, 4].map((i) =>
   modOrder(bigEndian(sha256(`psephos wide self-test ${i}`))),
 )
-const SCALAR_BYTES = 32
 
 /**
  * Whether `combine` computes its combinations correctly. The fixed pair is always (g, g). In the first call,

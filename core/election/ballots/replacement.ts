@@ -5,8 +5,10 @@
  * Belenios has no such thing, and an archive has no replacements. The signature is a Schnorr proof like that
  * of a ballot (specification 4.16), but its text has a tag of its own. A ballot's id covers its election.
  */
-import { bigEndian, concat, ok, type Result, toBigEndian, toHex } from '../../base/index.ts'
-import { decodePoint, ORDER, type Random } from '../../crypto/index.ts'
+
+import { ok, type Result, toHex } from '../../base/index.ts'
+import { decodePoint, type Random } from '../../crypto/index.ts'
+import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import type { AnyBallot } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
@@ -20,8 +22,6 @@ export interface BallotReplacement {
   /** Challenge and response, each in 32 big-endian bytes. */
   readonly signature: Uint8Array
 }
-
-const SCALAR_BYTES = 32
 
 function buildSignedText(ballot: AnyBallot, replaced: Uint8Array): (commitment: string) => string {
   const parts = [ballot.credential, ballotId(ballot), replaced].map(toHex).join('|')
@@ -38,9 +38,10 @@ export function signReplacement(
   secret: bigint,
   random: Random,
 ): BallotReplacement {
-  const { challenge, response } = proveKnowledge(secret, buildSignedText(ballot, replaced), random)
-  const signature = concat(toBigEndian(challenge, SCALAR_BYTES), toBigEndian(response, SCALAR_BYTES))
-  return { replaced, signature }
+  return {
+    replaced,
+    signature: encodeProof(proveKnowledge(secret, buildSignedText(ballot, replaced), random)),
+  }
 }
 
 /** Verifies that the holder of a ballot's credential signed its replacement. */
@@ -49,15 +50,10 @@ export function verifyReplacement(
   { replaced, signature }: BallotReplacement,
 ): Result<void, BallotRefusal> {
   const key = decodePoint(ballot.credential)
-  const challenge = bigEndian(signature.subarray(0, SCALAR_BYTES))
-  const response = bigEndian(signature.subarray(SCALAR_BYTES))
-
-  // Scalars must be reduced. Otherwise a stranger could derive further valid transactions from one.
+  // Decoding refuses scalars that are not reduced, from which a stranger could derive further transactions.
+  const proof = decodeProof(signature)
   const isSigned =
-    key.ok &&
-    challenge < ORDER &&
-    response < ORDER &&
-    verifyKnowledge(key.value, { challenge, response }, buildSignedText(ballot, replaced))
+    key.ok && proof !== undefined && verifyKnowledge(key.value, proof, buildSignedText(ballot, replaced))
   const detail = 'the voter has not signed that this ballot replaces the other one'
   return isSigned ? ok(undefined) : refuseBallot('bad-signature', detail, {})
 }

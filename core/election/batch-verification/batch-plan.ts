@@ -33,6 +33,7 @@ import {
   type MessagePart,
   modOrder,
   POINT_BYTES,
+  SCALAR_BYTES,
   sha256,
 } from '../../crypto/index.ts'
 import {
@@ -54,8 +55,6 @@ import { MAX_PLAN_TEMPLATES, MAX_UUID_LENGTH } from '../limits.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof } from '../types.ts'
 import { type AnswerLayout, CREDENTIAL_INDEX, layOutAccelerator, SIGNATURE_INDEX } from './accelerator.ts'
-
-const SCALAR_BYTES = 32
 
 /** A text in a ballot's messages that differs between elections. */
 interface ElectionText {
@@ -197,16 +196,10 @@ function createTemplate(form: ElectionForm, encode: EncodeRecord): PlanTemplate 
   }
 }
 
-const plans = new WeakMap<Election, BallotPlan>()
-
-export function ballotPlan(election: Election): BallotPlan {
-  let plan = plans.get(election)
-  if (plan === undefined) {
-    plan = planBallots(election, encodeBallot)
-    plans.set(election, plan)
-  }
-  return plan
-}
+/** Returns the plan for the compact form of an election's ballots. Cached for each election object. */
+export const ballotPlan: (election: Election) => BallotPlan = /* @__PURE__ */ memoize((election: Election) =>
+  planBallots(election, encodeBallot),
+)
 
 /**
  * Whether `bytes` has the length and the fixed parts of a ballot for this election. Does not check the points

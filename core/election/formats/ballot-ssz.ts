@@ -22,11 +22,10 @@ import {
   refuse,
   utf8,
 } from '../../base/index.ts'
-import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
+import { ORDER, POINT_BYTES, SCALAR_BYTES } from '../../crypto/index.ts'
 import { MAX_BALLOT_BYTES, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import type { Ballot, EncryptedAnswer, Proof } from '../types.ts'
 
-const SCALAR_BYTES = 32
 const PROOF_BYTES: number = 2 * SCALAR_BYTES
 const CHOICE_BYTES: number = 2 * POINT_BYTES + 2 * PROOF_BYTES
 const ORDER_TOP = Number(ORDER >> 248n)

@@ -14,10 +14,9 @@ import {
   refuse,
   toBigEndian,
 } from '../../base/index.ts'
-import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point } from '../../crypto/index.ts'
+import { decodePoint, encodePoint, ORDER, POINT_BYTES, type Point, SCALAR_BYTES } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 
-const SCALAR_BYTES = 32
 export const PROOF_BYTES: number = 2 * SCALAR_BYTES
 
 export function encodeProof({ challenge, response }: Proof): Uint8Array {

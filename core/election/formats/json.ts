@@ -17,7 +17,7 @@
  * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
  * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
-import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, jsonOf, ok, type Result, refuse } from '../../base/index.ts'
 
 export interface JsonCursor {
   readonly text: string
@@ -127,12 +127,7 @@ export function scanWhole<T, C extends string>(
  * the text is too long or is not JSON.
  */
 export function parseJson(text: string, maxLength: number): unknown {
-  if (text.length > maxLength) return undefined
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
+  return text.length > maxLength ? undefined : jsonOf(text)
 }
 
 /**

@@ -41,6 +41,7 @@ import {
   type Random,
   randomScalar,
   randomScalars,
+  SCALAR_BYTES,
   type SecretSum,
 } from '../../crypto/index.ts'
 import { extractChoiceRandomness, type Opening } from '../ballots/opening.ts'
@@ -54,7 +55,6 @@ import {
   decodeShareProof,
   encodeShareProof,
   type ReturnKey,
-  SCALAR_BYTES,
   SHARE_PROOF_BYTES,
 } from './key.ts'
 import { isShown, linesOf } from './lines.ts'

@@ -6,6 +6,7 @@
  * A member cannot complain about a bad share, and must never be able to. A complaint would reveal R^dk, and a
  * printer that copies R from a message of the ceremony could then read that message.
  */
+
 import {
   assert,
   bigEndian,
@@ -35,6 +36,7 @@ import {
 } from '../../crypto/index.ts'
 import { coefficientPoints, evaluateCommitments, polynomialAt } from '../dkg/coefficients.ts'
 import type { CeremonyContext } from '../dkg/types.ts'
+import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 
 /** What the printer publishes. Its points are encoded, and only {@link findReturnKeyError} checks them. */
@@ -136,9 +138,8 @@ export function computeShareKey({ coefficients, shares }: ReturnKey, index: numb
 }
 
 const INDEX_BYTES = 2
-export const SCALAR_BYTES = 32
 /** Length of a member's index with a challenge and a response. Each answer of a member begins with these. */
-export const SHARE_PROOF_BYTES: number = INDEX_BYTES + 2 * SCALAR_BYTES
+export const SHARE_PROOF_BYTES: number = INDEX_BYTES + PROOF_BYTES
 
 /** A member's index, with its proof about F(i). */
 export interface ShareProof {
@@ -147,21 +148,14 @@ export interface ShareProof {
   readonly response: bigint
 }
 
-export function encodeShareProof({ index, challenge, response }: ShareProof): Uint8Array {
-  return concat(
-    toBigEndian(BigInt(index), INDEX_BYTES),
-    toBigEndian(challenge, SCALAR_BYTES),
-    toBigEndian(response, SCALAR_BYTES),
-  )
+export function encodeShareProof(proof: ShareProof): Uint8Array {
+  return concat(toBigEndian(BigInt(proof.index), INDEX_BYTES), encodeProof(proof))
 }
 
 /** Decodes the output of {@link encodeShareProof}; undefined for any other bytes. */
 export function decodeShareProof(bytes: Uint8Array): ShareProof | undefined {
-  if (bytes.length !== SHARE_PROOF_BYTES) return undefined
-  const index = Number(bigEndian(bytes.subarray(0, INDEX_BYTES)))
-  const challenge = bigEndian(bytes.subarray(INDEX_BYTES, INDEX_BYTES + SCALAR_BYTES))
-  const response = bigEndian(bytes.subarray(INDEX_BYTES + SCALAR_BYTES))
-  return challenge < ORDER && response < ORDER ? { index, challenge, response } : undefined
+  const proof = decodeProof(bytes.subarray(INDEX_BYTES))
+  return proof && { index: Number(bigEndian(bytes.subarray(0, INDEX_BYTES))), ...proof }
 }
 
 /** Proves that a member has its share. The proof may be kept and sent again. */

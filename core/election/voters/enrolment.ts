@@ -6,8 +6,8 @@
  * bound to the election and to the voter's name, so another person cannot enrol a copy of the public
  * credential. Belenios has no enrolment, but the resulting roll is an ordinary Belenios roll.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
-import { decodePoint, encodePoint, IDENTITY, type Random } from '../../crypto/index.ts'
+import { type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import { decodePoint, type Random } from '../../crypto/index.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'
@@ -53,7 +53,7 @@ export function verifyEnrolment(
 ): Result<void, CodedError<'enrolment-credential' | 'enrolment-proof'>> {
   const point = decodePoint(credential)
   if (!point.ok) return refuse('enrolment-credential', point.error.detail)
-  if (equalBytes(credential, NEUTRAL))
+  if (point.value.is0())
     return refuse('enrolment-credential', 'everybody knows the secret of the neutral element')
 
   const decoded = decodeProof(proof)
@@ -62,8 +62,6 @@ export function verifyEnrolment(
     ? ok(undefined)
     : refuse('enrolment-proof', 'the proof does not fit this credential, name and election')
 }
-
-const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 
 /**
  * Builds the text that the proof hashes. The name is the only part that may contain any character, and only

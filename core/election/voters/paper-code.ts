@@ -7,18 +7,9 @@
  * the election and the polling station, so a code made for one station is invalid at every other station.
  * Belenios has no such codes.
  */
-import {
-  type CodedError,
-  equalBytes,
-  fromBase64,
-  ok,
-  type Result,
-  refuse,
-  toBase64,
-  toHex,
-} from '../../base/index.ts'
-import { decodePoint, encodePoint, IDENTITY, POINT_BYTES, type Random } from '../../crypto/index.ts'
-import { decodeProof, encodeProof } from '../formats/compact.ts'
+import { type CodedError, fromBase64, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import { decodePoint, POINT_BYTES, type Random } from '../../crypto/index.ts'
+import { decodeProof, encodeProof, PROOF_BYTES } from '../formats/compact.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 import { isUuid } from '../setup/election.ts'
 import { credentialSecret, publicCredential } from './credentials.ts'
@@ -33,7 +24,6 @@ export interface PaperCode {
 }
 
 const PREFIX = 'psephos:paper/1/'
-const PROOF_BYTES = 64
 
 /**
  * Makes the code by which a voter gives up a credential at a polling station. The private credential must be
@@ -61,7 +51,7 @@ export function verifyPaperCode(
 ): Result<void, CodedError<'paper-code-invalid'>> {
   const point = decodePoint(credential)
   if (!point.ok) return refuse('paper-code-invalid', point.error.detail)
-  if (equalBytes(credential, NEUTRAL))
+  if (point.value.is0())
     return refuse('paper-code-invalid', 'everybody knows the secret of the neutral element')
 
   const decoded = decodeProof(proof)
@@ -70,8 +60,6 @@ export function verifyPaperCode(
     ? ok(undefined)
     : refuse('paper-code-invalid', 'its proof does not fit this credential, election and polling station')
 }
-
-const NEUTRAL = encodePoint(IDENTITY)
 
 /**
  * Builds the text that the proof hashes. The station's name is the only part that may contain any character,

@@ -19,7 +19,7 @@ import {
   countBudgetFile,
   isBudgetFile,
 } from '../../office/reading/budgets/count-budget.ts'
-import { countedPabulib } from '../../office/reading/budgets/write.ts'
+import { formatCountedBudget } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { drawMappingTable } from '../../office/reading/tables/mapping-table.ts'
 import type { CommandContext } from '../context.ts'
@@ -49,7 +49,7 @@ export async function runCount(
   const written = out === undefined ? {} : { out }
   if (isBudget) {
     const counted = await countBudgetFile(files[0]!, options, context)
-    if (out !== undefined) await writeNewFile(out, countedPabulib(counted), 0o644)
+    if (out !== undefined) await writeNewFile(out, formatCountedBudget(counted), 0o644)
     context.say(budgetText(counted), ...(out === undefined ? [] : ['', `Wrote ${out}.`]))
     context.end({ ok: true, ...budgetView(counted), ...written })
     return

@@ -28,7 +28,7 @@ import { withClient } from '../../office/network/connection.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
 import { writeCompanion } from '../../office/reading/archives/companion.ts'
 import { writeProofs } from '../../office/reading/archives/proofs.ts'
-import { checksTable, timedAudit } from '../../office/reading/archives/timed-audit.ts'
+import { checksTable, runTimedAudit } from '../../office/reading/archives/timed-audit.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
@@ -164,7 +164,7 @@ async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<
   const { election, voters, directory, testnet } = stage
   context.progress('auditing the archive')
   const beside = { proofs: proofsFileOf(record), companion: companionFileOf(record), record }
-  const audit = await timedAudit(outcome.archive, context, undefined, undefined, beside)
+  const audit = await runTimedAudit(outcome.archive, context, undefined, undefined, beside)
   const hasSameResult = isSameResult(auditedResult(audit.report.outcomes), result)
   const faults = [
     ...outcome.faults,

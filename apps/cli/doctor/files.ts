@@ -12,7 +12,7 @@ import {
 } from '../../../node/offline/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { AcmeStore, hostnameOfUrl } from '../../../node/web/index.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { BACKUP_AGE_MS } from './limits.ts'
@@ -102,7 +102,7 @@ async function requireSound(
   manifest: BackupManifest,
   context: CommandContext,
 ): Promise<void> {
-  const progress = slowProgress(context)
+  const progress = throttleProgress(context)
   const tell = (unit: string) => (done: number, total: number) => {
     context.signal().throwIfAborted()
     progress(() => `backup: ${done} of ${total} ${unit}`)

@@ -3,7 +3,7 @@ import type { TrustRoot } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import { GENESIS_FILE } from '../../../node/web/index.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { checkServer, type ServerReport } from '../../office/output/pages/check.ts'
 import { fetchPageFile } from '../../office/output/pages/fetch.ts'
@@ -23,7 +23,7 @@ export async function checkSite(
   context: CommandContext,
 ): Promise<{ readonly findings: readonly DoctorResult[]; readonly trust?: TrustRoot }> {
   const signal = context.signal()
-  const progress = slowProgress(context)
+  const progress = throttleProgress(context)
   const server = await checkServer(address, signal, (done, all) => progress(() => `${done} of ${all} files`))
   const pages = pagesFindings(server, await ownRelease())
   if (server.site === undefined) return { findings: pages }

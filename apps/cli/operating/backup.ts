@@ -15,7 +15,7 @@ import {
   STOP_THE_OLD,
 } from '../../../node/offline/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
@@ -143,6 +143,6 @@ async function missingFiles(home: string, settings: NodeSettings): Promise<reado
 }
 
 function bytesTo(context: CommandContext, what: string): (done: number, total: number) => void {
-  const tell = slowProgress(context)
+  const tell = throttleProgress(context)
   return (done, total) => tell(() => `${what} ${megabytes(done)} of ${megabytes(total)}`)
 }

@@ -12,7 +12,7 @@ import {
   loadDatabaseStats,
 } from '../../../node/offline/index.ts'
 import { rethrowAsNodeError } from '../../../node/system/index.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { pairs } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
@@ -60,7 +60,7 @@ function guardFaults({ findings, members }: CheckedHome): readonly string[] {
 }
 
 export function heightsTo(context: CommandContext): (height: number, total: number) => void {
-  const tell = slowProgress(context)
+  const tell = throttleProgress(context)
   return (height, total) => tell(() => `checked ${height} of ${total} blocks`)
 }
 

@@ -1,7 +1,7 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/index.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, idText, indent } from '../../office/format/text.ts'
 import {
@@ -30,7 +30,7 @@ export async function runPagesCheck(
   const addresses = [...new Set(typed.map(serverAddress))]
   const release = await ownRelease()
   const signal = context.signal()
-  const progress = slowProgress(context)
+  const progress = throttleProgress(context)
   const reports = await Promise.all(
     addresses.map((address) =>
       checkServer(address, signal, (done, all) => progress(() => `${address}: ${done} of ${all} files`)),

@@ -15,9 +15,9 @@ import {
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
 import type { Problem } from '../../office/diagnostics/problem.ts'
 import { collectProblems, type DraftField } from '../../office/reading/drafts/draft-field.ts'
-import { contentIn } from '../../office/reading/drafts/draft-file.ts'
+import { checkContent } from '../../office/reading/drafts/draft-file.ts'
 import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
-import { repeatedIn } from '../../office/reading/drafts/labels.ts'
+import { findLookalike } from '../../office/reading/drafts/labels.ts'
 import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
 import { questionsError, trusteesError } from '../../office/reading/drafts/return-codes.ts'
 import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
@@ -41,7 +41,7 @@ import {
 /** Returns what the clerk must correct before publishing. With `genesis`, also checks the trustees. */
 export function draftProblems(draft: DraftContent, now: number, genesis?: Genesis): readonly Problem[] {
   const read = collectProblems((root) => {
-    const content = contentIn({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
+    const content = checkContent({ ...draft, questions: draft.questions.map(withoutLook) }, now, root)
     for (const [i, question] of draft.questions.entries()) {
       const field = root.at('questions', i)
       if (question.answers?.length === 1) field.note('answers-few', { number: i + 1 })
@@ -95,7 +95,7 @@ function checkStatements(answers: readonly DraftAnswer[], field: DraftField): vo
 }
 
 function checkGroups(electorates: readonly string[], field: DraftField): void {
-  const name = repeatedIn(electorates)
+  const name = findLookalike(electorates)
   if (name !== undefined) field.note('groups-same', { name })
   else if (pollFault({ poll: '', electorates })) field.note('groups-invalid', { max: MAX_ELECTORATES })
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { statusFileOf } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { type ZippedFile, zipOf } from '../../office/files/zip.ts'
+import { streamZip, type ZippedFile } from '../../office/files/zip.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { companionPath } from '../../office/reading/archives/companion.ts'
 import { proofsPath } from '../../office/reading/archives/proofs.ts'
@@ -95,5 +95,5 @@ export function zippedFiles(files: readonly PublicFile[]): readonly PublicFile[]
 
 /** Packs the files into a zip, and adds `story` as `README.txt`. */
 export function zipWith(story: string, files: readonly PublicFile[]): AsyncIterable<Uint8Array> {
-  return zipOf([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
+  return streamZip([{ name: 'README.txt', content: [utf8(story)] }, ...zippedFiles(files)])
 }

@@ -3,14 +3,14 @@
  * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
-import { plainBytes } from '../../office/files/encryption.ts'
+import { decryptStored } from '../../office/files/encryption.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
 
 /** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */
 export async function readDeskFile(path: string, bytesMax: number): Promise<Uint8Array> {
   const bytes = readIfSmall(path, Math.min(bytesMax, SMALL_FILE_BYTES_MAX))
-  return bytes === undefined ? readInput(path, bytesMax) : plainBytes(path, bytes)
+  return bytes === undefined ? readInput(path, bytesMax) : decryptStored(path, bytes)
 }
 
 /** Lists the names in a folder of the desk that has few files; none if it cannot be read. */

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
-import { type Reporter, slowProgress } from '../../office/diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/files/read-write.ts'
 import { writeTable } from '../../office/files/spreadsheet.ts'
@@ -100,7 +100,7 @@ export async function makeRolls(
   reporter: Reporter,
 ): Promise<MadeRolls> {
   const { list, out, format = 'csv' } = options
-  const reportProgress = slowProgress(reporter)
+  const reportProgress = throttleProgress(reporter)
   const choices = await mergeChoices(files, options.otherFiles ?? [], list, {
     registrars: options.registrars,
     registrarName: options.registrarName,

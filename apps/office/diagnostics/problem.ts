@@ -23,10 +23,12 @@ export function problemLine({ message, advice }: Problem): string {
 
 /** Returns the problems to show. A problem that several ballot papers share stands once, with their names. */
 export function mergeProblems(problems: readonly Problem[]): readonly Problem[] {
-  return [...groupBy(problems, (one) => (one.shared ? one.code : one)).values()].map((group): Problem => {
-    const first = group[0]!
-    if (group.length === 1) return first
-    const names = group.map(({ shared }) => shared!.name)
-    return { code: first.code, message: (t) => first.shared!.message(quotedList(t, names))(t) }
-  })
+  return [...groupBy(problems, (problem) => (problem.shared ? problem.code : problem)).values()].map(
+    (group): Problem => {
+      const first = group[0]!
+      if (group.length === 1) return first
+      const names = group.map(({ shared }) => shared!.name)
+      return { code: first.code, message: (t) => first.shared!.message(quotedList(t, names))(t) }
+    },
+  )
 }

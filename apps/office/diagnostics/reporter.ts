@@ -26,15 +26,15 @@ export function reportFact(reporter: Pick<Reporter, 'progress' | 'show'>, line: 
  * Returns a function that reports progress, but only from time to time. It shows nothing if the work finishes
  * quickly.
  */
-export function slowProgress(
+export function throttleProgress(
   reporter: Pick<Reporter, 'progress'>,
 ): (line: () => string, share?: number) => void {
   // `performance.now` would load another module of Node.js.
   const now = (): number => 1000 * process.uptime()
-  let toldAt = now()
+  let reportedAt = now()
   return (line, share) => {
-    if (now() - toldAt < PROGRESS_INTERVAL_MS) return
-    toldAt = now()
+    if (now() - reportedAt < PROGRESS_INTERVAL_MS) return
+    reportedAt = now()
     reporter.progress(line(), share)
   }
 }

@@ -25,20 +25,21 @@ export type TextRejection = CodedError<'file-unreadable'>
 
 /** Decodes a text in the given encoding, or else detects the encoding. */
 export function readTextBytes(bytes: Uint8Array, encoding?: string): Result<DecodedText, TextRejection> {
-  const binary = binaryKind(bytes)
+  const binary = detectBinaryKind(bytes)
   if (binary !== undefined)
     return refuse('file-unreadable', `this is ${binary}; open it, and save it as plain text in UTF-8`)
   if (encoding !== undefined) return decodeAs(bytes, encoding)
-  const unicode = unicodeOf(bytes)
-  if (unicode !== undefined) return garbled(unicode) ?? ok(unicode)
-  return damaged(bytes, 4) ?? legacyOf(bytes)
+
+  const unicode = decodeUnicode(bytes)
+  if (unicode !== undefined) return refuseGarbled(unicode) ?? ok(unicode)
+  return refuseDamaged(bytes, 4) ?? decodeLegacy(bytes)
 }
 
 /**
  * Identifies a file that is not plain text from its first bytes, and returns a description such as "a PDF".
  * Returns undefined for plain text.
  */
-export function binaryKind(bytes: Uint8Array): string | undefined {
+export function detectBinaryKind(bytes: Uint8Array): string | undefined {
   const start = latin1(bytes.subarray(0, 512))
   if (start.startsWith('PK\x03\x04')) {
     const names = latin1(bytes.subarray(0, SAMPLE_BYTES)) + latin1(bytes.subarray(-SAMPLE_BYTES))
@@ -46,6 +47,7 @@ export function binaryKind(bytes: Uint8Array): string | undefined {
     if (names.includes('opendocument.text')) return 'a text document (.odt)'
     return names.includes('xl/') || names.includes('opendocument.spreadsheet') ? 'a workbook' : 'a ZIP file'
   }
+
   // Excel stores an encrypted workbook in the same container format as .xls and .doc files.
   if (start.startsWith('\xd0\xcf\x11\xe0')) {
     const content = Buffer.from(bytes.subarray(0, 1 << 16))
@@ -54,6 +56,7 @@ export function binaryKind(bytes: Uint8Array): string | undefined {
       ? 'a file of an old version of Word (.doc)'
       : 'a file of an old version of Excel (.xls)'
   }
+
   // The oldest .xls files have no container. They begin with the type and length of their first record.
   if (['\t\0\x04\0', '\t\x02\x06\0', '\t\x04\x06\0', '\t\x08\x06\0'].includes(start.slice(0, 4)))
     return 'a file of an old version of Excel (.xls)'
@@ -66,14 +69,15 @@ export function binaryKind(bytes: Uint8Array): string | undefined {
   return undefined
 }
 
-function decodeAs(bytes: Uint8Array, given: string): Result<DecodedText, TextRejection> {
-  const name = ALIASES[given.toLowerCase()] ?? given.toLowerCase()
-  const page = SINGLE_BYTE_PAGES.find((one) => one.name === name) ?? { name, alphabets: [] }
+function decodeAs(bytes: Uint8Array, requested: string): Result<DecodedText, TextRejection> {
+  const name = ALIASES[requested.toLowerCase()] ?? requested.toLowerCase()
+  const page = SINGLE_BYTE_PAGES.find((known) => known.name === name) ?? { name, alphabets: [] }
+
   let text: string | undefined
   try {
     text = decode(bytes, page)
   } catch {
-    return refuse('file-unreadable', `there is no encoding "${given}"; known are ${KNOWN}`)
+    return refuse('file-unreadable', `there is no encoding "${requested}"; known are ${KNOWN}`)
   }
   return text === undefined
     ? refuse('file-unreadable', `it is not encoded in ${name}; leave out the encoding, or name another`)
@@ -109,7 +113,7 @@ function latin1(bytes: Uint8Array): string {
 }
 
 /** Decodes UTF-8, UTF-16 and ISO-2022-JP, which can be recognised for certain. */
-function unicodeOf(bytes: Uint8Array): DecodedText | undefined {
+function decodeUnicode(bytes: Uint8Array): DecodedText | undefined {
   const unicode = unicodeText(bytes)
   if (unicode === undefined) return undefined
   const text = unicode.text.replaceAll('\0', '')
@@ -121,15 +125,16 @@ function unicodeOf(bytes: Uint8Array): DecodedText | undefined {
  * Returns an error if the text looks like UTF-8 with a few damaged bytes. That is the case if it has at least
  * `share` intact non-ASCII characters for each damaged character.
  */
-function damaged(bytes: Uint8Array, share: number): Result<never, TextRejection> | undefined {
+function refuseDamaged(bytes: Uint8Array, share: number): Result<never, TextRejection> | undefined {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
   const lost = text.match(/\ufffd+/g)?.length ?? 0
   const intact = text.match(/[^\0-\x7f\ufffd]/gu)?.length ?? 0
   if (lost === 0 || intact < lost * share) return undefined
+
   const at = text.indexOf('\ufffd')
   return refuse(
     'file-unreadable',
-    `line ${lineAt(text, at)}: a letter is damaged (${around(text, at)}); ` +
+    `line ${lineAt(text, at)}: a letter is damaged (${quoteAround(text, at)}); ` +
       'correct it, and save the file in UTF-8',
   )
 }
@@ -138,14 +143,15 @@ function damaged(bytes: Uint8Array, share: number): Result<never, TextRejection>
  * Returns an error if another program has decoded the text wrongly and saved it again ("MÃ¼ller"). Such a
  * file has a valid encoding, but the names in it are garbled.
  */
-function garbled({ text }: DecodedText): Result<never, TextRejection> | undefined {
+function refuseGarbled({ text }: DecodedText): Result<never, TextRejection> | undefined {
   const lost = text.indexOf('\ufffd')
   if (lost !== -1)
     return refuse(
       'file-unreadable',
-      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${around(text, lost)}); ` +
+      `line ${lineAt(text, lost)}: letters were lost when the file was saved (${quoteAround(text, lost)}); ` +
         'save it again from its source as "CSV UTF-8" or .xlsx',
     )
+
   // Matches a UTF-8 sequence of two or three bytes that was misread as windows-1252. The pattern excludes an
   // accented letter followed by quotation marks, dashes or no-break spaces, because that also occurs in
   // correct text, such as "marché »".
@@ -156,7 +162,7 @@ function garbled({ text }: DecodedText): Result<never, TextRejection> | undefine
   if (twice === null) return undefined
   return refuse(
     'file-unreadable',
-    `line ${lineAt(text, twice.index)}: the letters are garbled (${around(text, twice.index)}), ` +
+    `line ${lineAt(text, twice.index)}: the letters are garbled (${quoteAround(text, twice.index)}), ` +
       'because a program opened the file in the wrong encoding and saved it; ' +
       'save it again from its source as "CSV UTF-8" or .xlsx',
   )
@@ -167,7 +173,7 @@ function lineAt(text: string, index: number): number {
 }
 
 /** Quotes the cell around a position in a text, for an error message. */
-function around(text: string, index: number): string {
+function quoteAround(text: string, index: number): string {
   const start = /[^\r\n,;\t"]*$/.exec(text.slice(Math.max(0, index - 40), index))?.[0] ?? ''
   const end = /^[^\r\n,;\t"]*/.exec(text.slice(index, index + 40))?.[0] ?? ''
   return `"${start}${end}"`
@@ -196,13 +202,14 @@ const RARE_LAG = 0.15
 const EVIDENCE_MIN = 3
 
 /** Decodes a text that is not Unicode, with the code page that gives the most plausible words. */
-function legacyOf(bytes: Uint8Array): Result<DecodedText, TextRejection> {
+function decodeLegacy(bytes: Uint8Array): Result<DecodedText, TextRejection> {
   const sample = bytes.subarray(0, SAMPLE_BYTES)
   const raw = latin1(sample)
+
   const readings: Reading[] = []
   for (const page of SINGLE_BYTE_PAGES) {
     const text = decode(sample, page)
-    if (text !== undefined) readings.push({ text, encoding: page.name, fit: singleFit(text, page) })
+    if (text !== undefined) readings.push({ text, encoding: page.name, fit: scoreSingleByte(text, page) })
   }
   for (const { name, usual } of DOUBLE_BYTE_PAGES) {
     // The sample may end in the middle of a character.
@@ -211,33 +218,34 @@ function legacyOf(bytes: Uint8Array): Result<DecodedText, TextRejection> {
       readings.push({
         text,
         encoding: name,
-        fit: mixes(text)
+        fit: mixesScripts(text)
           ? 0
-          : doubleFit(raw, usual) +
+          : scoreDoubleByte(raw, usual) +
             (hasAlphabet(text) ? RARE_LAG : 0) -
             (isKorean(name, text) || isShort(raw) ? 0 : RARE_LAG),
       })
   }
+
   readings.sort((a, b) => b.fit - a.fit)
   const [best] = readings
   const rival = readings.find(({ text }) => text !== best?.text)
   if (best === undefined || best.fit < FIT_MIN)
     return (
-      damaged(bytes, 1) ??
+      refuseDamaged(bytes, 1) ??
       ambiguousListError(
         'file-unreadable',
         'encoding',
-        `it is neither Unicode nor in a code page that its letters show (see line ${firstOddLine(bytes)}); ` +
+        `it is neither Unicode nor in a code page that its letters show (see line ${findOddLine(bytes)}); ` +
           ADVICE,
       )
     )
   if (rival !== undefined && best.fit - rival.fit < LEAD_MIN)
-    return ambiguousListError('file-unreadable', 'encoding', doubt(best, rival))
+    return ambiguousListError('file-unreadable', 'encoding', describeDoubt(best, rival))
   return decodeAs(bytes, best.encoding)
 }
 
 /** Returns the number of the first line that is not valid UTF-8. */
-function firstOddLine(bytes: Uint8Array): number {
+function findOddLine(bytes: Uint8Array): number {
   const text = withPlainLineEnds(new TextDecoder().decode(bytes))
   return lineAt(text, Math.max(0, text.indexOf('\ufffd')))
 }
@@ -245,7 +253,7 @@ function firstOddLine(bytes: Uint8Array): number {
 /** Maximum number of bytes that are examined, which is enough to recognise the language. */
 const SAMPLE_BYTES = 1 << 18
 
-function doubt(best: Reading, rival: Reading): string {
+function describeDoubt(best: Reading, rival: Reading): string {
   const a = best.text.split(/[\r\n,;\t"]+/)
   const b = rival.text.split(/[\r\n,;\t"]+/)
   const at = a.findIndex((cell, i) => cell !== b[i])
@@ -260,12 +268,13 @@ function doubt(best: Reading, rival: Reading): string {
  * with non-ASCII letters. The text's language is assumed to be the code page's language that fits the most
  * words. A word scores 1 if it fits that language, and 0.5 if it only fits another language of the code page.
  */
-function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): number {
+function scoreSingleByte(text: string, { alphabets, misfit, isRare }: CodePage): number {
   // The pattern also matches pure ASCII words, which the next line filters out. Otherwise the search would
   // restart at each character of such a word, which is slow.
-  const all = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
-  const words = all.filter((word) => /\P{ASCII}/u.test(word))
+  const runs = text.match(/[\p{L}\p{M}'’]*[^\p{ASCII}\s]+[\p{L}\p{M}'’]*|[A-Za-z']+/gu) ?? []
+  const words = runs.filter((word) => /\P{ASCII}/u.test(word))
   if (words.length === 0) return 0
+
   let known = 0
   const counts = alphabets.map(() => 0)
   for (const word of words) {
@@ -280,6 +289,7 @@ function singleFit(text: string, { alphabets, misfit, isRare }: CodePage): numbe
     if (fitting.includes(true)) known++
     for (const [i, fits] of fitting.entries()) if (fits) counts[i]!++
   }
+
   const fit = (Math.max(...counts) + known) / 2 / words.length
   const areFew = new Set(words).size < EVIDENCE_MIN
   // If there are only a few words, every word must fit, or the code page is rejected.
@@ -299,9 +309,10 @@ function hasPlainShape(word: string): boolean {
   if (/^(?=\p{Ll})[\p{Script=Cyrillic}\p{Script=Greek}]/u.test(word)) return false
   // A capital A to Z can follow a small letter, as in McDonald, but a non-ASCII capital cannot.
   if (/\p{Ll}(?![A-Z])\p{Lu}|[à-öø-ÿ]\p{Lu}|\p{Lu}(?![A-Z])\p{Lu}\p{Ll}/u.test(word)) return false
+
   const letters = word.toLowerCase()
   if (!/[a-z]/.test(letters)) return true
-  if (mixes(letters)) return false
+  if (mixesScripts(letters)) return false
   for (let i = 0; i < letters.length; i++) {
     const letter = letters[i]!
     if (letter <= '\x7f' || !/\p{L}/u.test(letter)) continue
@@ -337,18 +348,18 @@ function isKorean(page: string, text: string): boolean {
 }
 
 /** Whether any word in the text mixes Latin and other letters, which indicates a wrong code page. */
-function mixes(text: string): boolean {
+function mixesScripts(text: string): boolean {
   return /[A-Za-z](?!\p{Script=Latin})\p{L}|(?!\p{Script=Latin})\p{L}[A-Za-z]/u.test(text)
 }
 
 /** Returns the fraction of the non-ASCII bytes that belong to the code page's common characters (`usual`). */
-function doubleFit(raw: string, usual: RegExp): number {
+function scoreDoubleByte(raw: string, usual: RegExp): number {
   // A two-byte character begins with a byte above 127, and its second byte may be ASCII.
   let covered = 0
-  let all = 0
+  let total = 0
   for (const run of raw.match(/(?:[\x80-\xff][\x40-\xff]?)+/g) ?? []) {
-    all += run.length
+    total += run.length
     for (const pair of run.match(usual) ?? []) covered += pair.length
   }
-  return all === 0 ? 0 : covered / all
+  return total === 0 ? 0 : covered / total
 }

@@ -61,7 +61,8 @@ export function encryptBelow(directory: string, keys: FileKeys, kindOf: FileKind
 
 /** Encrypts each file of a temporary directory like `source`, whose content it gets. */
 export function encryptLike(source: string, directory: string): () => void {
-  const [mount, kind] = [mountOf(source), kindAt(source)]
+  const mount = mountOf(source)
+  const kind = kindAt(source)
   return mount ? encryptBelow(directory, mount.keys, () => kind) : () => {}
 }
 
@@ -72,7 +73,7 @@ export function deriveFileKey(privateKey: Uint8Array, kind: SecretKind): Uint8Ar
 /** Returns the chunks to write to `path`. Throws before the first one if the key is locked. */
 export function storedChunks(path: string, chunks: FileChunks): FileChunks {
   const kind = kindAt(path)
-  return kind === 'plain' ? chunks : encrypt(kind, keyFor(path, kind), chunks)
+  return kind === 'plain' ? chunks : encrypt(kind, requireKey(path, kind), chunks)
 }
 
 /** Guards a writer that cannot encrypt. */
@@ -89,10 +90,10 @@ async function* encrypt(kind: SecretKind, key: Uint8Array, chunks: FileChunks): 
 }
 
 /** Returns the content of the bytes that were read from `path`. */
-export function plainBytes(path: string, stored: Uint8Array): Uint8Array {
+export function decryptStored(path: string, stored: Uint8Array): Uint8Array {
   const kind = kindIn(stored)
   if (kind === undefined) return stored
-  const plain = decrypt(kind, keyFor(path, kind), stored)
+  const plain = decrypt(kind, requireKey(path, kind), stored)
   if (plain !== undefined) return plain
   throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`)
 }
@@ -124,7 +125,7 @@ function decrypt(kind: SecretKind, key: Uint8Array, stored: Uint8Array): Uint8Ar
 /** Throws a {@link LockedError} if reading the file would. */
 export async function requireUnlocked(path: string): Promise<void> {
   const kind = mountOf(path) && (await loadKind(path))
-  if (kind !== undefined) keyFor(path, kind)
+  if (kind !== undefined) requireKey(path, kind)
 }
 
 export async function isEncryptedFile(path: string): Promise<boolean> {
@@ -139,7 +140,7 @@ async function loadKind(path: string): Promise<SecretKind | undefined> {
   return kindIn(head)
 }
 
-function keyFor(path: string, kind: SecretKind): Uint8Array {
+function requireKey(path: string, kind: SecretKind): Uint8Array {
   const mount = mountOf(path)
   if (mount === undefined)
     throw new OfficeError(
@@ -147,6 +148,7 @@ function keyFor(path: string, kind: SecretKind): Uint8Array {
       `${path} is encrypted by a clerk's desk. At that desk, open the task "Pass on the register", ` +
         'and save the unencrypted files',
     )
+
   const key = mount.keys(kind)
   if (key === undefined) throw new LockedError(`${path} opens only with the registrar's key`)
   return key

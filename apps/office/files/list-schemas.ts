@@ -14,6 +14,8 @@ export function recordOf<T>(element: z.ZodType<T>): z.ZodType<Record<string, T>>
 }
 
 function allOf(element: z.ZodType): z.ZodType {
-  const isRight = (one: unknown): boolean => element.safeParse(one).success
-  return z.custom((all) => typeof all === 'object' && all !== null && Object.values(all).every(isRight))
+  const isRight = (item: unknown): boolean => element.safeParse(item).success
+  return z.custom(
+    (items) => typeof items === 'object' && items !== null && Object.values(items).every(isRight),
+  )
 }

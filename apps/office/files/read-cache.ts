@@ -26,9 +26,11 @@ export function createReadCache<T>(): ReadCache<T> {
   const cache: ReadCache<T> = {
     read: async (files, work, options) => {
       for (const file of files) await requireUnlocked(file)
-      const found = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
-      const states = found.map((one) => one && [one.ino, one.size, one.mtimeMs])
+
+      const stats = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
+      const states = stats.map((about) => about && [about.ino, about.size, about.mtimeMs])
       const version = JSON.stringify([files, states, options])
+
       if (last?.version !== version) last = { version, result: work() }
       const current = last
       return current.result.catch((error: unknown) => {

@@ -10,7 +10,7 @@ import { runAsRootIfPathNamed } from '../../../node/home/index.ts'
 import { type PendingFile, writeAtomically, writeNewFileInPlace } from '../../../node/system/index.ts'
 import { readTextBytes } from '../encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
-import { assertPlain, type FileChunks, plainBytes, storedChunks } from './encryption.ts'
+import { assertPlain, decryptStored, type FileChunks, storedChunks } from './encryption.ts'
 
 /**
  * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,
@@ -21,7 +21,7 @@ export async function readInput(
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
 ): Promise<Uint8Array> {
-  return plainBytes(path, await readStored(path, bytesMax, allocate))
+  return decryptStored(path, await readStored(path, bytesMax, allocate))
 }
 
 async function readStored(
@@ -167,6 +167,7 @@ export async function writeStacks(
   const numbered = (i: number): string => join(dir, `${name}-${String(i + 1).padStart(3, '0')}${ext}`)
   const files = count === 1 ? [out] : Array.from({ length: count }, (_, i) => numbered(i))
   for (const file of files) await requireFree(file)
+
   const written: string[] = []
   try {
     for (const [i, file] of files.entries()) {

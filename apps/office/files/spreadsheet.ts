@@ -33,7 +33,7 @@ export async function writeTable(
   cover?: CoverSheet,
 ): Promise<void> {
   const chunks =
-    tableFormatOf(path) === 'csv' ? csvChunks(heading, rows) : [await workbook(heading, rows, cover)]
+    tableFormatOf(path) === 'csv' ? csvChunks(heading, rows) : [await encodeWorkbook(heading, rows, cover)]
   await writeNewFileOf(path, chunks, mode)
 }
 
@@ -54,20 +54,26 @@ export function* csvChunks(heading: Cells, rows: Iterable<Cells>): Generator<str
 }
 
 /** Returns an .xlsx file, with any `cover` as a further sheet. Numbers stay numbers, and texts stay texts. */
-export async function workbook(
+export async function encodeWorkbook(
   heading: Cells,
   rows: Iterable<SheetRow['cells']>,
   cover?: CoverSheet,
 ): Promise<Uint8Array> {
   const { default: writeExcelFile } = await import('write-excel-file/node')
-  const all = [heading, ...rows].map((cells) => ({ cells }))
-  const table = { sheet: 'Sheet1', data: all.map(typedCells), columns: columnsOf(all), stickyRowsCount: 1 }
-  if (cover === undefined) return withoutEscapes(await writeExcelFile([table]).toBuffer())
+  const tableRows = [heading, ...rows].map((cells) => ({ cells }))
+  const table = {
+    sheet: 'Sheet1',
+    data: tableRows.map(typedCells),
+    columns: measureColumns(tableRows),
+    stickyRowsCount: 1,
+  }
+  if (cover === undefined) return splitEscapes(await writeExcelFile([table]).toBuffer())
+
   // A sentence runs on into the empty cells beside it, so it needs no wide column.
-  const columns = columnsOf(cover.rows.filter(({ cells }) => cells.length > 1))
+  const columns = measureColumns(cover.rows.filter(({ cells }) => cells.length > 1))
   const readable = { sheet: cover.name, data: cover.rows.map(typedCells), columns }
   const sheets = cover.isLast === true ? [table, readable] : [readable, table]
-  return withoutEscapes(await writeExcelFile(sheets).toBuffer())
+  return splitEscapes(await writeExcelFile(sheets).toBuffer())
 }
 
 const STRINGS = 'xl/sharedStrings.xml'
@@ -77,11 +83,12 @@ const INSIDE_ESCAPE = /(?<=_)(?=x[\dA-Fa-f]{4}_)/
  * Splits a text such as `_x0041_` into two runs, so that it is not read as the escape for "A". The usual way
  * is to escape the underscore, but release 0.5 would then read another text from a sealed register.
  */
-function withoutEscapes(file: Uint8Array): Uint8Array {
+function splitEscapes(file: Uint8Array): Uint8Array {
   const strings = new TextDecoder().decode(
     unzipSync(file, { filter: ({ name }) => name === STRINGS })[STRINGS],
   )
   if (!INSIDE_ESCAPE.test(strings)) return new Uint8Array(file)
+
   const split = strings.replace(/<si><t[^>]*>([^<]*)<\/t><\/si>/g, (_, text: string) => {
     const runs = text.split(INSIDE_ESCAPE).map((run) => `<r><t xml:space="preserve">${run}</t></r>`)
     return `<si>${runs.join('')}</si>`
@@ -96,7 +103,7 @@ function typedCells({ cells, isBold = false }: SheetRow): Row {
   )
 }
 
-function columnsOf(rows: readonly SheetRow[]): { width: number }[] {
+function measureColumns(rows: readonly SheetRow[]): { width: number }[] {
   const widths: number[] = []
   for (const { cells } of rows.slice(0, 200))
     for (const [i, cell] of cells.entries()) widths[i] = Math.max(widths[i] ?? 0, [...String(cell)].length)

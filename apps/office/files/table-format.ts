@@ -10,7 +10,7 @@ export type TableFormat = (typeof TABLE_FORMATS)[number]
 
 /** Returns the table format for a file's extension. */
 export function tableFormatOf(path: string): TableFormat {
-  const format = TABLE_FORMATS.find((one) => path.toLowerCase().endsWith(`.${one}`))
+  const format = TABLE_FORMATS.find((extension) => path.toLowerCase().endsWith(`.${extension}`))
   if (format !== undefined) return format
   throw usageError(`${path}: the name must end in .csv or .xlsx, which says the format of the table`)
 }

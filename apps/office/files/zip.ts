@@ -9,27 +9,28 @@ export interface ZippedFile {
 }
 
 /** Yields the bytes of the zip. The files' total size must not exceed `ZIP_BYTES_MAX`. */
-export async function* zipOf(files: Iterable<ZippedFile>): AsyncGenerator<Uint8Array> {
+export async function* streamZip(files: Iterable<ZippedFile>): AsyncGenerator<Uint8Array> {
   let ready: Uint8Array[] = []
   const zip = new Zip((error, chunk) => {
     if (error !== null) throw error
     ready.push(chunk)
   })
-  const taken = (): readonly Uint8Array[] => {
+  const takeReady = (): readonly Uint8Array[] => {
     const chunks = ready
     ready = []
     return chunks
   }
+
   for (const { name, content } of files) {
     const entry = new ZipPassThrough(name)
     zip.add(entry)
     for await (const chunk of content) {
       entry.push(chunk)
-      yield* taken()
+      yield* takeReady()
     }
     entry.push(new Uint8Array(0), true)
-    yield* taken()
+    yield* takeReady()
   }
   zip.end()
-  yield* taken()
+  yield* takeReady()
 }

@@ -16,14 +16,14 @@ export type HtmlPart = Html | string | number | bigint | undefined | readonly Ht
 
 /** Builds HTML from a template. Lists are joined, and undefined becomes an empty string. */
 export function html(strings: TemplateStringsArray, ...parts: readonly HtmlPart[]): Html {
-  return new Html(strings.map((text, i) => text + (i < parts.length ? written(parts[i]) : '')).join(''))
+  return new Html(strings.map((text, i) => text + (i < parts.length ? formatPart(parts[i]) : '')).join(''))
 }
 
-function written(part: HtmlPart): string {
+function formatPart(part: HtmlPart): string {
   if (part === undefined) return ''
   if (part instanceof Html) return part.text
-  if (typeof part === 'object') return part.map(written).join('')
-  return escaped(visible(String(part)))
+  if (typeof part === 'object') return part.map(formatPart).join('')
+  return escapeHtml(visible(String(part)))
 }
 
 /**
@@ -48,7 +48,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   "'": '&#39;',
 }
 
-function escaped(text: string): string {
+function escapeHtml(text: string): string {
   return text.replace(/[&<>"']/g, (character) => ENTITIES[character] ?? '')
 }
 
@@ -57,7 +57,7 @@ function escaped(text: string): string {
  * does not alter the text.
  */
 export function typed(text: string): Html {
-  return new Html(escaped(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
+  return new Html(escapeHtml(text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd')))
 }
 
 /**
@@ -88,7 +88,7 @@ export function pageHead({ language, direction, title, style, hasPictures }: Htm
 <html lang="${language}" dir="${direction}">
 <head>
 <meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policyOf(style)}${hasPictures ? '; img-src data:' : ''}">
+<meta http-equiv="Content-Security-Policy" content="${buildPolicy(style)}${hasPictures ? '; img-src data:' : ''}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${title}</title>
@@ -100,7 +100,7 @@ export function pageHead({ language, direction, title, style, hasPictures }: Htm
  * Returns a content security policy that forbids the page to load, send or run anything. The only exception
  * is the page's own style sheet, which the policy identifies by its hash.
  */
-function policyOf(style: string): string {
+function buildPolicy(style: string): string {
   const hash = toBase64(sha256(style))
   return `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
 }

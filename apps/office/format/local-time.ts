@@ -87,7 +87,7 @@ export function clockTime(ms: number, timeZone: string = machineTimeZone()): str
  * time, encoded as if it were UTC. The result is empty if a change to summer time skips that time, and has
  * two moments if the change back repeats it.
  */
-export function momentsOf(clock: number, timeZone: string): readonly number[] {
+export function findMoments(clock: number, timeZone: string): readonly number[] {
   const offsets = new Set([clock - DAY_MS, clock + DAY_MS].map((ms) => offsetAt(ms, timeZone)))
   return [...offsets]
     .map((offset) => clock - offset)

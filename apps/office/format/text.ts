@@ -55,19 +55,22 @@ type Cell = string | number | bigint
  * Formats rows as a table, with a line of dashes below the first row. Columns of numbers are aligned right.
  */
 export function table(rows: readonly (readonly Cell[])[]): string {
-  const [head = [], ...body] = columns(rows, rows.slice(1))
-  const rule = widthsOf(rows.map((row) => row.map(cellText))).map((width) => '-'.repeat(width))
+  const [head = [], ...body] = alignColumns(rows, rows.slice(1))
+  const rule = measureWidths(rows.map((row) => row.map(cellText))).map((width) => '-'.repeat(width))
   return [head, rule.join('  '), ...body].join('\n')
 }
 
 /** Formats pairs of a term and its value, one per line. */
 export function pairs(rows: readonly (readonly [string, string])[]): string {
-  return columns(rows, rows).join('\n')
+  return alignColumns(rows, rows).join('\n')
 }
 
 /** Aligns rows in columns. A column is aligned to the right if all its cells in `body` are numbers. */
-function columns(rows: readonly (readonly Cell[])[], body: readonly (readonly Cell[])[]): readonly string[] {
-  const widths = widthsOf(rows.map((row) => row.map(cellText)))
+function alignColumns(
+  rows: readonly (readonly Cell[])[],
+  body: readonly (readonly Cell[])[],
+): readonly string[] {
+  const widths = measureWidths(rows.map((row) => row.map(cellText)))
   const isRight = widths.map((_, i) => body.every((row) => typeof row[i] !== 'string'))
   return rows.map((row) =>
     row
@@ -85,7 +88,7 @@ function cellText(cell: Cell): string {
   return oneLine(String(cell))
 }
 
-function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
+function measureWidths(rows: readonly (readonly string[])[]): readonly number[] {
   const widths: number[] = []
   for (const row of rows)
     for (const [i, text] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, [...text].length)

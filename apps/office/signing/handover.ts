@@ -65,7 +65,7 @@ export function isHandover(file: Uint8Array): boolean {
 export function claimsOf(
   file: Uint8Array,
 ): Omit<HandoverStep, 'registrars'> & { readonly sender: Uint8Array } {
-  const { network, election, step, sender } = headerIn(headOf(file))
+  const { network, election, step, sender } = parseHeader(headOf(file))
   return { networkId: fromHex(network)!, election, step, sender: fromHex(sender)! }
 }
 
@@ -73,12 +73,12 @@ function headOf(file: Uint8Array): Uint8Array {
   return file.subarray(0, file.indexOf(0x0a, FIRST_LINE.length) + 1)
 }
 
-function headerIn(head: Uint8Array): z.infer<typeof HEADER> {
+function parseHeader(head: Uint8Array): z.infer<typeof HEADER> {
   return orDamaged(() => HEADER.parse(JSON.parse(`${Buffer.from(head.subarray(FIRST_LINE.length))}`)))
 }
 
 /** Fails with `file-too-large` if no desk could open the file. */
-export function sealHandover(
+export function encryptHandover(
   parts: HandoverFiles,
   handover: HandoverStep,
   sender: SigningKey,
@@ -90,13 +90,15 @@ export function sealHandover(
       'file-too-large',
       `the files have over ${HANDOVER_BYTES_MAX} bytes; copy the desk's folder`,
     )
+
   const key = random(32)
   const secret = random(32)
   const oneTimeKey = toHex(x25519.getPublicKey(secret))
   const keys = registrars.map((registrar) => {
     const shared = x25519.getSharedSecret(secret, ed25519.utils.toMontgomery(registrar))
-    return [toHex(registrar), toHex(cipherOf(shared, oneTimeKey, registrar).encrypt(key))]
+    return [toHex(registrar), toHex(deriveCipher(shared, oneTimeKey, registrar).encrypt(key))]
   })
+
   const header: z.infer<typeof HEADER> = {
     network: toHex(networkId),
     election,
@@ -106,6 +108,7 @@ export function sealHandover(
     sender: toHex(sender.publicKey),
     lengths: Object.entries(parts).map(([name, part]) => [name, part.length]),
   }
+
   const head = concat(FIRST_LINE, utf8(`${JSON.stringify(header)}\n`))
   const body = concat(head, gcm(key, NONCE, head).encrypt(gzipSync(concat(...Object.values(parts)))))
   return concat(body, sign(signedBytes(body), sender.privateKey))
@@ -115,25 +118,29 @@ export function sealHandover(
  * Returns the parts of a file. Fails with `handover-damaged` unless a registrar has signed it as it is, and with
  * `handover-misplaced` if it is for another election, step or person.
  */
-export function openHandover(file: Uint8Array, handover: HandoverStep, own: SigningKey): HandoverFiles {
+export function openHandover(file: Uint8Array, handover: HandoverStep, recipient: SigningKey): HandoverFiles {
   const body = file.subarray(0, -SIGNATURE_BYTES)
   const head = headOf(body)
-  const header = headerIn(head)
+  const header = parseHeader(head)
+
   const { network, election, step, oneTimeKey } = header
-  const wrapped = header.keys[toHex(own.publicKey)]
+  const wrapped = header.keys[toHex(recipient.publicKey)]
   const isExpected = network === toHex(handover.networkId) && election === handover.election
   if (!isExpected || step !== handover.step || wrapped === undefined)
     throw new OfficeError('handover-misplaced', 'the file is for another election, step or person')
+
   return orDamaged(() => {
-    const sender = handover.registrars.find((one) => toHex(one) === header.sender)
+    const sender = handover.registrars.find((registrar) => toHex(registrar) === header.sender)
     if (!sender || !verifySignature(signedBytes(body), file.subarray(-SIGNATURE_BYTES), sender))
       throw new Error('no registrar has signed the file')
+
     const shared = x25519.getSharedSecret(
-      ed25519.utils.toMontgomerySecret(own.privateKey),
+      ed25519.utils.toMontgomerySecret(recipient.privateKey),
       fromHex(oneTimeKey)!,
     )
-    const key = cipherOf(shared, oneTimeKey, own.publicKey).decrypt(fromHex(wrapped)!)
+    const key = deriveCipher(shared, oneTimeKey, recipient.publicKey).decrypt(fromHex(wrapped)!)
     const packed = gcm(key, NONCE, head).decrypt(body.subarray(head.length))
+
     let rest: Uint8Array = gunzipSync(packed, { maxOutputLength: HANDOVER_BYTES_MAX })
     const parts = header.lengths.map(([name, length]) => {
       const part = new Uint8Array(rest.subarray(0, length))
@@ -144,7 +151,7 @@ export function openHandover(file: Uint8Array, handover: HandoverStep, own: Sign
   })
 }
 
-function cipherOf(shared: Uint8Array, oneTimeKey: string, registrar: Uint8Array): ReturnType<typeof gcm> {
+function deriveCipher(shared: Uint8Array, oneTimeKey: string, registrar: Uint8Array): ReturnType<typeof gcm> {
   return gcm(deriveBytes(shared, `${DOMAIN} ${oneTimeKey} ${toHex(registrar)}`, 32), NONCE)
 }
 

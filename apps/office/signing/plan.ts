@@ -49,11 +49,11 @@ export type ApprovedPlan<P extends ActPlan> = P & { readonly [APPROVED]: true }
 /** Hashes a plan. The hash is not shortened, because another registrar can write much of the content. */
 export function hashOfPlan({ act, office, elections, content, problems }: ActPlan): string {
   const doubts = problems.map(({ code, field }) => [code, field])
-  return sha256Hex(JSON.stringify([act, office, elections, content, doubts], plain))
+  return sha256Hex(JSON.stringify([act, office, elections, content, doubts], toPlainJson))
 }
 
 /** Writes the values that JSON would drop or refuse. */
-function plain(_key: string, value: unknown): unknown {
+function toPlainJson(_key: string, value: unknown): unknown {
   if (value instanceof Uint8Array) return toHex(value)
   if (value instanceof Map || value instanceof Set) return [...value]
   return typeof value === 'bigint' ? `${value}` : value

@@ -45,13 +45,15 @@ export async function openSession(
   if (!connection.trust.genesis.practice) requireNonPracticeKey(privateKey)
   const genesis = await connection.client.genesis()
   refuseOtherOffice({ office, privateKey, path }, genesis)
-  const { name, publicKey } = holderOf(privateKey, path, genesis.everyone(office), office)
+
+  const { name, publicKey } = requireHolder(privateKey, path, genesis.everyone(office), office)
   if (!holdersOf(genesis.next, office).some((holder) => equalBytes(holder.publicKey, publicKey)))
     throw new OfficeError(
       `unknown-${office}`,
       `the key in ${path} belongs to no ${office} of this network: the validators have removed "${name}". ` +
         'Its seats can get a successor (psephos change successor --help)',
     )
+
   return { ...connection, ...waiting, genesis, key: { publicKey, privateKey }, keyFile: path }
 }
 
@@ -76,14 +78,14 @@ export async function loadPartyKey(
   office: SigningOffice,
 ): Promise<{ readonly party: Party; readonly privateKey: Uint8Array }> {
   const privateKey = await loadKey(path, office)
-  return { party: holderOf(privateKey, path, parties, office), privateKey }
+  return { party: requireHolder(privateKey, path, parties, office), privateKey }
 }
 
 /**
  * Finds the party that a private key belongs to. `path` is the key's file, and is used only in the error
  * message.
  */
-function holderOf(
+function requireHolder(
   privateKey: Uint8Array,
   path: string,
   parties: readonly Party[],

@@ -4,7 +4,7 @@ import { indent, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
 export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
-  const widths = widthsOf(rows)
+  const widths = measureWidths(rows)
   return indent(
     table(rows.map((row) => row.map((cell, i) => (i < textColumns ? cell : cell.padStart(widths[i]!))))),
   )
@@ -14,13 +14,14 @@ export function figuresTable(rows: readonly (readonly string[])[], textColumns =
 const WIDTH = 100
 
 /** Splits a table that is too wide into several tables, each of which repeats the text columns. */
-export function dividedTable(
+export function divideTable(
   rows: readonly (readonly string[])[],
   textColumns: number,
 ): readonly (readonly (readonly string[])[])[] {
-  const widths = widthsOf(rows).map((width) => width + 2)
-  const sum = (some: readonly number[]): number => some.reduce((all, width) => all + width, 0)
+  const widths = measureWidths(rows).map((width) => width + 2)
+  const sum = (parts: readonly number[]): number => parts.reduce((total, width) => total + width, 0)
   const texts = sum(widths.slice(0, textColumns))
+
   const tables: (readonly (readonly string[])[])[] = []
   for (let from = textColumns, to = from; from < widths.length || tables.length === 0; from = to) {
     to = from + 1
@@ -30,7 +31,7 @@ export function dividedTable(
   return tables
 }
 
-function widthsOf(rows: readonly (readonly string[])[]): readonly number[] {
+function measureWidths(rows: readonly (readonly string[])[]): readonly number[] {
   return (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => [...(row[i] ?? '')].length)))
 }
 

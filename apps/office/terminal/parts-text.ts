@@ -2,8 +2,8 @@
 
 import type { CountPart, PicturePart } from '../../../client/counting/index.ts'
 import { oneLine } from '../format/text.ts'
-import { dividedTable, figuresTable } from './figures.ts'
-import { shortNames } from './short-names.ts'
+import { divideTable, figuresTable } from './figures.ts'
+import { shortenNames } from './short-names.ts'
 
 export function partsText(parts: readonly CountPart[]): string {
   return parts
@@ -15,12 +15,15 @@ export function partsText(parts: readonly CountPart[]): string {
 function partText(part: Exclude<CountPart, { kind: 'rounds' }>): string {
   if (part.kind === 'text') return part.lines.map(oneLine).join('\n')
   if (part.kind === 'picture') return `${part.caption}\n\n${pictureText(part)}`
-  const names = part.head.slice(0, part.texts).map((_, i) => shortNames(part.rows.map((row) => row[i] ?? '')))
+
+  const names = part.head
+    .slice(0, part.texts)
+    .map((_, i) => shortenNames(part.rows.map((row) => row[i] ?? '')))
   const rows = [
     part.head.map((name) => name.toLowerCase()),
     ...part.rows.map((row, line) => row.map((cell, i) => names[i]?.[line] ?? cell)),
   ]
-  const tables = dividedTable(rows, part.texts).map((table) => figuresTable(table, part.texts))
+  const tables = divideTable(rows, part.texts).map((table) => figuresTable(table, part.texts))
   return `${part.caption}:\n\n${tables.join('\n\n')}`
 }
 
@@ -32,11 +35,12 @@ const HALF = 20
  * with the median grade in brackets.
  */
 function pictureText({ labels, rows }: PicturePart): string {
-  const names = shortNames(rows.map(({ answer }) => answer))
+  const names = shortenNames(rows.map(({ answer }) => answer))
   const width = Math.max(...labels.map(({ length }) => length))
   const gap = width > 1 ? ' ' : ''
   const samples = Math.ceil(HALF / (width + gap.length))
   const sign = (grade: number): string => (labels[grade] ?? '-').padStart(width)
+
   const pictures = rows.map(({ counts, middle }, line) => {
     const ballots = counts.reduce((sum, count) => sum + count, 0)
     const gradeAt = (ballot: number): number => {

@@ -57,8 +57,9 @@ function tableText({ heading, columns, rows, lines, notes }: VotesTable, gap: st
   const widths = columns.map((name, i) => Math.max(name.length, ...rows.map(({ cells }) => cells[i]!.length)))
   const aligned = (cells: readonly string[]): readonly string[] =>
     cells.map((cell, i) => cell.padStart(widths[i]!))
-  const sorted = [...lines].sort((one, other) => one.percent - other.percent)
+  const sorted = [...lines].sort((a, b) => a.percent - b.percent)
   const percents = sorted.map(({ percent }) => percent)
+
   const body = rows.map(({ kind, name, cells, bar, mark = '' }) => [
     kind === 'candidate' ? `  ${name}` : name,
     ...aligned(cells),
@@ -78,13 +79,13 @@ export function barText(percent: number, lines: readonly number[]): string {
   let start = 0
   for (const line of lines) {
     const width = Math.max(1, lengthOf(line) - start)
-    pieces.push(filled(percent >= line ? width : Math.min(width - 1, lengthOf(percent) - start), width))
+    pieces.push(fillBar(percent >= line ? width : Math.min(width - 1, lengthOf(percent) - start), width))
     start += width
   }
-  return [...pieces, filled(lengthOf(percent) - start, BAR_WIDTH - start)].join('|')
+  return [...pieces, fillBar(lengthOf(percent) - start, BAR_WIDTH - start)].join('|')
 }
 
-function filled(length: number, width: number): string {
+function fillBar(length: number, width: number): string {
   return '█'.repeat(Math.max(0, length)).padEnd(width, '·')
 }
 

@@ -10,11 +10,13 @@ const START_WIDTH = 12
  * Shortens long names so that different names still differ. A name loses its end or, if it would then look
  * like another one, its middle. It stays whole if neither tells it apart.
  */
-export function shortNames(names: readonly string[]): readonly string[] {
+export function shortenNames(names: readonly string[]): readonly string[] {
   const different = [...new Set(names)]
-  const forms = different.map((name) => [shortened(name, NAME_WIDTH - 1), shortened(name, START_WIDTH)])
+  const forms = different.map((name) => [shorten(name, NAME_WIDTH - 1), shorten(name, START_WIDTH)])
   const uses = new Map<string, number>()
-  for (const own of forms) for (const key of new Set(own.map(keyOf))) uses.set(key, (uses.get(key) ?? 0) + 1)
+  for (const nameForms of forms)
+    for (const key of new Set(nameForms.map(keyOf))) uses.set(key, (uses.get(key) ?? 0) + 1)
+
   const chosen = new Map(
     different.map((name, i) => [name, forms[i]!.find((form) => uses.get(keyOf(form)) === 1)]),
   )
@@ -26,7 +28,7 @@ function keyOf(form: string): string {
   return form.replace(/^\d+ /, '')
 }
 
-function shortened(name: string, startWidth: number): string {
+function shorten(name: string, startWidth: number): string {
   const letters = [...name]
   if (letters.length <= NAME_WIDTH) return name
   letters.splice(startWidth, letters.length - NAME_WIDTH + 1, '…')

@@ -4,7 +4,7 @@ import type { DeskPageRequest } from '../../../apps/desk/pages/page.ts'
 import { electionSection } from '../../../apps/desk/pages/practice/overview.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { isChange, pendingIn, requestId } from '../../../apps/office/reading/chain/request-status.ts'
-import { openHandover, sealHandover } from '../../../apps/office/signing/handover.ts'
+import { encryptHandover, openHandover } from '../../../apps/office/signing/handover.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { atADesk, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -211,7 +211,7 @@ describe('a meeting at the desk', () => {
       const maker = { publicKey: registrars[0]!, privateKey: privateKeyOf('registrar 1') }
       const parts = { 'motions.json': new Uint8Array(readFileSync(motions)) }
       await press('unlock', { passphrase: PASSPHRASE })
-      await press('bring', { motions: sealHandover(parts, step, maker) })
+      await press('bring', { motions: encryptHandover(parts, step, maker) })
       assert.deepEqual(openHandover((await press('handover')).bytes, step, maker), parts)
       assert.match(
         (await browser.open(`publish?election=${await aDraftAtTheDesk(browser)}`)).text,

@@ -1,9 +1,9 @@
 /** Builds elections with an organiser, statements, generated pictures and a document. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compressed, convert } from '../../../apps/office/reading/drafts/appearance/convert.ts'
+import { compress, convert } from '../../../apps/office/reading/drafts/appearance/convert.ts'
 import type { DraftFiles } from '../../../apps/office/reading/drafts/appearance/load.ts'
-import { painted } from '../../../apps/office/reading/drafts/appearance/scale.ts'
+import { paint } from '../../../apps/office/reading/drafts/appearance/scale.ts'
 import { splitAppearance } from '../../../apps/office/reading/drafts/appearance/written.ts'
 import { readRuled } from '../../../apps/office/reading/drafts/rules.ts'
 import { present, unwrap, utf8 } from '../../../core/base/index.ts'
@@ -22,14 +22,14 @@ export function aPortrait(seed: number): Uint8Array {
 }
 
 function drawPortrait(seed: number): Uint8Array {
-  const pixels = painted({ width: 180, height: 240 }, (x, y) => {
+  const pixels = paint({ width: 180, height: 240 }, (x, y) => {
     const coat =
       Math.hypot(x - 90, y - 245) < 90 ? [(seed * 53) % 160, 70, (seed * 97) % 160] : [200, 210, 220]
     const skin = [225, 185, 155].map((part) => part - (seed % 5) * 25)
     const grain = Math.abs(Math.sin(x * 12.9 + y * 78.2 + seed) * 43_758) % 20
     return [...(Math.hypot(x - 90, (y - 100) * 0.8) < 48 ? skin : coat).map((part) => part + grain), 255]
   })
-  return compressed('picture', pixels)
+  return compress('picture', pixels)
 }
 
 /** Returns a portrait as voters get it after a clerk has handed it in. */
@@ -40,9 +40,9 @@ export function aPublishedPortrait(seed: number): Uint8Array {
 /** Draws a blue ring on a transparent ground. */
 export function aLogo(): Uint8Array {
   const isRing = (x: number, y: number): boolean => Math.abs(Math.hypot(x - 64, y - 64) - 48) < 14
-  return compressed(
+  return compress(
     'logo',
-    painted({ width: 128, height: 128 }, (x, y) => [29, 79, 145, isRing(x, y) ? 255 : 0]),
+    paint({ width: 128, height: 128 }, (x, y) => [29, 79, 145, isRing(x, y) ? 255 : 0]),
   )
 }
 

@@ -9,7 +9,7 @@ import {
   PIXELS_MAX,
 } from '../../../apps/office/reading/drafts/appearance/limits.ts'
 import { fitsFrame, prepareFile } from '../../../apps/office/reading/drafts/appearance/prepare.ts'
-import { painted, shrunk } from '../../../apps/office/reading/drafts/appearance/scale.ts'
+import { paint, shrink } from '../../../apps/office/reading/drafts/appearance/scale.ts'
 import { framesFit } from '../../../apps/office/reading/drafts/appearance/webp.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { decodePicture } from '../../../core/election/files/index.ts'
@@ -98,13 +98,13 @@ describe("a clerk's picture", () => {
       /0011 0000$/,
     )
     const edge = { width: 2, height: 1, data: Uint8Array.of(255, 0, 0, 255, 0, 0, 0, 0) }
-    assert.deepEqual([...shrunk(edge, { width: 1, height: 1 }).data], [255, 0, 0, 128])
+    assert.deepEqual([...shrink(edge, { width: 1, height: 1 }).data], [255, 0, 0, 128])
   })
 
   it('fits its frame even if it is noise', () => {
     const noise = (x: number, y: number): readonly number[] =>
       [1, 2, 3, 4].map((i) => Math.sin(x * i + y * 999) * 1e6)
-    const bytes = new PhotonImage(painted({ width: 300, height: 300 }, noise).data, 300, 300).get_bytes()
+    const bytes = new PhotonImage(paint({ width: 300, height: 300 }, noise).data, 300, 300).get_bytes()
     for (const role of ['picture', 'logo'] as const) {
       const small = unwrap(decodePicture(convert({ role, bytes, orientation: 1 })))
       assert.ok(small.bytes.length <= FRAMES[role].bytes && small.height <= FRAMES[role].height)

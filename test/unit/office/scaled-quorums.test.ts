@@ -1,6 +1,6 @@
 /** Fixed quorums in drafts whose voters have decimal weights. */
 import { strict as assert } from 'node:assert'
-import { quorumOf, writtenVotes } from '../../../apps/office/reading/drafts/shares.ts'
+import { requireQuorum, writtenVotes } from '../../../apps/office/reading/drafts/shares.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { inTown } from '../../support/office/town.ts'
 
@@ -39,7 +39,7 @@ describe('a fixed quorum with decimal weights', () => {
     for (const scale of [3, 100, 1000])
       for (const weight of [1, 1000, 1001, 1_000_000])
         assert.equal(
-          quorumOf(`at least ${writtenVotes(weight, scale)} weight`, 'quorum', scale).needs,
+          requireQuorum(`at least ${writtenVotes(weight, scale)} weight`, 'quorum', scale).needs,
           weight,
         )
   })

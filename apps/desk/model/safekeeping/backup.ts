@@ -17,7 +17,7 @@ import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
 import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
-import { claimsOf, type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
+import { claimsOf, encryptHandover, type HandoverFiles } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { filesBelow, groupOfFile } from '../../store/files.ts'
@@ -59,7 +59,7 @@ export async function makeBackup(
       parts[`${id}/${name}`] = await loadPart(path, name)
   }
   const { networkId } = desk.network!.trust
-  const file = sealHandover(
+  const file = encryptHandover(
     parts,
     { networkId, election: election.voteId, step: BACKUP_STEP, registrars: [key.publicKey] },
     key,

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { readInput } from '../../../office/files/read-write.ts'
-import { type ZippedFile, zipOf } from '../../../office/files/zip.ts'
+import { streamZip, type ZippedFile } from '../../../office/files/zip.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
@@ -32,5 +32,5 @@ export async function plainZip(
     const added = await addedIn(edition)
     if (added) files.push({ name: `${uuid}/${ADDED_FILE}`, content: [added] })
   }
-  return zipOf(files)
+  return streamZip(files)
 }

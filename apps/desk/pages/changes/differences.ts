@@ -10,7 +10,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { briefTime } from '../../../office/format/local-time.ts'
-import { type DraftDifference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
+import {
+  compareWithOriginal,
+  type DraftDifference,
+  TIME_PATH,
+} from '../../../office/reading/drafts/differences.ts'
 import { type DraftLocale, loadDraftLocale, ruleOf } from '../draft/preview.ts'
 import { facts, heading, type LabelledValue, type PageContent } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
@@ -43,7 +47,7 @@ export async function differenceRows(
   const provisions: Topic = { label: texts.provisions.title, describe: (one) => provisionLines(one, changes) }
   const rows: DifferenceRow[] = []
   const topics = new Map<string, Topic>()
-  for (const difference of differencesOf(original, copy)) {
+  for (const difference of compareWithOriginal(original, copy)) {
     const { path } = difference
     if (path.join('.') === 'series.nonce' || path.join('.').startsWith('series.papers')) continue
     const label = valueLabel(texts, path)

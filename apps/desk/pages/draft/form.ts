@@ -5,7 +5,7 @@ import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import type { Html } from '../../../office/format/html.ts'
-import { translationsAmong } from '../../../office/reading/drafts/translations.ts'
+import { selectTranslations } from '../../../office/reading/drafts/translations.ts'
 import { translatableTexts } from '../../model/draft.ts'
 import { suggestedFor, withSuggested } from '../../model/draft-editing.ts'
 import {
@@ -100,7 +100,7 @@ export function draftFrom(form: SubmittedForm, before: DraftContent, context: Co
   if (form.text('does') === DROP_TRANSLATIONS)
     draft = {
       ...draft,
-      translations: translationsAmong(new Set(translatableTexts(draft)), draft.translations),
+      translations: selectTranslations(new Set(translatableTexts(draft)), draft.translations),
     }
   // Parsing puts the fields into the same order as reading the file does. The order matters, because the
   // draft's version is a hash of its JSON.

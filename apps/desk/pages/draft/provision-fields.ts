@@ -5,7 +5,7 @@ import { MAX_REOPEN_MS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
-import { partyCalled } from '../../../office/reading/drafts/draft-trustees.ts'
+import { findParty } from '../../../office/reading/drafts/draft-trustees.ts'
 import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
 import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
@@ -126,10 +126,10 @@ export async function printersOf(
   draft: DraftContent,
 ): Promise<ProvisionsView['printers']> {
   const all = (await draftContextOf(request)).genesis.registrars.filter((one) => !isVacancy(one))
-  const registrars = draft.registrars?.flatMap((name) => partyCalled(name, all) ?? []) ?? all
+  const registrars = draft.registrars?.flatMap((name) => findParty(name, all) ?? []) ?? all
   const own = await heldKey(request.folder, 'registrar')
   const chosen =
-    partyCalled(makerNameOf(draft) ?? textIn(draft.printer), registrars) ??
+    findParty(makerNameOf(draft) ?? textIn(draft.printer), registrars) ??
     (draft.registrars && registrars[0]) ??
     registrars.find(({ publicKey }) => own && equalBytes(publicKey, own))
   return {

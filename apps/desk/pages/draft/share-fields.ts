@@ -5,8 +5,8 @@ import type { Html } from '../../../office/format/html.ts'
 import {
   BASE_WORDS,
   PART_WORDS,
-  phraseOf,
   QUORUM_WORDS,
+  splitPhrase,
   wholeIn,
 } from '../../../office/reading/drafts/shares.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
@@ -52,7 +52,7 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
   const t = texts.decision
   const { kind, name, label, written } = share
   const { option, amount } = chosenIn(share)
-  const { ending, plus } = phraseOf(written)
+  const { ending, plus } = splitPhrase(written)
   const options = OFFERED[kind].map((value) => ({ value, text: t.shares[value] }))
   const offered = (['valid', 'perSeat', 'ballots', 'eligible'] as const).filter(
     (one) => one !== 'perSeat' || share.hasSeats,
@@ -80,7 +80,7 @@ export function shareFields(texts: Texts, share: ShareField, errors: FieldErrors
 /** Returns the option that stands for a draft's phrase, and the amount to show in the field below it. */
 function chosenIn({ kind, written }: ShareField): { readonly option: Option; readonly amount: string } {
   if (written === undefined) return { option: OFFERED[kind][0], amount: '' }
-  const { comparison, amount, ending } = phraseOf(written)
+  const { comparison, amount, ending } = splitPhrase(written)
   const isMore = comparison === OPTIONS.typedMoreThan
   if (Object.values(QUORUM_WORDS.fixed).includes(ending)) {
     const number = wholeIn(amount)

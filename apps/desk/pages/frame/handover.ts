@@ -6,10 +6,10 @@ import { isFailure } from '../../../office/error.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import {
+  encryptHandover,
   type HandoverFiles,
   type HandoverStep,
   openHandover,
-  sealHandover,
 } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { heldKey } from '../../store/keys.ts'
@@ -53,7 +53,7 @@ export async function handoverDownload(
 ): OrErrors<DownloadResponse> {
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return opened
-  const content = sealHandover(parts, handoverOf(request, election, step), opened.key)
+  const content = encryptHandover(parts, handoverOf(request, election, step), opened.key)
   return savedFile(`${step}-${election.uuid}.psephos`, content)
 }
 

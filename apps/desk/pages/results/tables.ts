@@ -24,7 +24,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResultTexts } from '../../../locales/compiled/results.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { workbook } from '../../../office/files/spreadsheet.ts'
+import { encodeWorkbook } from '../../../office/files/spreadsheet.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { drawingHtml } from '../../../office/output/report/drawing.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
@@ -153,7 +153,7 @@ export async function resultTable(
   // With voters who are not on the roll, the share does not follow from the rows above it.
   const sentences = [...(offRoll > 0n ? view.turnout : []), ...view.finality, ...notes]
   const { columns } = (await loadVerdictTexts(texts.tag)).verdict
-  return workbook(
+  return encodeWorkbook(
     [t.question, t.answer, columns.electronic, columns.paper, columns.sum],
     [
       ...votes,

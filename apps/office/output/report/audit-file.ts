@@ -19,7 +19,7 @@ import type { Language } from '../../../locales/index.ts'
 import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
-import { sharedBytes, startAuditThreads } from '../../reading/archives/audit-threads.ts'
+import { allocateShared, startAuditThreads } from '../../reading/archives/audit-threads.ts'
 import { readCompanion } from '../../reading/archives/companion.ts'
 import {
   openShared,
@@ -62,13 +62,13 @@ export async function auditFile(
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
   const size = about?.size ?? 0
   const threads = startAuditThreads(size, options.threads, true)
-  const allocate = threads.count > 0 ? sharedBytes : undefined
+  const allocate = threads.count > 0 ? allocateShared : undefined
   const readArchive = async (): Promise<SharedArchive> => {
     const read = await (isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate))
     requireUnpacked(file, read)
     return read
   }
-  const [archive, proofs, companion, { timedAudit }] = await Promise.all([
+  const [archive, proofs, companion, { runTimedAudit }] = await Promise.all([
     readArchive(),
     readProofs(file, options.proofs),
     readCompanion(file),
@@ -82,7 +82,7 @@ export async function auditFile(
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
-  const audit = await timedAudit(archive, reporter, late, undefined, { hints: helping, proofs, companion })
+  const audit = await runTimedAudit(archive, reporter, late, undefined, { hints: helping, proofs, companion })
   if (html !== undefined) {
     const { writeReport } = await import('./page.ts')
     await writeReport(

@@ -30,7 +30,7 @@ import { fetchArchive } from '../../reading/archives/export.ts'
 import { sourceOfShared } from '../../reading/archives/file-source.ts'
 import { writeProofs } from '../../reading/archives/proofs.ts'
 import { type TemporaryFile, withTemporaryFile } from '../../reading/archives/temporary-file.ts'
-import { type AuditSummary, timedAudit } from '../../reading/archives/timed-audit.ts'
+import { type AuditSummary, runTimedAudit } from '../../reading/archives/timed-audit.ts'
 import { describeFailure } from '../../reading/archives/verify.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
 import { archiveFacts } from './archive.ts'
@@ -159,11 +159,17 @@ function contentOf(
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, logo }
     const proofs = proofsFileOf(certified.record)
-    const audit = await timedAudit(archive.shared(), partOf(reporter, 0.5, 1), undefined, reporter.signal(), {
-      proofs,
-      companion: companionFileOf(certified.record),
-      record: certified.record,
-    })
+    const audit = await runTimedAudit(
+      archive.shared(),
+      partOf(reporter, 0.5, 1),
+      undefined,
+      reporter.signal(),
+      {
+        proofs,
+        companion: companionFileOf(certified.record),
+        record: certified.record,
+      },
+    )
     const source = sourceOfShared(archive.shared())
     const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
     const facts = archiveFacts(source)

@@ -7,7 +7,7 @@
  *   former rules, and a verifier that lacks the new rules refuses a genuine time.
  * - A forger can replace a very new character of Unicode with U+FFFD, as an older Node.js did.
  */
-import { clockAt, fieldTime, momentsOf } from '../../format/local-time.ts'
+import { clockAt, fieldTime, findMoments } from '../../format/local-time.ts'
 import { oneLine } from '../../format/text.ts'
 
 /** Describes the first place in which the text of a file differs from the proved one; undefined if none does. */
@@ -56,7 +56,7 @@ function withProvedTimes(found: string, proved: string, timeZone: string): strin
     const clock = Date.parse(`${right.replace(' ', 'T')}Z`)
     const isFormer = (ms: number): boolean =>
       formerOffsets(ms, timeZone).some((offset) => fieldTime(ms + offset, 'UTC') === shown)
-    return !Number.isNaN(clock) && momentsOf(clock, timeZone).some(isFormer) ? right : shown
+    return !Number.isNaN(clock) && findMoments(clock, timeZone).some(isFormer) ? right : shown
   })
 }
 

@@ -2,7 +2,7 @@
 import { type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
 import { answerRows, type DecidedQuestion, type DecidedVotes } from '../../../../client/verdict/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
-import { electionPabulib } from '../../reading/budgets/write.ts'
+import { formatElectionBudget } from '../../reading/budgets/write.ts'
 
 type DecidedBudget = DecidedVotes & { readonly rule: BudgetRule }
 
@@ -14,7 +14,7 @@ export function isBudget(one: DecidedQuestion): one is DecidedBudget {
 export function budgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
   const { question, rule, verdict } = budget
   const { ballots, weights } = turnoutOf(figures)
-  return electionPabulib({
+  return formatElectionBudget({
     title: `${figures.name}: ${question.question}`,
     election: figures.uuid,
     answers: question.answers.flat(),

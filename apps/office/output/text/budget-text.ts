@@ -8,7 +8,7 @@ import type { BudgetCount } from '../../reading/budgets/count-budget.ts'
 import type { FundingRule } from '../../reading/budgets/fundings.ts'
 import { CENTS } from '../../reading/budgets/sections.ts'
 import { figuresTable } from '../../terminal/figures.ts'
-import { shortNames } from '../../terminal/short-names.ts'
+import { shortenNames } from '../../terminal/short-names.ts'
 
 const FUNDING_TEXTS: Readonly<Record<FundingRule, string>> = {
   greedy: 'Funding by votes: a project that costs more than is left is skipped.',
@@ -93,7 +93,7 @@ function tieLines(counted: BudgetCount): readonly string[] {
 
 function projectsTable(counted: BudgetCount): string {
   const { ids, names, totals, costs, type } = counted.budget
-  const short = shortNames(names)
+  const short = shortenNames(names)
   const rows = byVotes(counted).map((project) => [
     ids[project]!,
     short[project]!,

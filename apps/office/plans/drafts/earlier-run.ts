@@ -10,7 +10,7 @@ import {
   missingPieces,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { contentOf } from '../../reading/drafts/exchange-drafts.ts'
+import { serialiseDraft } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -75,5 +75,7 @@ function isRecordOf(
   draft: AccompaniedDraft,
   { administrator }: PlanContext,
 ): boolean {
-  return equalBytes(record.administrator, administrator) && contentOf(record.draft) === contentOf(draft)
+  return (
+    equalBytes(record.administrator, administrator) && serialiseDraft(record.draft) === serialiseDraft(draft)
+  )
 }

@@ -21,26 +21,22 @@ import { nameOf } from '../../network/party-names.ts'
 import { changesMaker, correctionRejection, mustCopyAwaitRelease } from '../../reading/drafts/copy.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
-import { exchangeDrafts, exchangeProblems, uuidOfContents } from '../../reading/drafts/exchange-drafts.ts'
-import {
-  type DividedFile,
-  type ExchangeFields,
-  withoutExchange,
-} from '../../reading/drafts/exchange-field.ts'
+import { deriveUuid, exchangeDrafts, exchangeProblems } from '../../reading/drafts/exchange-drafts.ts'
+import { type DividedFile, type ExchangeFields, splitExchange } from '../../reading/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangePlanRejection,
   planExchanges,
 } from '../../reading/drafts/exchange-plan.ts'
 import { draftFeatures } from '../../reading/drafts/features.ts'
-import { labelProblems, labelsOf } from '../../reading/drafts/labels.ts'
+import { labelProblems, listLabels } from '../../reading/drafts/labels.ts'
 import {
   isPapersFile,
   type PlannedPapers,
   planPapers,
   type SeriesOrigin,
 } from '../../reading/drafts/papers-file.ts'
-import { identifiedDrafts, isPollFile, readPollDraft } from '../../reading/drafts/poll-file.ts'
+import { identifyDrafts, isPollFile, readPollDraft } from '../../reading/drafts/poll-file.ts'
 import { checkSpares } from '../../reading/drafts/provisions.ts'
 import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
@@ -160,7 +156,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
   const ofEach = custodies.map((custody, i) => [
     ...custodyProblems(custody),
     ...(schedules[i] ? exchangeProblems(schedules[i], drafts[i]!, timeZone) : []),
-    ...labelProblems(labelsOf(drafts[i]!.questions), translations),
+    ...labelProblems(listLabels(drafts[i]!.questions), translations),
   ])
   const named = (problem: Problem, name: string): Problem => ({
     ...problem,
@@ -244,7 +240,7 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
     const papers = planPapers(json, context, context)
     return papers.ok ? ok({ json, drafts: papers.value.drafts, papers: papers.value }) : papers
   }
-  const file = withoutExchange(json)
+  const file = splitExchange(json)
   if (!file.ok) return file
   const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
   const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
@@ -270,7 +266,7 @@ function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Pla
   const read = readDraft(draft, exchange ? { ...context, newUuid: () => UNNAMED } : context)
   if (!read.ok) return read
   if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
-  return ok({ drafts: [{ ...read.value, uuid: uuidOfContents(read.value, exchange, context) }] })
+  return ok({ drafts: [{ ...read.value, uuid: deriveUuid(read.value, exchange, context) }] })
 }
 
 function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {
@@ -283,7 +279,7 @@ function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Plann
     )
   const read = readPollDraft(draft, context)
   if (!read.ok) return read
-  const poll = identifiedDrafts(read.value, context)
+  const poll = identifyDrafts(read.value, context)
   if (!poll.ok) return poll
   return ok({ drafts: poll.value.drafts, poll: { id: poll.value.id, names: read.value.names.electorates } })
 }

@@ -28,7 +28,7 @@ import { systemRandom } from '../../../../node/system/index.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { count } from '../../format/text.ts'
-import { contentOf } from '../../reading/drafts/exchange-drafts.ts'
+import { serialiseDraft } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { saveTranslations } from '../../reading/drafts/translations.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
@@ -70,7 +70,7 @@ export async function requireUnusedUuid(plan: PublicationPlan, session: SigningS
   if (hasEndedWithoutResult(record))
     throw exists(`election ${uuid} has ended without a result, and its id cannot be used again. ${advice}`)
   if ((await findEarlierRun(session, plan)).known.has(uuid)) return
-  if (contentOf(record.draft) !== contentOf(draft))
+  if (serialiseDraft(record.draft) !== serialiseDraft(draft))
     throw exists(`you have already drafted election ${uuid}, and a draft cannot be changed. ${advice}`)
 }
 
@@ -127,7 +127,7 @@ async function findEarlierRun(
       continue
     const same = isFields(json) && 'uuid' in json ? draft : { ...draft, uuid }
     const { record } = await client.election(uuid)
-    if (missingPieces(record) > 0 && contentOf(record.draft) === contentOf(same))
+    if (missingPieces(record) > 0 && serialiseDraft(record.draft) === serialiseDraft(same))
       return { drafts: [same], known: new Set([uuid]) }
   }
   return { drafts, known: new Set() }
@@ -178,7 +178,7 @@ function requireSameDraft(
         'To draft all papers anew, add a line such as "nonce: 2" to the file',
     )
   requireUncancelled(record)
-  if (contentOf(record.draft) === contentOf(draft)) return
+  if (serialiseDraft(record.draft) === serialiseDraft(draft)) return
   const advice = poll || papers ? 'another name or other times' : 'another "uuid", or none'
   throw exists(
     `you have already drafted "${draft.name}" with other registrars, trustees or texts, and a draft cannot ` +

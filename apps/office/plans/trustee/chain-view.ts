@@ -3,7 +3,7 @@ import type { Client, ElectionWithCeremony, TrustRoot } from '../../../../client
 import { electionCeremony, elections, protocolVersionAt } from '../../../../core/ledger/index.ts'
 import { loadCheckedState, openAndMigrateChainStore } from '../../../../node/offline/index.ts'
 import type { Database } from '../../../../storage/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 
 export interface ChainView {
   /** The height, time and protocol version of a finalised block. */
@@ -38,7 +38,7 @@ export async function viewOfPeers(
   return {
     ...head,
     async *elections() {
-      const tell = slowProgress(reporter)
+      const tell = throttleProgress(reporter)
       for (const [done, uuid] of uuids.entries()) {
         tell(() => `read ${done} of ${uuids.length} elections`)
         yield await client.election(uuid)

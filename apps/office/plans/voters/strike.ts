@@ -34,7 +34,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { PROPAGATION_MS } from '../../limits.ts'
@@ -258,7 +258,7 @@ async function splitByKind(
   const { uuid } = election.record.draft
   const held = heldExchanges(exchanges).filter(hasResult)
   const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
   const [credentials, tickets]: [Strike[], Strike[]] = [[], []]
   for (const [i, voter] of voters.entries()) {
     const { name, others = [], isCode } = voter

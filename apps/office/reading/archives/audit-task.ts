@@ -55,13 +55,13 @@ export interface AuditResponse {
  * Claims the next unclaimed batch of ballots, from index `from` to `to - 1`. Returns undefined if no batch is
  * left.
  */
-export function nextBallots({
+export function claimBallots({
   work,
   taken,
   hints,
 }: Pick<AuditTask, 'work' | 'taken' | 'hints'>): readonly [from: number, to: number] | undefined {
   const ballots = ballotCount(work)
-  const some = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
-  const from = Atomics.add(taken, 0, 1) * some
-  return from < ballots ? [from, Math.min(from + some, ballots)] : undefined
+  const batchSize = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
+  const from = Atomics.add(taken, 0, 1) * batchSize
+  return from < ballots ? [from, Math.min(from + batchSize, ballots)] : undefined
 }

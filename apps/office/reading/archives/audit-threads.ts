@@ -57,20 +57,22 @@ export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTa
       worker.on('exit', resolve)
     })
   })
-  const order = <T>(worker: Worker, given: AuditRequest, take: (found: T) => void): void => {
+
+  const order = <T>(worker: Worker, request: AuditRequest, take: (found: T) => void): void => {
     worker.on('message', ({ kind, found }: AuditResponse) => {
-      if (kind === given.kind) take(found as T)
+      if (kind === request.kind) take(found as T)
     })
-    worker.postMessage(given)
+    worker.postMessage(request)
   }
+
   return {
     count,
     ended: Promise.all(ended),
     checkRoll: (archive, place, take) => {
-      const found: (BadCredential | undefined)[] = []
+      const answers: (BadCredential | undefined)[] = []
       const add = (bad: BadCredential | undefined): void => {
-        found.push(bad)
-        if (found.length === count) take(firstOf(found))
+        answers.push(bad)
+        if (answers.length === count) take(findFirstBad(answers))
       }
       for (const [share, worker] of workers.entries())
         order(worker, { kind: 'roll', task: { archive, place, share, of: count } }, add)
@@ -87,12 +89,12 @@ export function startAuditThreads(archiveBytes: number, cores?: number, isOnlyTa
   }
 }
 
-function firstOf(found: readonly (BadCredential | undefined)[]): BadCredential | undefined {
-  const bad = found.filter((one) => one !== undefined)
+function findFirstBad(answers: readonly (BadCredential | undefined)[]): BadCredential | undefined {
+  const bad = answers.filter((answer) => answer !== undefined)
   return bad.sort((a, b) => a.piece - b.piece)[0]
 }
 
 /** Allocates memory that all threads share. An archive that is read into it need not be copied later. */
-export function sharedBytes(length: number): Uint8Array {
+export function allocateShared(length: number): Uint8Array {
   return new Uint8Array(new SharedArrayBuffer(length))
 }

@@ -12,17 +12,18 @@ import {
   type AuditRequest,
   type AuditResponse,
   type AuditTask,
+  claimBallots,
   type MadeHints,
-  nextBallots,
 } from './audit-task.ts'
 import { sourceOfShared } from './file-source.ts'
-import { examinerOf } from './task-examiner.ts'
+import { createTaskExaminer } from './task-examiner.ts'
 
 const port = parentPort
 assert(port !== null, 'this file is run as a thread')
 if (workerData === true) delayJit('audit')
 // Load and self-test the curve arithmetic while the main thread is still opening the archive.
 arithmetic()
+
 const tell = (answer: AuditResponse): void => port.postMessage(answer)
 port.on('message', ({ kind, task }: AuditRequest) => {
   if (kind === 'roll') {
@@ -31,13 +32,14 @@ port.on('message', ({ kind, task }: AuditRequest) => {
     tell({ kind, found: findBadCredential(roll, share, of) })
     return
   }
-  const work = kind === 'hints' ? hintsOf(task) : examinerOf(task)
-  for (let some = nextBallots(task); some !== undefined; some = nextBallots(task))
-    tell({ kind, found: work(...some) })
+
+  const work = kind === 'hints' ? createHintWork(task) : createTaskExaminer(task)
+  for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task))
+    tell({ kind, found: work(...batch) })
   port.close()
 })
 
-function hintsOf({ work, archive }: AuditTask): (from: number, to: number) => MadeHints {
+function createHintWork({ work, archive }: AuditTask): (from: number, to: number) => MadeHints {
   const maker = createHintMaker({ ...work, archive: sourceOfShared(archive) })
   assert(maker !== undefined, 'the main thread has found that the ballots have hints')
   return (from, to) => ({ from, to, hints: maker.make(from, to) })

@@ -24,7 +24,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { pathExists } from '../../../../node/home/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files/read-write.ts'
 import { oneLine } from '../../format/text.ts'
@@ -80,7 +80,7 @@ export async function exportArchives(
   for (const name of group.missing) reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
 
   const archives: ExportedArchive[] = []
-  for (const { name, record, prefix } of members.flatMap((member) => archivesOf(group, member))) {
+  for (const { name, record, prefix } of members.flatMap((member) => listArchives(group, member))) {
     const path = join(out, `${prefix}-${fileName(name)}.bel`)
     if (record.board === undefined) {
       reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
@@ -89,13 +89,14 @@ export async function exportArchives(
     const archive = await exportTo(client, record.draft.uuid, path, reporter, poll)
     archives.push(poll ? { electorate: name, ...archive } : archive)
   }
+
   if (archives.length > 0) return archives
   const part = poll ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
   throw new OfficeError('not-open', `no ${part} has opened yet`)
 }
 
 /** Names the files of a member. A copy gets its own, because its archive does not extend that of its original. */
-function archivesOf(
+function listArchives(
   { kind, members }: ElectionGroup,
   member: GroupMember,
 ): readonly { readonly name: string; readonly record: ElectionRecord; readonly prefix: string }[] {
@@ -126,10 +127,12 @@ async function exportTo(
     if (isUpdate) checkExtends(out, draft.path, exported.record)
     return exported
   })
+
   const proofs = await writeProofs(out, proofsFileOf(record))
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
   const pollSize = await notePollSize(client, out, record, poll)
+
   const { isVoided, hasPaper } = archiveStatusOf(record)
   const isStated = pollSize !== undefined && !isVoided && !hasPaper
   const statusFile = await writeBeside(pathBeside(out, 'status'), isStated ? undefined : statusFileOf(record))
@@ -148,7 +151,7 @@ async function notePollSize(
   if (!draft.questions.some(isNumbers) || !mayBePart) return undefined
 
   const { id, kind, members } = poll ?? (await client.wholeGroup(draft.uuid))
-  const holders = members.map((member) => allRecords({ members: [member] }).map((one) => one.draft.uuid))
+  const holders = members.map((member) => allRecords({ members: [member] }).map((held) => held.draft.uuid))
   const [electorate] = holders.find((uuids) => uuids.includes(draft.uuid)) ?? []
   if (kind !== 'poll' || electorate === undefined) return undefined
   return writePollSize(archive, { poll: id, electorates: members.length, electorate })
@@ -181,7 +184,7 @@ async function waitForSortedBoard(client: Client, uuid: string, reporter: Report
   reporter.progress('export: waiting until the ballots that do not count are off the board')
   const signal = reporter.signal()
   const read = await asResult(
-    client.waitFor(uuid, (one) => signal.aborted || statusOf(one) !== 'sorting', SORTING_TIMEOUT_MS),
+    client.waitFor(uuid, (record) => signal.aborted || statusOf(record) !== 'sorting', SORTING_TIMEOUT_MS),
   )
   if (signal.aborted) throw interrupted()
   if (!read.ok && read.error.code === 'not-final-in-time')
@@ -205,7 +208,7 @@ async function fetchBoard(
   reporter: Reporter,
 ): Promise<CertifiedExport> {
   const signal = reporter.signal()
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
   const exported = client.exportTo(uuid, sink, {
     signal,
     onProgress: ({ events, of, bytes }) =>
@@ -218,7 +221,7 @@ async function fetchBoard(
   })
 }
 
-function whoseLeftOut({ paper, changes, reconciliation }: ElectionRecord): string {
+function describeLeftOut({ paper, changes, reconciliation }: ElectionRecord): string {
   if (reconciliation?.sealed) return 'too few voters for a secret count'
   if (!changes?.leftOut) return 'voters who voted on paper'
   return changes.leftOut === paper?.leftOut ? 'revoked codes' : 'revoked codes and voters who voted on paper'
@@ -233,12 +236,13 @@ function checkExtends(path: string, draft: string, record: ElectionRecord): void
       `${path} exists, but it is not an earlier archive of this election (${compared.error.detail}); ` +
         'name another file',
     )
+
   const [first, ...more] = compared.value
   if (first === undefined) return
   if (leftOut > 0)
     throw new OfficeError(
       'file-exists',
-      `when the election closed, ${leftOut} ballots of ${whoseLeftOut(record)} ` +
+      `when the election closed, ${leftOut} ballots of ${describeLeftOut(record)} ` +
         `were removed from the board, so it no longer extends ${path}; ` +
         'name another file, and run psephos verify to check that nothing else is missing',
     )

@@ -37,6 +37,7 @@ export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
   } catch (error) {
     throw unreadable(path, error)
   }
+
   try {
     const about = fstatSync(file)
     if (!about.isFile())

@@ -10,9 +10,9 @@ import {
   openAudit,
 } from '../../../../core/election/audit/index.ts'
 import type { PendingFile } from '../../../../node/system/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { replaceFileBy } from '../../files/read-write.ts'
-import { type MadeHints, nextBallots } from './audit-task.ts'
+import { claimBallots, type MadeHints } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
 
@@ -33,10 +33,12 @@ export async function writeHints(
   const { work } = openAudit(sourceOfShared(file))
   const maker = createHintMaker(work)
   if (maker === undefined) return undefined
+
   const ballots = ballotCount(work)
   const threads = startAuditThreads(file.length)
   const path = hintsPath(archive)
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
+
   const write = async (draft: PendingFile): Promise<void> => {
     await draft.write(maker.head)
     const made = new Map<number, MadeHints>()
@@ -50,16 +52,18 @@ export async function writeHints(
       tell(() => `hints: ${written} of ${ballots} ballots`, written / ballots)
       reporter.signal().throwIfAborted()
     }
+
     const { archive: _, ...lists } = work
     const task = { archive: file, work: lists, taken: new Int32Array(new SharedArrayBuffer(4)) }
-    threads.makeHints(task, (some) => made.set(some.from, some))
-    for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
-      const [from, to] = some
+    threads.makeHints(task, (batch) => made.set(batch.from, batch))
+    for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
+      const [from, to] = batch
       made.set(from, { from, to, hints: maker.make(from, to) })
       // Yield to the event loop, so that the hints of the other threads can arrive.
       await new Promise((resolve) => setImmediate(resolve))
       await flush()
     }
+
     await threads.ended
     await flush()
     // If a thread has failed, compute its missing hints here.
@@ -69,6 +73,7 @@ export async function writeHints(
       await flush()
     }
   }
+
   await replaceFileBy(path, write).finally(threads.stop)
   return path
 }

@@ -15,10 +15,10 @@ import {
   openAudit,
   rollAt,
 } from '../../../../core/election/audit/index.ts'
-import { nextBallots } from './audit-task.ts'
-import { type AuditThreads, sharedBytes } from './audit-threads.ts'
+import { claimBallots } from './audit-task.ts'
+import { type AuditThreads, allocateShared } from './audit-threads.ts'
 import { type SharedArchive, type SharedFile, sourceOfShared } from './file-source.ts'
-import { examinerOf } from './task-examiner.ts'
+import { createTaskExaminer } from './task-examiner.ts'
 
 /** The optional files that are published beside an archive. */
 export interface FilesBeside {
@@ -38,13 +38,14 @@ export async function auditWith(
   signal?: AbortSignal,
   { hints, proofs }: FilesBeside = {},
 ): Promise<AuditReport> {
-  const all = threads.count > 0 ? shared(archive) : archive
-  const source = sourceOfShared(all)
+  const sharedArchive = threads.count > 0 ? share(archive) : archive
+  const source = sourceOfShared(sharedArchive)
   const taken = new Int32Array(new SharedArrayBuffer(4))
   let onEnd = (): void => {}
   const allSeen = new Promise<void>((resolve) => {
     onEnd = resolve
   })
+
   /** Holds the workers' findings about ballots until the check of the roll has finished. */
   let early: ExaminedBallots[] | undefined = []
   const take = (seen: ExaminedBallots): void => {
@@ -66,40 +67,45 @@ export async function auditWith(
   const judgeRollHere = (): void => {
     if (early !== undefined) judgeRoll(audit.roll && findBadCredential(rollAt(source, audit.roll)))
   }
+
   const roll = threads.count > 0 ? findRoll(source) : undefined
-  if (roll !== undefined) threads.checkRoll(all, roll, judgeRoll)
+  if (roll !== undefined) threads.checkRoll(sharedArchive, roll, judgeRoll)
   const audit = openAudit(source, {
     rollElsewhere: true,
-    onWork: ({ archive: _, ...work }) => threads.examine({ archive: all, work, taken, hints }, take),
+    onWork: ({ archive: _, ...work }) =>
+      threads.examine({ archive: sharedArchive, work, taken, hints }, take),
   })
   // If the archive is damaged, the data that the workers checked might not be the real roll. In that case,
   // check the roll on this thread.
   if (roll === undefined || audit.roll?.at !== roll.at) judgeRollHere()
+
   const stopIfAsked = (): void => {
     if (signal?.aborted) threads.stop()
     signal?.throwIfAborted()
   }
   const ballots = ballotCount(audit.work)
   const { archive: _, ...work } = audit.work
-  const task = { archive: all, work, taken, hints }
-  const examine = examinerOf(task)
-  for (let some = nextBallots(task); some !== undefined; some = nextBallots(task)) {
-    take(examine(...some))
+  const task = { archive: sharedArchive, work, taken, hints }
+  const examine = createTaskExaminer(task)
+  for (let batch = claimBallots(task); batch !== undefined; batch = claimBallots(task)) {
+    take(examine(...batch))
     // Yield to the event loop, so that the findings of the other threads can arrive.
     await new Promise((resolve) => setImmediate(resolve))
     stopIfAsked()
   }
+
   if (early !== undefined || audit.done < ballots) await Promise.race([allSeen, threads.ended])
   judgeRollHere()
   stopIfAsked()
   while (audit.done < ballots) take(examine(audit.done, Math.min(audit.done + BALLOTS_AT_ONCE, ballots)))
+
   threads.stop()
   return audit.report(proofs)
 }
 
-function shared(archive: SharedArchive): SharedArchive {
+function share(archive: SharedArchive): SharedArchive {
   if (!(archive instanceof Uint8Array) || archive.buffer instanceof SharedArrayBuffer) return archive
-  const bytes = sharedBytes(archive.length)
+  const bytes = allocateShared(archive.length)
   bytes.set(archive)
   return bytes
 }

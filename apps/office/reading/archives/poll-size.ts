@@ -34,6 +34,7 @@ export function writePollSize(
 export async function loadPollSize(archive: string, known?: string): Promise<PollPlace | undefined> {
   const path = pathBeside(archive, 'poll')
   if (!existsSync(path)) return undefined
+
   const stated = Object(jsonOf(fromUtf8(await readInput(path, MAX_FILE_BYTES)) ?? ''))
   const { poll, electorates, electorate } = stated
   if (

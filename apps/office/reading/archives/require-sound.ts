@@ -6,6 +6,7 @@ import { count, oneLine } from '../../format/text.ts'
 /** Throws `audit-failed` if a check has failed, or `archive-malformed` if the file is not an archive. */
 export function requireSound(file: string, { ok, election, checks }: AuditReport): void {
   if (ok) return
+
   const failed = checks.filter((check) => !check.ok)
   const [first] = failed
   const detail =

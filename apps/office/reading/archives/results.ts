@@ -59,7 +59,7 @@ export interface AuditedResult {
 }
 
 /** Checks the companion's file, and decides by its rules. The certified `record` adds the paper ballots. */
-export async function auditedResult(
+export async function decideAudited(
   report: AuditReport,
   file?: Uint8Array,
   record?: ElectionRecord,
@@ -67,11 +67,13 @@ export async function auditedResult(
   const questions = report.outcomes.map(({ question }) => question)
   const companion = checkCompanion({ description: report.description ?? '', questions }, file)
   if (!report.ok || report.result === undefined) return { companion, fields: {} }
+
   const decision = decide(await loadFigures(report, companion, record))
   const results = report.outcomes.map((outcome, i) => {
     const decided = decision.questions[i]!
-    return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
+    return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && summariseCount(decided)) }
   })
+
   // Only a record has the time of a declaration, so an audit of an archive need not load the time zones.
   const words =
     record === undefined ? ENGLISH_VERDICTS : (await import('../../format/english.ts')).ENGLISH_VERDICTS
@@ -95,16 +97,17 @@ function outcomeJson({ type, question, votes }: QuestionOutcome): QuestionResult
   return { ...asked, votes: type === 'Lists' ? votes.map((row) => row.map(toInteger)) : votes.map(toInteger) }
 }
 
-function countSummary(one: DecidedNumbers): CountSummary {
-  const { question, ballots } = one
+function summariseCount(decided: DecidedNumbers): CountSummary {
+  const { question, ballots } = decided
   if (exchangeIn([question]) !== undefined) return { exchanged: ballots.length }
-  const counted = publishedCount(one)
+  const counted = publishedCount(decided)
   if (counted === undefined) return { ballots: { all: ballots.length, blank: blankIn(ballots) } }
+
   const { valid, blank, invalid, winners } = counted.outcome
   return {
     ballots: { all: valid + blank + invalid.length, blank, valid, invalid: invalid.length },
     method: counted.method,
     winners: winners.map((answer) => question.answers[answer]!),
-    ...(one.lacksPaper && { lacksPaperBallots: true }),
+    ...(decided.lacksPaper && { lacksPaperBallots: true }),
   }
 }

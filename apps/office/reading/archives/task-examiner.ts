@@ -10,7 +10,7 @@ import { fileSource, sourceOfShared } from './file-source.ts'
  */
 const HINTS_PIECE_BYTES: number = 256 * 1024
 
-export function examinerOf({
+export function createTaskExaminer({
   archive,
   work,
   hints,

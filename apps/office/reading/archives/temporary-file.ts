@@ -28,6 +28,7 @@ export async function withTemporaryFile<T>(use: (file: TemporaryFile) => Promise
         `set the environment variable ${variable} to a directory with more space`,
     )
   }
+
   const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(failed)
   const remove = (): Promise<void> => rm(directory, { recursive: true, force: true })
   try {

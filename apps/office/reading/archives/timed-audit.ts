@@ -10,7 +10,7 @@ import {
   isPending,
 } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { count, oneLine, table } from '../../format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
@@ -56,7 +56,7 @@ export interface TimedAudit {
 }
 
 /** Audits an archive, and reports progress if that takes long. Stops `threads` at the end. */
-export async function timedAudit(
+export async function runTimedAudit(
   archive: SharedArchive,
   reporter: Pick<Reporter, 'progress'>,
   threads: AuditThreads = startAuditThreads(archive.length),
@@ -64,7 +64,7 @@ export async function timedAudit(
   beside: BesideArchive = {},
 ): Promise<TimedAudit> {
   const start = process.uptime()
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
   const onProgress: AuditProgress = (verified, ballots) =>
     tell(() => `audit: ${verified} of ${ballots} ballots verified`, verified / ballots)
   const report =
@@ -75,14 +75,16 @@ export async function timedAudit(
         })
       : auditArchive(sourceOfShared(archive), onProgress, undefined, beside.proofs)
   const seconds = process.uptime() - start
+
   const { ok, election, ballots, unproven, irregular } = report
   const checks = report.checks.map(({ id, name, ok, detail }) => {
     return { name: `${id} ${name}`, ok, ...(detail === undefined ? {} : { detail }) }
   })
   const ballotsPerSecond = seconds > 0 ? Math.round((10 * ballots) / seconds) / 10 : 0
-  const { auditedResult } = await import('./results.ts')
-  const { companion, fields, text } = await auditedResult(report, beside.companion, beside.record)
+  const { decideAudited } = await import('./results.ts')
+  const { companion, fields, text } = await decideAudited(report, beside.companion, beside.record)
   const { status } = companion
+
   const summary = {
     ok,
     election,
@@ -111,10 +113,11 @@ export function auditText(
   const verdict = ok ? 'All checks passed' : wording.stress('Not sound')
   const pending = result === undefined ? ', no result yet' : ''
   const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
+
   return [
     `${oneLine(report.name)} (${report.election})`,
     checksTable(report.checks, wording),
-    ...notesOf(report.checks),
+    ...formatNotes(report.checks),
     ...(resultText === undefined ? [] : [resultText]),
     ...(note === undefined ? [] : [note]),
     `${verdict}: ${count(report.ballots, 'ballot')}, ${outcome}; ` +
@@ -127,7 +130,7 @@ export function auditText(
  * Returns the notes from the checks that passed. Leaves out a note if it merely says that a part of the
  * election does not exist yet.
  */
-function notesOf(checks: readonly AuditCheck[]): readonly string[] {
+function formatNotes(checks: readonly AuditCheck[]): readonly string[] {
   const notes = checks.filter(({ ok, detail }) => ok && detail !== undefined && !isNotYet(detail))
   return notes.length === 0
     ? []

@@ -21,7 +21,7 @@ import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
 import { sourceOfShared } from './file-source.ts'
 import { withTemporaryFile } from './temporary-file.ts'
-import { type TimedAudit, timedAudit } from './timed-audit.ts'
+import { runTimedAudit, type TimedAudit } from './timed-audit.ts'
 
 export interface VerifyOptions extends ConnectionOptions {
   readonly threads?: number
@@ -55,10 +55,11 @@ export function verifyElection(
       if (!read.ok && read.error.code === 'urn-wrong') throw auditFailure(read.error.detail)
       return { certified, urn: orFail(read), genesis: await client.genesis() }
     })
+
     const { bytes, record, height } = certified
     reporter.progress(`${bytes} bytes, certified at height ${height}; verifying`)
     const threads = startAuditThreads(bytes, options.threads)
-    const audit = await timedAudit(file.shared(), reporter, threads, reporter.signal(), {
+    const audit = await runTimedAudit(file.shared(), reporter, threads, reporter.signal(), {
       proofs: proofsFileOf(record),
       companion: companionFileOf(record),
       record,

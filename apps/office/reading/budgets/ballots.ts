@@ -1,12 +1,12 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
 import {
   cellOf,
-  centsOf,
   malformed,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
-  wholeOf,
+  toCents,
+  toWhole,
 } from './sections.ts'
 
 export const VOTE_TYPES = ['approval', 'choose-1', 'cumulative', 'scoring', 'ordinal'] as const
@@ -32,7 +32,7 @@ const MEASURES: Readonly<Record<string, (ballot: BudgetBallot, form: BallotForm)
   length: ({ projects }) => [projects.length],
   sum_cost: ({ projects }, { costs }) => [projects.reduce((sum, project) => sum + costs[project]!, 0)],
   points: ({ points }) => points,
-  sum_points: ({ points }) => [points.reduce((sum, given) => sum + given, 0)],
+  sum_points: ({ points }) => [points.reduce((sum, added) => sum + added, 0)],
 }
 
 /** The keys of META that limit a ballot. */
@@ -47,48 +47,51 @@ export function hasPoints(type: VoteType): boolean {
 }
 
 /** Reads all ballots. Throws an `OfficeError` at the first one that is unclear or breaks a limit. */
-export function ballotsOf(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
+export function parseBallots(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
   const { VOTES } = sections
   if (VOTES.rows.length === 0) return []
-  const pointsOf = pointsReader(sections, form)
+
+  const pointsOf = createPointsReader(sections, form)
   const numbers = new Map(form.ids.map((id, project) => [id, project]))
   const ballots = VOTES.rows.map((row) => {
-    const projects = itemsOf(cellOf(VOTES, row, 'vote')!).map(({ text, line }) => {
+    const projects = splitItems(cellOf(VOTES, row, 'vote')!).map(({ text, line }) => {
       const project = numbers.get(text)
       if (project === undefined) throw malformed(`there is no project "${text}"; correct the ballot`, line)
       return project
     })
     const ballot = { projects, points: pointsOf(projects, cellOf(VOTES, row, 'points')) }
-    const fault = faultOf(ballot, form.type)
+    const fault = findBallotFault(ballot, form.type)
     if (fault !== undefined) throw malformed(`the ballot ${fault}; correct it or remove it`, row.number)
     return ballot
   })
+
   checkLimits(ballots, VOTES, form)
   return ballots
 }
 
-function pointsReader(
+function createPointsReader(
   { PROJECTS, VOTES }: PabulibSections,
   { type, meta, ids }: BallotForm,
 ): (projects: readonly number[], points: PabulibCell | undefined) => readonly number[] {
   if (VOTES.columns.includes('points')) {
     if (!hasPoints(type)) throw malformed(`VOTES has points, but vote_type is ${type}; correct one of them`)
-    return (_, points) => itemsOf(points!).map(wholeOf)
+    return (_, points) => splitItems(points!).map(toWhole)
   }
   if (!hasPoints(type)) return (projects) => projects.map(() => 1)
+
   // Places give points such as 3, 2, 1. This is safe to assume only if the stated scores can confirm it.
   if (type !== 'ordinal' || !PROJECTS.columns.includes('score'))
     throw malformed('the file does not say how many points a ballot gives; add a column points to VOTES')
   const length = meta.get('max_length')
-  const max = length === undefined ? ids.length : wholeOf(length)
+  const max = length === undefined ? ids.length : toWhole(length)
   return (projects) => projects.map((_, place) => max - place)
 }
 
-function itemsOf(cell: PabulibCell): readonly PabulibCell[] {
+function splitItems(cell: PabulibCell): readonly PabulibCell[] {
   return cell.text === '' ? [] : cell.text.split(',').map((item) => ({ ...cell, text: item.trim() }))
 }
 
-function faultOf({ projects, points }: BudgetBallot, type: VoteType): string | undefined {
+function findBallotFault({ projects, points }: BudgetBallot, type: VoteType): string | undefined {
   if (new Set(projects).size < projects.length) return 'names a project twice'
   if (points.length !== projects.length) return 'does not have one number of points for each of its projects'
   return type === 'choose-1' && projects.length > 1 ? 'chooses more than one project' : undefined
@@ -99,9 +102,11 @@ function checkLimits(ballots: readonly BudgetBallot[], { rows }: PabulibSection,
     for (const side of ['min', 'max']) {
       const cell = form.meta.get(`${side}_${name}`)
       if (cell === undefined) continue
-      const limit = name === 'sum_cost' ? centsOf(cell) : wholeOf(cell)
+      const limit = name === 'sum_cost' ? toCents(cell) : toWhole(cell)
       const isBeyond = (value: number): boolean => (side === 'min' ? value < limit : value > limit)
-      const index = ballots.findIndex((one) => one.projects.length > 0 && measure(one, form).some(isBeyond))
+      const index = ballots.findIndex(
+        (ballot) => ballot.projects.length > 0 && measure(ballot, form).some(isBeyond),
+      )
       if (index === -1) continue
       const remedy = `remove the ballot, or remove the limit on line ${cell.line}`
       throw malformed(`the ballot breaks ${cell.name} ${cell.text}; ${remedy}`, rows[index]!.number)

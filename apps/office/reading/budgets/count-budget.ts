@@ -64,12 +64,12 @@ export async function countBudgetFile(
 
 /** Counts a budget. Throws an `OfficeError` if the rule is unknown or does not fit the ballots. */
 export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}): BudgetCount {
-  const funding = options.funding ?? statedFunding(budget, options)
-  const named = projectsOf(budget, options.withdraw ?? [], '--withdraw')
+  const funding = options.funding ?? requireStatedFunding(budget, options)
+  const named = findProjects(budget, options.withdraw ?? [], '--withdraw')
   const withdrawn = [
-    ...new Set([...projectsOf(budget, commentedIds(budget, 'withdrawn') ?? [], 'comment'), ...named]),
+    ...new Set([...findProjects(budget, findCommentedIds(budget, 'withdrawn') ?? [], 'comment'), ...named]),
   ]
-  const tieOrder = options.tieOrder ?? commentedIds(budget, 'tieOrder')
+  const tieOrder = options.tieOrder ?? findCommentedIds(budget, 'tieOrder')
   const rule: BudgetCount['rule'] = {
     kind: 'budget',
     amount: budget.amount,
@@ -77,15 +77,16 @@ export function countBudget(budget: PabulibBudget, options: BudgetOptions = {}):
     costs: budget.costs,
     tooCostly: funding === 'greedy-no-skip' ? 'stop' : 'skip',
     minimumVotes: Math.max(1, options.minimumVotes ?? budget.minimumVotes),
-    ...(tieOrder !== undefined && { tieOrder: orderOf(budget, tieOrder, withdrawn) }),
+    ...(tieOrder !== undefined && { tieOrder: parseTieOrder(budget, tieOrder, withdrawn) }),
   }
+
   const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
   const count = { budget, funding, rule, withdrawn }
   if (funding.startsWith('greedy')) return { ...count, verdict: fundProjects(rule, votes) }
-  return { ...count, ...byEqualShares(count, votes) }
+  return { ...count, ...fundByEqualShares(count, votes) }
 }
 
-function byEqualShares(
+function fundByEqualShares(
   { budget, funding, rule, withdrawn }: Omit<BudgetCount, 'verdict'>,
   votes: readonly bigint[],
 ): Pick<BudgetCount, 'verdict' | 'shares' | 'comparison'> {
@@ -93,6 +94,7 @@ function byEqualShares(
     const content = budget.ballots === undefined ? 'only totals' : `${budget.type} ballots`
     throw usageError(`Equal Shares needs approval ballots, but the file has ${content}; use --funding greedy`)
   }
+
   const ballots = budget.ballots.map(({ projects }) => projects)
   const projects = [...votes.keys()]
   const shares = countEqualShares(ballots, {
@@ -106,8 +108,10 @@ function byEqualShares(
       'budget-too-large',
       `Equal Shares needs more than ${SHARES_STEPS_MAX} steps for this file; choose a --funding without add1`,
     )
-  const verdict = verdictOf(rule, shares.funded)
+
+  const verdict = buildVerdict(rule, shares.funded)
   if (!funding.endsWith('comparison')) return { verdict, shares }
+
   const byVotes = fundProjects({ tieOrder: projects, ...rule }, votes)
   const forShares = countPreferring(ballots, shares.funded, byVotes.funded)
   const forVotes = countPreferring(ballots, byVotes.funded, shares.funded)
@@ -115,18 +119,19 @@ function byEqualShares(
   return forVotes > forShares ? { verdict: byVotes, comparison } : { verdict, shares, comparison }
 }
 
-function verdictOf({ amount, costs }: BudgetRule, funded: readonly number[]): BudgetVerdict {
+function buildVerdict({ amount, costs }: BudgetRule, funded: readonly number[]): BudgetVerdict {
   const spent = funded.reduce((sum, project) => sum + costs[project]!, 0)
   const status = funded.length === 0 ? 'nobody' : 'funded'
   return { kind: 'budget', status, funded, spent, left: amount - spent, ties: [], undecided: [] }
 }
 
-function statedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions): FundingRule {
+function requireStatedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions): FundingRule {
   const remedy = `say how to count with --funding: ${FUNDINGS.join(', ')}`
   if (meta.get('comment')?.text.includes(COMMENTS.undecided))
     throw usageError(`the file says that its election has funded no project; to count it anyway, ${remedy}`)
   const division = [...meta.keys()].find((key) => key.startsWith('budget_per_'))
   if (division !== undefined) throw usageError(`psephos cannot apply ${division}; to ignore it, ${remedy}`)
+
   const stated = meta.get('rule')?.text
   if (stated === undefined) throw usageError(`the file names no rule; ${remedy}`)
   if (stated === GREEDY_WITH_MINIMUM) {
@@ -139,7 +144,7 @@ function statedFunding({ meta }: PabulibBudget, { minimumVotes }: BudgetOptions)
 }
 
 /** Returns the projects that the last comment of a kind lists, as far as the file has them. */
-function commentedIds(
+function findCommentedIds(
   { meta, ids }: PabulibBudget,
   kind: keyof typeof COMMENTS,
 ): readonly string[] | undefined {
@@ -150,7 +155,7 @@ function commentedIds(
   return list?.split(', ').filter((id) => ids.includes(id))
 }
 
-function projectsOf({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {
+function findProjects({ ids }: PabulibBudget, named: readonly string[], option: string): readonly number[] {
   const unknown = named.find((id) => !ids.includes(id))
   if (unknown !== undefined)
     throw usageError(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
@@ -158,12 +163,12 @@ function projectsOf({ ids }: PabulibBudget, named: readonly string[], option: st
   return named.map((id) => ids.indexOf(id))
 }
 
-function orderOf(
+function parseTieOrder(
   budget: PabulibBudget,
   named: readonly string[],
   withdrawn: readonly number[],
 ): readonly number[] {
-  const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
+  const order = [...new Set([...findProjects(budget, named, '--tie-order'), ...withdrawn])]
   const missing = budget.ids.filter((_, project) => !order.includes(project))
   if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)
   return order

@@ -14,21 +14,21 @@ import { isFailure } from '../../error.ts'
 import {
   type BallotForm,
   type BudgetBallot,
-  ballotsOf,
   hasPoints,
   LIMIT_KEYS,
+  parseBallots,
   VOTE_TYPES,
 } from './ballots.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
   cellOf,
-  centsOf,
   malformed,
   type PabulibCell,
   type PabulibSection,
   type PabulibSections,
-  sectionsOf,
-  wholeOf,
+  splitSections,
+  toCents,
+  toWhole,
 } from './sections.ts'
 
 /** The content of a file. Amounts are in cents. The lists about projects are in the order of the file. */
@@ -75,58 +75,62 @@ const USED_KEYS = [
 /** Reads the text of a Pabulib file. */
 export function readPabulib(text: string): Result<PabulibBudget, CodedError> {
   try {
-    return ok(budgetOf(sectionsOf(text)))
+    return ok(parseBudget(splitSections(text)))
   } catch (error) {
     if (isFailure(error)) return refuse(error.code, error.message)
     throw error
   }
 }
 
-function budgetOf(sections: PabulibSections): PabulibBudget {
+function parseBudget(sections: PabulibSections): PabulibBudget {
   const { PROJECTS } = sections
-  const form = formOf(sections)
+  const form = parseForm(sections)
   const { meta, ids, type } = form
-  const ballots = ballotsOf(sections, form)
+  const ballots = parseBallots(sections, form)
+
   const totalsColumn = hasPoints(type) ? 'score' : 'votes'
-  const stated = ballots.length === 0 ? columnOf(PROJECTS, totalsColumn)?.map(wholeOf) : undefined
+  const stated = ballots.length === 0 ? columnOf(PROJECTS, totalsColumn)?.map(toWhole) : undefined
   const [voters, minimum] = [meta.get('num_votes'), meta.get(MINIMUM_KEY)].map(
-    (cell) => cell && wholeOf(cell),
+    (cell) => cell && toWhole(cell),
   )
   const hasOnlyTotals = stated !== undefined && voters !== 0
   const names = columnOf(PROJECTS, 'name')
+
   return {
     ...form,
     sections,
-    amount: centsOf(required(meta, 'budget')),
+    amount: toCents(requireKey(meta, 'budget')),
     minimumVotes: minimum ?? 0,
     names: ids.map((id, project) => names?.[project]?.text || id),
     ...(hasOnlyTotals
       ? { totals: stated, ballots: undefined, voters }
-      : { totals: totalsOf(ballots, PROJECTS, form), ballots, voters: ballots.length }),
+      : { totals: addUpBallots(ballots, PROJECTS, form), ballots, voters: ballots.length }),
     // Pabulib uses 2 and 3 for projects that were funded outside the stated rule.
     selected: columnOf(PROJECTS, 'selected')?.flatMap((cell, project) =>
-      wholeOf(cell) === 1 ? [project] : [],
+      toWhole(cell) === 1 ? [project] : [],
     ),
     leftOut: hasOnlyTotals
-      ? leftOutOf(sections, meta, USED_KEYS, [totalsColumn])
-      : leftOutOf(sections, meta, [...USED_KEYS, ...LIMIT_KEYS], ['votes', 'score']),
+      ? listLeftOut(sections, meta, USED_KEYS, [totalsColumn])
+      : listLeftOut(sections, meta, [...USED_KEYS, ...LIMIT_KEYS], ['votes', 'score']),
   }
 }
 
-function formOf({ META, PROJECTS }: PabulibSections): BallotForm {
+function parseForm({ META, PROJECTS }: PabulibSections): BallotForm {
   const meta = new Map(
     META.rows.map((row) => {
       const name = cellOf(META, row, 'key')!.text
       return [name, { ...cellOf(META, row, 'value')!, name }]
     }),
   )
-  const { text, line } = required(meta, 'vote_type')
-  const type = VOTE_TYPES.find((one) => one === text)
+
+  const { text, line } = requireKey(meta, 'vote_type')
+  const type = VOTE_TYPES.find((known) => known === text)
   if (type === undefined)
     throw malformed(`vote_type is "${text}"; write one of ${VOTE_TYPES.join(', ')}`, line)
   const unmarked = meta.get('default_score')
-  if (unmarked !== undefined && wholeOf(unmarked) !== 0)
+  if (unmarked !== undefined && toWhole(unmarked) !== 0)
     throw malformed('default_score must be 0; write all points on the ballots', unmarked.line)
+
   const ids = columnOf(PROJECTS, 'project_id')!
   if (ids.length === 0 || ids.length > PROJECTS_MAX)
     throw malformed(`there are ${ids.length} projects; a file can have 1 to ${PROJECTS_MAX}`)
@@ -134,16 +138,17 @@ function formOf({ META, PROJECTS }: PabulibSections): BallotForm {
   if (divided !== undefined)
     throw malformed(`remove the comma from project_id "${divided.text}"`, divided.line)
   checkStated(meta.get('num_projects'), ids.length, 'PROJECTS')
-  return { meta, type, ids: ids.map((id) => id.text), costs: columnOf(PROJECTS, 'cost')!.map(centsOf) }
+  return { meta, type, ids: ids.map((id) => id.text), costs: columnOf(PROJECTS, 'cost')!.map(toCents) }
 }
 
 /** Adds up the ballots, and compares the sums with all that the file states about them. */
-function totalsOf(
+function addUpBallots(
   ballots: readonly BudgetBallot[],
   section: PabulibSection,
   { meta, ids }: BallotForm,
 ): readonly number[] {
   checkStated(meta.get('num_votes'), ballots.length, 'VOTES')
+
   const votes = ids.map(() => 0)
   const scores = ids.map(() => 0)
   for (const { projects, points } of ballots)
@@ -151,6 +156,7 @@ function totalsOf(
       votes[project]! += 1
       scores[project]! += points[i]!
     }
+
   for (const [project, row] of section.rows.entries()) {
     if (scores[project]! > NUMBER_MAX)
       throw malformed(`a project can get at most ${NUMBER_MAX} points`, row.number)
@@ -162,16 +168,16 @@ function totalsOf(
 
 function checkStated(
   stated: PabulibCell | undefined,
-  found: number,
+  actual: number,
   section: string,
   remedy = 'get the complete file, or correct the number',
 ): void {
-  if (stated === undefined || wholeOf(stated) === found) return
-  const fault = `${stated.name} is ${stated.text}, but the section ${section} gives ${found}`
+  if (stated === undefined || toWhole(stated) === actual) return
+  const fault = `${stated.name} is ${stated.text}, but the section ${section} gives ${actual}`
   throw malformed(`${fault}; ${remedy}`, stated.line)
 }
 
-function required(meta: BallotForm['meta'], key: string): PabulibCell {
+function requireKey(meta: BallotForm['meta'], key: string): PabulibCell {
   const cell = meta.get(key)
   if (cell === undefined) throw malformed(`META has no line for ${key}; add it`)
   return cell
@@ -181,7 +187,7 @@ function columnOf(section: PabulibSection, name: string): readonly PabulibCell[]
   return section.columns.includes(name) ? section.rows.map((row) => cellOf(section, row, name)!) : undefined
 }
 
-function leftOutOf(
+function listLeftOut(
   { META, PROJECTS, VOTES }: PabulibSections,
   meta: BallotForm['meta'],
   usedKeys: readonly string[],

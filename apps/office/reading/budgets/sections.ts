@@ -32,7 +32,7 @@ export interface PabulibCell {
 }
 
 /** Splits a text into its sections. Throws an `OfficeError` if a line or a cell belongs to none of them. */
-export function sectionsOf(text: string): PabulibSections {
+export function splitSections(text: string): PabulibSections {
   const rows = orFail(readDelimited(text, ';'))
   const parts: TableRow[][] = []
   for (const row of rows) {
@@ -41,14 +41,16 @@ export function sectionsOf(text: string): PabulibSections {
     else if (title === SECTIONS[parts.length]) parts.push([])
     else throw malformed('a Pabulib file consists of META, PROJECTS and VOTES, in this order', row.number)
   }
+
   const [meta = [], projects = [], votes = []] = parts
   const [comment] = [projects, votes].flatMap((part) => findCommentedRows(part.slice(1)))
   if (comment !== undefined)
     throw malformed('this seems to be a comment; remove the line, or its # or //', comment.number)
+
   const sections = {
-    META: sectionOf('META', meta),
-    PROJECTS: sectionOf('PROJECTS', projects),
-    VOTES: sectionOf('VOTES', votes),
+    META: parseSection('META', meta),
+    PROJECTS: parseSection('PROJECTS', projects),
+    VOTES: parseSection('VOTES', votes),
   }
   checkBallotLines(sections.VOTES.rows, text)
   return sections
@@ -62,7 +64,7 @@ function checkBallotLines(rows: readonly TableRow[], text: string): void {
     throw malformed('a ballot needs ";" after voter_id; add it, or remove the line', bare.number)
 }
 
-function sectionOf(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
+function parseSection(name: SectionName, [head, ...rows]: readonly TableRow[]): PabulibSection {
   const columns = head?.cells.map((cell) => cell.toLowerCase()) ?? []
   if (!REQUIRED[name].every((column) => columns.includes(column)))
     throw malformed(
@@ -71,6 +73,7 @@ function sectionOf(name: SectionName, [head, ...rows]: readonly TableRow[]): Pab
     )
   if (columns.includes('') || new Set(columns).size < columns.length)
     throw malformed('give each column a heading of its own', head?.number)
+
   const lines = new Map<string, number>()
   for (const row of rows) {
     if (row.cells.length > columns.length)
@@ -101,7 +104,7 @@ export function cellOf(
 export const CENTS = 100
 
 /** Reads an amount as cents. It refuses three decimal places, because "1.000" can also mean a thousand. */
-export function centsOf({ name, text, line }: PabulibCell): number {
+export function toCents({ name, text, line }: PabulibCell): number {
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d{1,2}))?$/.exec(text) ?? []
   const cents = Number(whole) * CENTS + Number(decimals.padEnd(2, '0'))
   if (cents <= NUMBER_MAX * CENTS) return cents
@@ -109,7 +112,7 @@ export function centsOf({ name, text, line }: PabulibCell): number {
 }
 
 /** Reads a whole number. */
-export function wholeOf({ name, text, line }: PabulibCell): number {
+export function toWhole({ name, text, line }: PabulibCell): number {
   if (/^\d+(\.0)?$/.test(text) && Number(text) <= NUMBER_MAX) return Number(text)
   throw malformed(`${name} is "${text}"; write a whole number from 0 to ${NUMBER_MAX}`, line)
 }

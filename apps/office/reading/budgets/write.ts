@@ -30,13 +30,14 @@ export interface ElectionBudget {
 type Rows = readonly (readonly string[])[]
 
 /** Writes the file of an election. Its section VOTES is empty, because the trustees decrypt only totals. */
-export function electionPabulib(budget: ElectionBudget): string {
+export function formatElectionBudget(budget: ElectionBudget): string {
   const { answers, rule, votes, verdict, withdrawn = [] } = budget
   const ids = answers.map((_, project) => String(project + 1))
   // Programs that read such a file expect the projects in the order in which they are funded.
   const order = [...(rule.tieOrder ?? answers.keys())]
-    .filter((one) => !withdrawn.includes(one) && !rule.cannotWin?.includes(one))
-    .sort((one, other) => compareVotes(votes[one]!, votes[other]!))
+    .filter((project) => !withdrawn.includes(project) && !rule.cannotWin?.includes(project))
+    .sort((a, b) => compareVotes(votes[a]!, votes[b]!))
+
   const meta = new Map([
     ['description', budget.title],
     ['instance', budget.election],
@@ -49,20 +50,26 @@ export function electionPabulib(budget: ElectionBudget): string {
   meta.set('currency', rule.currency)
   addComments(meta, [
     'The section VOTES is empty, because only the totals were decrypted, never a single ballot.',
-    ...withdrawn.map((one) => `Project ${ids[one]} was withdrawn, and is left out.`),
+    ...withdrawn.map((project) => `Project ${ids[project]} was withdrawn, and is left out.`),
     ...(budget.isWeighted ? ["The votes are sums of the voters' weights."] : []),
-    ...verdictComments(rule, verdict, ids),
+    ...commentOnVerdict(rule, verdict, ids),
   ])
-  const rows = order.map((one) => [ids[one]!, String(rule.costs[one]), String(votes[one]), answers[one]!])
+
+  const rows = order.map((project) => [
+    ids[project]!,
+    String(rule.costs[project]),
+    String(votes[project]),
+    answers[project]!,
+  ])
   return sectionsText({
     META: [['key', 'value'], ...meta],
-    PROJECTS: withSelected([['project_id', 'cost', 'votes', 'name'], ...rows], order, verdict),
+    PROJECTS: setSelected([['project_id', 'cost', 'votes', 'name'], ...rows], order, verdict),
     VOTES: [['voter_id', 'vote']],
   })
 }
 
 /** Writes a counted file again, with the rule that was used and the projects that it funds. */
-export function countedPabulib({ budget, funding, rule, withdrawn, verdict }: BudgetCount): string {
+export function formatCountedBudget({ budget, funding, rule, withdrawn, verdict }: BudgetCount): string {
   const { ids, sections } = budget
   const meta = new Map([...budget.meta].map(([key, { text }]) => [key, text]))
   const withdrawnIds = withdrawn.map((project) => ids[project]).join(', ')
@@ -70,11 +77,12 @@ export function countedPabulib({ budget, funding, rule, withdrawn, verdict }: Bu
   addComments(meta, [
     'The rule and the column selected are those of a count by psephos.',
     ...(withdrawn.length === 0 ? [] : [`${COMMENTS.withdrawn}${withdrawnIds}.`]),
-    ...verdictComments(rule, verdict, ids),
+    ...commentOnVerdict(rule, verdict, ids),
   ])
+
   return sectionsText({
     META: [['key', 'value'], ...meta],
-    PROJECTS: withSelected(rowsOf(sections.PROJECTS), [...ids.keys()], verdict),
+    PROJECTS: setSelected(rowsOf(sections.PROJECTS), [...ids.keys()], verdict),
     VOTES: rowsOf(sections.VOTES),
   })
 }
@@ -92,7 +100,7 @@ function addComments(meta: Map<string, string>, comments: readonly string[]): vo
   meta.set('comment', [earlier, ...comments.map((text, i) => `#${first + i}: ${text}`)].join(' '))
 }
 
-function verdictComments(
+function commentOnVerdict(
   { tieOrder, cannotWin = [] }: BudgetRule,
   verdict: BudgetVerdict | undefined,
   ids: readonly string[],
@@ -100,19 +108,19 @@ function verdictComments(
   if (verdict === undefined) return [COMMENTS.undecided]
   if (verdict.status === 'tied') return ['A tie is open, so the file does not say which projects are funded.']
   const order = tieOrder
-    ?.filter((one) => !cannotWin.includes(one))
+    ?.filter((project) => !cannotWin.includes(project))
     .map((project) => ids[project])
     .join(', ')
   return order === undefined ? [] : [`${COMMENTS.tieOrder}${order}.`]
 }
 
 /** Sets the column `selected`, or removes it if the result is open. `order` has the project of each row. */
-function withSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdict | undefined): Rows {
+function setSelected(rows: Rows, order: readonly number[], verdict: BudgetVerdict | undefined): Rows {
   const head = rows[0]!
   const at = head.includes('selected') ? head.indexOf('selected') : head.length
   const isDecided = verdict !== undefined && verdict.status !== 'tied'
   const column = isDecided
-    ? ['selected', ...order.map((one) => (verdict.funded.includes(one) ? '1' : '0'))]
+    ? ['selected', ...order.map((project) => (verdict.funded.includes(project) ? '1' : '0'))]
     : []
   return rows.map((row, i) => [...row.slice(0, at), ...column.slice(i, i + 1), ...row.slice(at + 1)])
 }

@@ -59,6 +59,7 @@ export function findLaterDecisions(
       draft.uuid !== record.draft.uuid &&
       requests?.waiting.some(({ id }) => whole !== undefined && equalBytes(id, whole.id)),
   )
+
   // The result drops all waiting cancellations.
   const droppedUntil = kind === 'cancel' && hasResult(record) ? (record.ending?.count?.begunAt ?? 0) : 0
   const knownUntil = Math.max(droppedUntil, request.expiresAt - lifetimeOf(kind) - stepOf(kind))
@@ -104,7 +105,7 @@ function listDecisions(records: readonly ElectionRecord[], asked: Kind): readonl
       }),
     ])
     .filter((decision) => kinds.includes(decision.kind) && !(asked === 'totals' && isMoveWhileOpen(decision)))
-    .sort((one, other) => one.time - other.time)
+    .sort((a, b) => a.time - b.time)
 }
 
 /** Whether a decision has moved a closing that was still to come. No totals can precede it without a reopening. */

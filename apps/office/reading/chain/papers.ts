@@ -36,7 +36,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
-import { repeatedIn } from '../drafts/labels.ts'
+import { findLookalike } from '../drafts/labels.ts'
 import { isYes } from '../drafts/provisions.ts'
 import { loadShown } from '../tables/election-json.ts'
 
@@ -142,7 +142,7 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
     .filter(({ corrected, read }) => corrected.length === 0 && !hasEndedWithoutResult(read.record))
     .map(({ read }) => read.record)
   for (const record of records) {
-    const fault = faultOfTerms(record, records[0]!) ?? faultOfName(record, records)
+    const fault = findTermsFault(record, records[0]!) ?? findNameFault(record, records)
     if (fault === undefined) continue
     throw new OfficeError(
       'papers-unlike',
@@ -152,7 +152,7 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
   }
 }
 
-function faultOfTerms(paper: ElectionRecord, first: ElectionRecord): string | undefined {
+function findTermsFault(paper: ElectionRecord, first: ElectionRecord): string | undefined {
   if (isCorrectedElectionCopy(paper))
     return 'corrects another election, so its count would not wait for the other papers'
   return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
@@ -160,16 +160,16 @@ function faultOfTerms(paper: ElectionRecord, first: ElectionRecord): string | un
     : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`
 }
 
-function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
+function findNameFault(paper: ElectionRecord, papers: readonly ElectionRecord[]): string | undefined {
   if (!provisionsOf(paper).returnCodes) return undefined
-  return repeatedIn(papers.map(({ draft }) => draft.name)) === paper.draft.name
+  return findLookalike(papers.map(({ draft }) => draft.name)) === paper.draft.name
     ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
     : undefined
 }
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
 function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
-  const live = currentRecords(group).filter((one) => !hasEndedWithoutResult(one))
+  const live = currentRecords(group).filter((record) => !hasEndedWithoutResult(record))
   return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
 
@@ -177,8 +177,9 @@ function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
 export function papersJson(group: PaperGroup): object {
   const { id, series, spares, returnCodes } = papersPlan(group)
   const records = currentRecords(group)
-  const live = records.filter((one) => !hasEndedWithoutResult(one))
+  const live = records.filter((record) => !hasEndedWithoutResult(record))
   const timed = live.length > 0 ? live : records
+
   return {
     election: id,
     name: series.name,
@@ -219,6 +220,7 @@ export interface ShownPapers extends PapersPlan {
 export async function loadPapers(file: string): Promise<ShownPapers | undefined> {
   const { data } = SHOWN.safeParse(await loadShown(file))
   if (data === undefined) return undefined
+
   const series = ofFile(
     file,
     checkedJson('election-invalid', () => requireSeries(data.series)),

@@ -69,12 +69,12 @@ export function requestId({ change, reason, expiresAt }: ChangeRequest): string 
 }
 
 /** Returns the id by which people name a request for any act. */
-export function idOf(one: AnyRequested): string {
-  return isChange(one) ? requestId(one.request) : toHex(one.whole!.id).slice(0, ID_DIGITS)
+export function idOf(requested: AnyRequested): string {
+  return isChange(requested) ? requestId(requested.request) : toHex(requested.whole!.id).slice(0, ID_DIGITS)
 }
 
-export function isChange<T extends AnyRequested>(one: T): one is T & RequestedChange {
-  return isPlanChange(one.request.change)
+export function isChange<T extends AnyRequested>(requested: T): requested is T & RequestedChange {
+  return isPlanChange(requested.request.change)
 }
 
 /** Describes why an act is impossible in an election of any protocol version; undefined if it is possible. */
@@ -88,36 +88,39 @@ interface Pending extends AnyRequested, Pick<WaitingRequest, 'signers' | 'retrac
 
 /** Returns all requests that a record holds, including those that have expired or become impossible. */
 export function pendingIn(record: ElectionRecord): readonly Pending[] {
-  const older = (record.changes?.pending ?? []).map((one) => ({
-    ...one,
+  const older = (record.changes?.pending ?? []).map((pending) => ({
+    ...pending,
     record,
-    missing: record.draft.registrarThreshold - supportersOf(one).length,
+    missing: record.draft.registrarThreshold - supportersOf(pending).length,
   }))
-  const newer = (record.requests?.waiting ?? []).map((one) => {
-    const { id, elections, act: change, reason, expiresAt, signers, retracted } = one
+  const newer = (record.requests?.waiting ?? []).map((pending) => {
+    const { id, elections, act: change, reason, expiresAt, signers, retracted } = pending
     const request = { change, reason, expiresAt }
-    const missing = countMissingSignatures(record, one)
+    const missing = countMissingSignatures(record, pending)
     return { record, request, whole: { id, elections }, signers, retracted, missing }
   })
   return [...older, ...newer]
 }
 
 export function pendingOf({ record, request, whole }: AnyRequested): Pending | undefined {
-  return pendingIn(record).find((one) =>
-    whole && one.whole ? equalBytes(whole.id, one.whole.id) : isSameRequested(one.request, request),
+  return pendingIn(record).find((pending) =>
+    whole && pending.whole
+      ? equalBytes(whole.id, pending.whole.id)
+      : isSameRequested(pending.request, request),
   )
 }
 
-export function isSameRequested(one: AnyRequested['request'], other: AnyRequested['request']): boolean {
-  const { change, reason, expiresAt } = one
-  return reason === other.reason && expiresAt === other.expiresAt && isSameRegistrarAct(change, other.change)
+export function isSameRequested(a: AnyRequested['request'], b: AnyRequested['request']): boolean {
+  const { change, reason, expiresAt } = a
+  return reason === b.reason && expiresAt === b.expiresAt && isSameRegistrarAct(change, b.change)
 }
 
 /** Returns who has made a change or `unstrike` by this request, or any other act by any request. */
 export function agreementOn({ record, request, whole }: AnyRequested): MadeAct | undefined {
   const { change: act } = request
   const { ending } = record
-  if (isPlanChange(act)) return madeChanges(record).find((one) => isSameRequested(one.request, request))
+  if (isPlanChange(act)) return madeChanges(record).find((made) => isSameRequested(made.request, request))
+
   switch (act.kind) {
     case 'unstrike':
       return whole && record.unstrikes?.find(({ id }) => equalBytes(id, whole.id))
@@ -133,7 +136,9 @@ export function agreementOn({ record, request, whole }: AnyRequested): MadeAct |
       return totals && isSameRegistrarAct(act, { ...act, totals }) ? ending?.totals : undefined
     }
     case 'succeed':
-      return successionsOf(record).find((one) => isSameRegistrarAct(act, { ...one, kind: act.kind }))
+      return successionsOf(record).find((succession) =>
+        isSameRegistrarAct(act, { ...succession, kind: act.kind }),
+      )
   }
 }
 
@@ -146,6 +151,7 @@ export function outcomeOf<A extends WholeAct>(
   const { record, request, vacant } = asked
   const pending = now < request.expiresAt ? pendingOf(asked) : undefined
   const common = { record, request, whole: asked.whole ?? pending?.whole, ...(vacant && { vacant }) }
+
   const made = agreementOn(asked)
   if (made !== undefined) return { ...common, state: 'made', signers: made.signers, missing: 0 }
   if (pending === undefined) {
@@ -157,11 +163,13 @@ export function outcomeOf<A extends WholeAct>(
       missing: countMissingSignatures(record, unsigned, vacant),
     }
   }
+
   const signers = supportersOf(pending)
   // The signers of a request for several elections may all have their seats in the other ones.
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
   const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
   const missing = countMissingSignatures(record, { ...pending, act: request.change }, vacant)
+
   const outdatedBy = isOpen ? findLaterDecisions(common, group) : []
   if (outdatedBy.length > 0) return { ...common, state: 'lapsed', signers, missing, outdatedBy }
   return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing }
@@ -176,6 +184,7 @@ export function countDeadline(record: ElectionRecord, isHeld: boolean): number |
 /** Returns the time from which a waiting request can no longer be signed. */
 export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequested): number {
   if (['totals', 'declare', 'succeed'].includes(change.kind) || !isBeforeCount(record)) return expiresAt
+
   // From protocol version 5 on, a count waits for a request that lacks signatures.
   const holdsCount = applies('endings', record) && change.kind !== 'open' && change.kind !== 'close'
   const end = countDeadline(record, holdsCount) ?? (holdsCount ? Infinity : closingOf(record))
@@ -190,7 +199,7 @@ export function waitingActs(
   now: number = Date.now(),
   group: readonly ElectionRecord[] = records,
 ): readonly AnyStatus[] {
-  return statusesIn(records, now, group).filter(({ state }) => state === 'waiting')
+  return listStatuses(records, now, group).filter(({ state }) => state === 'waiting')
 }
 
 /** Returns the requests for changes of plans that can still be signed. */
@@ -209,18 +218,18 @@ export function dormantRequests(
   records: readonly ElectionRecord[],
   now: number = Date.now(),
 ): readonly AnyStatus[] {
-  return statusesIn(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
+  return listStatuses(records, now, records).filter(({ record, state, signers, request, outdatedBy }) => {
     const isClosing = isBeforeCount(record) && ['move', 'close'].includes(request.change.kind)
     return outdatedBy !== undefined || (state === 'lapsed' && signers.length > 0 && isClosing)
   })
 }
 
-function statusesIn(
+function listStatuses(
   records: readonly ElectionRecord[],
   now: number,
   group: readonly ElectionRecord[],
 ): readonly AnyStatus[] {
-  return records.flatMap(pendingIn).map((one) => outcomeOf(one, now, group))
+  return records.flatMap(pendingIn).map((pending) => outcomeOf(pending, now, group))
 }
 
 /** Returns the registrars that have signed a waiting request and retracted. They cannot sign it again. */
@@ -246,7 +255,10 @@ export function registrarNames(
   genesis: Pick<CertifiedGenesis, 'nameOf'>,
   time: number = Infinity,
 ): readonly string[] {
-  const then = requests && { ...requests, successions: requests.successions.filter((one) => one.time < time) }
+  const then = requests && {
+    ...requests,
+    successions: requests.successions.filter((succession) => succession.time < time),
+  }
   const keys = registrarsOf({ draft, ...(then && { requests: then }) })
   return seats.map((seat) => nameOf(genesis, 'registrar', keys[seat]!))
 }

@@ -88,12 +88,12 @@ export function requestsOf(
 ): readonly SignatureRequest[] {
   return records
     .flatMap((record) => [
-      roll(record),
-      returnKey(record),
-      strikes(record, now),
-      statements(record, now),
-      ...changes(record, now, group),
-      ...endingActs(record, records, now),
+      findRollRequest(record),
+      findKeyRequest(record),
+      findStrikesRequest(record, now),
+      findTotalsRequest(record, now),
+      ...listChangeRequests(record, now, group),
+      ...listEndingRequests(record, records, now),
     ])
     .filter((request) => request !== undefined)
     .filter((request) => request.missing > 0 || (request.follows !== undefined && isCurrent(request, now)))
@@ -101,8 +101,8 @@ export function requestsOf(
 
 /** Returns the acts whose spare letters were valid when an election was cancelled. Its copy can keep them. */
 export function lastSpareLetters(record: ElectionRecord, now: number): readonly SignatureRequest[] {
-  return changes(record, now, []).filter(
-    (one) => one.missing === 0 && one.follows === 'spare-letter' && !isRevoked(one),
+  return listChangeRequests(record, now, []).filter(
+    (request) => request.missing === 0 && request.follows === 'spare-letter' && !isRevoked(request),
   )
 }
 
@@ -113,12 +113,12 @@ export function lastSpareLetters(record: ElectionRecord, now: number): readonly 
 export function unfinishedMove(papers: readonly ElectionRecord[], now: number): SignatureRequest | undefined {
   const moves = requestsOf(papers, now).filter(({ asked }) => asked?.change.kind === 'move')
   for (const made of moves.filter(({ missing }) => missing === 0))
-    for (const record of papers.filter((one) => !applies('requests', one))) {
+    for (const record of papers.filter((paper) => !applies('requests', paper))) {
       const change = { kind: 'move', from: closingOf(record), to: closingOf(made.record) } as const
       const isBehind = madeChanges(made.record).some(
         ({ request }) => request.change.kind === 'move' && request.change.from === change.from,
       )
-      const isAsked = moves.some((one) => one.record === record && one.missing > 0)
+      const isAsked = moves.some((request) => request.record === record && request.missing > 0)
       if (!isBehind || isAsked || faultOfChange(record, change, now) !== undefined) continue
       const asked = { ...made.asked!, change, expiresAt: change.to }
       return { ...made, record, asked, ...signaturesOf(record, [], requestDeadline(asked, [record])) }
@@ -150,9 +150,10 @@ export function awaits({ missing, awaited }: SignatureProgress, registrar: Uint8
 }
 
 /** Of rival rolls, the one with the most signatures counts here. */
-function roll(record: ElectionRecord): SignatureRequest | undefined {
+function findRollRequest(record: ElectionRecord): SignatureRequest | undefined {
   const { draft, rolls } = record
   if (record.roll === undefined && !isDraft(record)) return undefined
+
   const { signers = [] } =
     record.roll ?? rolls.toSorted((a, b) => b.signers.length - a.signers.length)[0] ?? {}
   const indexes = signers.map((signer) => currentOrFormerRegistrarSeatOf(record, signer))
@@ -166,7 +167,7 @@ function roll(record: ElectionRecord): SignatureRequest | undefined {
   }
 }
 
-function returnKey(record: ElectionRecord): SignatureRequest | undefined {
+function findKeyRequest(record: ElectionRecord): SignatureRequest | undefined {
   if (!isDraft(record) || record.roll === undefined || !lacksReturnKey(record)) return undefined
   return {
     kind: 'return-key',
@@ -180,21 +181,25 @@ function returnKey(record: ElectionRecord): SignatureRequest | undefined {
 }
 
 /** The record does not say who has struck off whom. So all registrars are awaited, and at least one must act. */
-function strikes(record: ElectionRecord, now: number): SignatureRequest | undefined {
+function findStrikesRequest(record: ElectionRecord, now: number): SignatureRequest | undefined {
   if (!canStrikeVotersOff(record) || undecidedStrikes(record) === 0) return undefined
-  const lapse = record.requests?.strikes.find((one) => now < one.lapsesAt)?.lapsesAt
+  const lapse = record.requests?.strikes.find((strike) => now < strike.lapsesAt)?.lapsesAt
   const signatures = signaturesOf(record, [], earliest([requestDeadline('strikes', [record]), lapse]))
   return { kind: 'strikes', id: `strikes-${record.draft.uuid}`, record, ...signatures, missing: 1 }
 }
 
 /** Before protocol version 5, each registrar states the paper totals by itself. */
-function statements(record: ElectionRecord, now: number): SignatureRequest | undefined {
+function findTotalsRequest(record: ElectionRecord, now: number): SignatureRequest | undefined {
   if (applies('requests', record)) return undefined
   const stated = statedTotals(record, now)
   if (!hasCountBegun(record) || votersOnPaper(record) + stated.length === 0) return undefined
   const { agreed, needed } = totalsStatus(record, now)
-  const open = stated.filter((one) => ['waiting', 'challenging'].includes(totalsOutcome(record, one)))
+
+  const open = stated.filter((statement) =>
+    ['waiting', 'challenging'].includes(totalsOutcome(record, statement)),
+  )
   if (agreed !== undefined && open.length === 0) return undefined
+
   // If all registrars have stated totals and too few agree, each of them must count again.
   const signers = open.length === record.draft.registrars.length ? [] : open.map(({ registrar }) => registrar)
   const signatures = signaturesOf(record, signers)
@@ -202,7 +207,7 @@ function statements(record: ElectionRecord, now: number): SignatureRequest | und
   return { kind: 'totals', id: `totals-${record.draft.uuid}`, record, ...signatures, missing }
 }
 
-function changes(
+function listChangeRequests(
   record: ElectionRecord,
   now: number,
   group: readonly ElectionRecord[],
@@ -218,6 +223,7 @@ function changes(
     ...signaturesOf(record, signers, requestDeadline(asked, [record])),
     follows: followUpOf(record, asked.change),
   })
+
   return [
     ...madeChanges(record).map(({ request, signers }) => ({ ...requestOf(request, signers), missing: 0 })),
     ...waitingActs([record], now, group)
@@ -238,18 +244,21 @@ function lackingIn(waiting: AnyStatus, now: number): SignatureProgress {
 type EndingKind = Exclude<WholeAct, PlanChange>['kind']
 
 /** Returns the waiting requests that are no changes of plans, and an unsigned one for each act that is due. */
-function endingActs(
+function listEndingRequests(
   record: ElectionRecord,
-  all: readonly ElectionRecord[],
+  records: readonly ElectionRecord[],
   now: number,
 ): readonly SignatureRequest[] {
   const asked = waitingActs([record], now)
-    .filter((one) => !isChange(one))
+    .filter((waiting) => !isChange(waiting))
     .map((waiting) => {
       const kind = waiting.request.change.kind as EndingKind
       return { kind, id: idOf(waiting), record, waiting, ...lackingIn(waiting, now) }
     })
-  const due = dueActs(record, all, now).filter((kind) => !asked.some((one) => one.kind === kind))
+
+  const due = listDueActs(record, records, now).filter(
+    (kind) => !asked.some((request) => request.kind === kind),
+  )
   return [
     ...asked,
     ...due.map((kind) => {
@@ -260,12 +269,19 @@ function endingActs(
 }
 
 /** Returns the acts for which an election of protocol version 5 waits. */
-function dueActs(record: ElectionRecord, all: readonly ElectionRecord[], now: number): readonly EndingKind[] {
+function listDueActs(
+  record: ElectionRecord,
+  records: readonly ElectionRecord[],
+  now: number,
+): readonly EndingKind[] {
   if (!applies('endings', record)) return []
+
   const { awaits } = record.ending!
   const isPossible = (act: WholeAct): boolean => findRegistrarActError(record, act, now) === undefined
   const poll = record.ending?.electorates && pollIdIn(record.draft.uuid)
-  const isPollCounted = all.every((one) => !poll || pollIdIn(one.draft.uuid) !== poll || hasEnded(one))
+  const isPollCounted = records.every(
+    (member) => !poll || pollIdIn(member.draft.uuid) !== poll || hasEnded(member),
+  )
   const isDue = {
     totals:
       lacksRequiredPaperTotals(record) &&

@@ -31,7 +31,7 @@ export function signaturesOf(
 
 /** Returns the signatures under the parts of one request, which need not have a signature yet. */
 export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): SignatureProgress {
-  const each = parts.map((part) => {
+  const progresses = parts.map((part) => {
     const { record, request, signers, missing } = outcomeOf(part, now)
     const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined
     const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part), ...(part.vacant ?? [])])
@@ -41,13 +41,14 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number = Da
       awaited: awaited.filter((key) => toHex(key) !== leaving),
     }
   })
-  const once = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
+
+  const dropRepeats = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
     ...new Map(keys.map((key) => [toHex(key), key])).values(),
   ]
   return {
-    signed: once(each.flatMap(({ signed }) => signed)),
-    awaited: once(each.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
-    missing: Math.max(0, ...each.map(({ missing }) => missing)),
+    signed: dropRepeats(progresses.flatMap(({ signed }) => signed)),
+    awaited: dropRepeats(progresses.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
+    missing: Math.max(0, ...progresses.map(({ missing }) => missing)),
     deadline: Math.min(...parts.map(lapsesAt)),
   }
 }

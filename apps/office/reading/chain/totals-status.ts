@@ -40,15 +40,17 @@ export interface StatedTotals {
  */
 export function statedTotals(record: ElectionRecord, time: number): readonly StatedTotals[] {
   if (!applies('requests', record)) return record.paper?.totals ?? []
+
   const bySeat = new Map((record.ending?.totals?.signers ?? []).map((seat) => [seat, agreedTotals(record)!]))
   for (const {
     request: { change },
     signers,
   } of waitingActs([record], time))
     if (change.kind === 'totals') for (const seat of signers) bySeat.set(seat, change.totals)
+
   return [...bySeat]
     .map(([registrar, totals]) => ({ registrar, number: record.changes?.acts[registrar] ?? 0, totals }))
-    .sort((one, other) => one.registrar - other.registrar)
+    .sort((a, b) => a.registrar - b.registrar)
 }
 
 /** Returns the totals that the registrar with this public key stands for at `time`. */
@@ -146,12 +148,14 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
     const asked = oneLine(draft.questions[question]!.question)
     return [{ code, field: ['counts', question], message: (t) => `${asked} ${t.totals[code]}` }]
   }
+
   if (excessOverRoll(record, totals) !== undefined) return fault('over-roll')
   const struck = votersOnPaper(record)
   const number: readonly Problem[] =
     ballots === struck
       ? []
       : [{ code: 'other-number', message: (t) => t.totals.otherNumber({ ballots, struck }) }]
+
   if (totals.details !== undefined) {
     const question = unbalancedQuestion(draft.questions, totals)
     if (question !== undefined) return fault('unbalanced', question)
@@ -159,11 +163,12 @@ export function totalsWarnings(record: ElectionRecord, totals: PaperTotals): rea
     // An election has weights or piles, but never both.
     return fault(roll?.isWeighted === true ? 'wrong-weight' : 'too-large')
   }
+
   if (roll?.isWeighted === true) return number
   const doubts = draft.questions.flatMap((asked, question): readonly Problem[] => {
     const { blank, min, max } = boundsOf(asked)
     const row = counts[question] ?? []
-    const sum = row.reduce((all, count) => all + count, 0n)
+    const sum = row.reduce((total, count) => total + count, 0n)
     if (row.some((count) => count > ballots) || sum > BigInt(ballots) * BigInt(Math.max(1, max)))
       return fault('impossible', question)
     const blanks = blank ? (row[0] ?? 0n) : 0n

@@ -76,9 +76,9 @@ export function pollCopyOf(
   return {
     ...contentFields(electorates[0]!.record),
     name,
-    electorates: electorates.map((one) => ({
-      name: one.name,
-      ...officerFields(one.record, genesis),
+    electorates: electorates.map((electorate) => ({
+      name: electorate.name,
+      ...officerFields(electorate.record, genesis),
     })),
   }
 }
@@ -95,6 +95,7 @@ export function correctionRejection(
     : ', other registrars or other trustees'
   const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
   const original = originalOf(record)
+
   return (
     whyUncorrectable(record) ??
     (original === record.draft.uuid
@@ -134,13 +135,14 @@ export function contentFields(record: ElectionRecord): Fields {
     provisions
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
   const { eligible, weightScale } = rules ?? {}
+
   return present({
     name: draft.name,
     description,
     telephone,
-    questions: draft.questions.map((one, i) => ({
-      ...questionFields(one),
-      ...ruleFields(one, rules?.questions[i], weightScale),
+    questions: draft.questions.map((question, i) => ({
+      ...questionFields(question),
+      ...ruleFields(question, rules?.questions[i], weightScale),
     })),
     quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
     eligible: eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) },
@@ -226,6 +228,7 @@ function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }
   const names = question.answers.map((answer) => [answer].flat()[0]!)
   const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
   const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
+
   switch (rule.kind) {
     case 'none':
       return {}

@@ -35,21 +35,32 @@ export interface DraftDifference {
 export const TIME_PATH: RegExp = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest))$/
 
 /** Returns the differences from the original as voters last knew it, with its moved closing and its withdrawals. */
-export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly DraftDifference[] {
+export function compareWithOriginal(
+  original: ElectionRecord,
+  copy: WithCompanion,
+): readonly DraftDifference[] {
   // The copy of an electorate keeps the withdrawals of its poll.
   const areKept = original.ending?.electorates !== undefined || original.ending?.withdrawals !== undefined
-  const withdrawn = areKept ? [] : withdrawalsOf(original).map((one) => withdrawnName(one, original.draft))
+  const withdrawn = areKept
+    ? []
+    : withdrawalsOf(original).map((withdrawal) => withdrawnName(withdrawal, original.draft))
   const before = { ...signedFields(original), closesAt: closingOf(original), withdrawn }
+
   // A limit that equals the planned closing gives no power, and only repeats a difference of the closing.
   const idle = (['earliest', 'latest'] as const)
     .filter((limit) =>
-      [original, copy].every((one) => provisionsOf(one).closing?.[limit] === one.draft.closesAt),
+      [original, copy].every(
+        (election) => provisionsOf(election).closing?.[limit] === election.draft.closesAt,
+      ),
     )
     .map((limit) => `provisions.closing.${limit}`)
-  const all = compare([], before, { ...signedFields(copy), withdrawn: [] })
+
+  const differences = compare([], before, { ...signedFields(copy), withdrawn: [] })
   // The copy of a ballot paper names no series, because it takes the place of its original.
   const isInPlace = companionOf(copy).series === undefined
-  return all.filter(({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'))
+  return differences.filter(
+    ({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'),
+  )
 }
 
 /** Writes the old and the new value of a difference. */
@@ -75,9 +86,9 @@ export function differenceLines(
   timeZone: string,
   { stress }: Wording = FOR_SCRIPTS,
 ): readonly string[] {
-  const lines = differencesOf(original, copy).map((one) => {
-    const values = differenceValues(one, (ms) => localTimeText(ms, timeZone))
-    return `   ${oneLine(`${pathText(one.path)}: ${values.join(' -> ')}`)}`
+  const lines = compareWithOriginal(original, copy).map((difference) => {
+    const values = differenceValues(difference, (ms) => localTimeText(ms, timeZone))
+    return `   ${oneLine(`${pathText(difference.path)}: ${values.join(' -> ')}`)}`
   })
   return ['', `${stress('Differences')} from election ${original.draft.uuid}: ${lines.length}`, ...lines]
 }
@@ -92,6 +103,7 @@ function compare(path: Path, before: unknown, after: unknown): readonly DraftDif
   if (before instanceof Uint8Array && after instanceof Uint8Array)
     return equalBytes(before, after) ? [] : [{ path, before, after }]
   if (Array.isArray(before) && Array.isArray(after)) return compareLists(path, before, after)
+
   const [old, fresh] = [before, after].map(fieldsOf)
   if (!old || !fresh) return before === after ? [] : [{ path, before, after }]
   const keys = new Set([...old.keys(), ...fresh.keys()])
@@ -109,7 +121,8 @@ function compareLists(
   before: readonly unknown[],
   after: readonly unknown[],
 ): readonly DraftDifference[] {
-  const [old, fresh] = [[...before], [...after]]
+  const old = [...before]
+  const fresh = [...after]
   while (old.length > 0 && fresh.length > 0 && isDeepStrictEqual(old.at(-1), fresh.at(-1))) {
     old.pop()
     fresh.pop()

@@ -16,7 +16,7 @@ type Path = NonNullable<Problem['field']>
 type DraftProblem = Problem & { readonly detail: string }
 export type DraftRejection = CodedError<'draft-invalid'> & { readonly problems?: readonly Problem[] }
 
-function problemOf<C extends Code>(code: C, [values]: Values<C>): Problem {
+function createProblem<C extends Code>(code: C, [values]: Values<C>): Problem {
   const message = ({ draft }: Texts): string => {
     const text: string | ((values: never) => string) = draft[code]
     return typeof text === 'string' ? text : text(values as never)
@@ -59,18 +59,18 @@ export class DraftField {
 
   /** Adds the problem that has this code in `warnings.json`. */
   note<C extends Code>(code: C, ...values: Values<C>): undefined {
-    this.add(problemOf(code, values))
+    this.add(createProblem(code, values))
   }
 
   /** Adds a problem for which a command prints `reason`. */
   refuse<C extends Code>(code: C, reason: string, ...values: Values<C>): undefined {
-    this.add(problemOf(code, values), `${this.where}: ${reason}`)
+    this.add(createProblem(code, values), `${this.where}: ${reason}`)
   }
 
   /** Returns what `read` returns. If it throws a `fault`, adds the problem with this code. */
   read<T, C extends Code>(read: (where: string) => T, code: C, ...values: Values<C>): T | undefined {
     const result = checkedJson(code, () => read(this.where))
-    return result.ok ? result.value : this.add(problemOf(code, values), result.error.detail)
+    return result.ok ? result.value : this.add(createProblem(code, values), result.error.detail)
   }
 
   /** Returns the value of a result. A refusal becomes a problem in English. */

@@ -23,12 +23,12 @@ import { commonMultiple } from '../voters/weights.ts'
 import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
-import { partyCalled, readTrustees } from './draft-trustees.ts'
+import { findParty, readTrustees } from './draft-trustees.ts'
 import { checkRulesFor, provisionsFor } from './features.ts'
 import { makerNameOf, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
 import { checkText } from './questions.ts'
 import { returnCodesError } from './return-codes.ts'
-import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
+import { checkRuled, type RuledQuestions, type WrittenRules } from './rules.ts'
 import { ELECTION } from './schema.ts'
 import { attachCompanion, checkTelephone, publishedTexts } from './translations.ts'
 import { isVacancy } from './vacancy.ts'
@@ -77,18 +77,20 @@ export function readDraft(
   }: DraftFileContext,
 ): Result<AccompaniedDraft, DraftRejection> {
   const parsed = FILE.safeParse(json)
-  if (!parsed.success) return refuse('draft-invalid', issueOf(parsed.error))
+  if (!parsed.success) return refuse('draft-invalid', describeIssue(parsed.error))
   const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
+
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
   const content = collectProblems((root) => {
-    const read = contentIn({ ...file, questions: split.value.questions }, now, root)
+    const read = checkContent({ ...file, questions: split.value.questions }, now, root)
     if (read === undefined) return undefined
     checkRulesFor(version, read, root)
     return { ...read, provisions: provisionsFor(version, read.provisions, file, root) }
   })
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
+
   const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
   if (scale > (rules?.weightScale ?? 1))
     return refuse(
@@ -100,13 +102,15 @@ export function readDraft(
       'draft-invalid',
       '"uuid": only the electorates of a poll have this length; choose another one',
     )
+
   if (genesis.registrars.every(isVacancy))
     return refuse('draft-invalid', 'the network has no registrar yet; its validators must admit one first')
   const vacant = vacantSeats.map((publicKey) => ({ name: toHex(publicKey), publicKey }))
-  const registrars = registrarsOf(file, [...genesis.registrars, ...vacant])
+  const registrars = findRegistrars(file, [...genesis.registrars, ...vacant])
   if (!registrars.ok) return registrars
   const trustees = readTrustees(file, genesis)
   if (!trustees.ok) return trustees
+
   if (file.timeZone !== undefined && !canShowTimesIn(file.timeZone))
     return refuse('draft-invalid', '"timeZone": there is no such zone; write for example Europe/Athens')
   const { description, translations } = publishedTexts(file, json)
@@ -123,10 +127,11 @@ export function readDraft(
     opensAt,
     closesAt,
   }
-  const all = { ...content.value.provisions, ...added }
-  const unfit = all.returnCodes && returnCodesError(draft, genesis.trustees)
+
+  const allProvisions = { ...content.value.provisions, ...added }
+  const unfit = allProvisions.returnCodes && returnCodesError(draft, genesis.trustees)
   if (unfit) return refuse('draft-invalid', `"returnCodes": ${textOf(unfit)}`)
-  const provisions = Object.keys(all).length === 0 ? undefined : all
+  const provisions = Object.keys(allProvisions).length === 0 ? undefined : allProvisions
   const { timeZone, corrects } = file
   const { appearance, statements, files } = split.value
   const attachments = { rules, translations, timeZone, provisions, series, corrects, appearance }
@@ -138,16 +143,18 @@ type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FIL
 type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
 
 /** Reads the parts of a draft that depend neither on the network's offices nor on other files. */
-export function contentIn(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
-  const ruled = ruledIn(file, draft)
+export function checkContent(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
+  const ruled = checkRuled(file, draft)
   if (file.name === '') draft.at('name').note('name-empty')
   checkText(file.name, draft.at('name'))
   checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)
   checkTelephone(file.telephone, draft)
+
   const opensAt = timeIn(file.opensAt, now, file.timeZone, draft.at('opensAt')) ?? Number.NaN
   const closesAt = timeIn(file.closesAt, now, file.timeZone, draft.at('closesAt')) ?? Number.NaN
   if (opensAt <= now) draft.at('opensAt').note('opens-in-past')
   if (closesAt <= opensAt) draft.at('closesAt').note('closes-before-opening')
+
   const provisions = writtenProvisions(
     file,
     opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
@@ -157,7 +164,7 @@ export function contentIn(file: WrittenContent, now: number, draft: DraftField):
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */
-function issueOf(error: z.ZodError): string {
+function describeIssue(error: z.ZodError): string {
   const issue = error.issues[0]
   const fieldPath = issue?.path.join('.') ?? ''
   if (issue?.code === 'unrecognized_keys') {
@@ -174,21 +181,22 @@ function issueOf(error: z.ZodError): string {
 }
 
 /** Returns the registrars' keys. The maker or printer comes first, which is its place in the ledger. */
-function registrarsOf(
+function findRegistrars(
   file: Pick<z.infer<typeof FILE>, 'registrars' | 'printer' | 'maker'>,
   parties: readonly Party[],
-): ReturnType<typeof keysOf> {
-  const keys = keysOf('registrars', file.registrars, parties)
+): ReturnType<typeof findKeys> {
+  const keys = findKeys('registrars', file.registrars, parties)
   const maker = makerNameOf(file)
   const [field, name] = maker === undefined ? ['printer', file.printer] : ['maker', maker]
   if (!keys.ok || name === undefined) return keys
-  const first = partyCalled(name, parties)?.publicKey
+
+  const first = findParty(name, parties)?.publicKey
   if (first === undefined || !keys.value.includes(first))
     return refuse(
       'draft-invalid',
       `"${field}": "${name}" is not a registrar of this election; name one of them`,
     )
-  return partyCalled(file.printer ?? name, parties)?.publicKey === first
+  return findParty(file.printer ?? name, parties)?.publicKey === first
     ? ok([first, ...keys.value.filter((key) => key !== first)])
     : refuse(
         'draft-invalid',
@@ -196,7 +204,7 @@ function registrarsOf(
       )
 }
 
-function keysOf(
+function findKeys(
   field: string,
   names: readonly string[] | undefined,
   parties: readonly Party[],
@@ -204,7 +212,7 @@ function keysOf(
   if (names === undefined) return ok(parties.map((party) => party.publicKey))
   const keys: Uint8Array[] = []
   for (const name of names) {
-    const party = partyCalled(name, parties)
+    const party = findParty(name, parties)
     if (party === undefined)
       return refuse(
         'draft-invalid',

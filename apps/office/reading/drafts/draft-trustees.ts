@@ -34,12 +34,14 @@ type DraftRefusal = CodedError<'draft-invalid'>
  * `checkDraft`.
  */
 export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
-  const mandatory = partiesOf('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
+  const mandatory = findParties('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
   if (!mandatory.ok) return mandatory
-  const others = othersOf(file, mandatory.value, genesis)
+  const others = findOtherTrustees(file, mandatory.value, genesis)
   if (!others.ok) return others
-  const [mandatoryTrustees, trustees] = [mandatory.value, others.value]
-  const twice = repeated([...mandatoryTrustees, ...trustees])
+
+  const mandatoryTrustees = mandatory.value
+  const trustees = others.value
+  const twice = describeRepeat([...mandatoryTrustees, ...trustees])
   if (twice !== undefined)
     return refuse('draft-invalid', `"trustees": ${twice}; do not list mandatory trustees again`)
   if (mandatoryTrustees.length + trustees.length === 0) {
@@ -49,6 +51,7 @@ export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<Draf
       `"trustees": nobody would hold the key; name at least one trustee${reason}`,
     )
   }
+
   const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
   const trusteeThreshold = file.trusteeThreshold ?? preset
   if (trustees.length === 0 && trusteeThreshold !== 0)
@@ -66,28 +69,29 @@ export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<Draf
   return ok({ mandatoryTrustees, trustees, trusteeThreshold })
 }
 
-function othersOf(
+function findOtherTrustees(
   { trustees }: TrusteeFields,
   mandatory: readonly Party[],
   genesis: Genesis,
 ): Result<readonly Party[], DraftRefusal> {
-  if (trustees !== undefined) return partiesOf('trustees', trustees, genesis)
+  if (trustees !== undefined) return findParties('trustees', trustees, genesis)
   const taken = new Set(mandatory.map(({ publicKey }) => toHex(publicKey)))
   return ok(genesis.trustees.filter(({ publicKey }) => !taken.has(toHex(publicKey))))
 }
 
-function partiesOf(
+function findParties(
   field: string,
   items: readonly TrusteeItem[],
   genesis: Genesis,
 ): Result<readonly Party[], DraftRefusal> {
   const parties: Party[] = []
   for (const item of items) {
-    const party = typeof item === 'string' ? namedParty(field, item, genesis) : cardParty(field, item)
+    const party =
+      typeof item === 'string' ? requireNamedTrustee(field, item, genesis) : parseCard(field, item)
     if (!party.ok) return party
     parties.push(party.value)
   }
-  const twice = repeated(parties)
+  const twice = describeRepeat(parties)
   return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
 }
 
@@ -95,14 +99,20 @@ function partiesOf(
  * Finds a party by its key or its name. Keys are tried first, because a name can look like another party's
  * key.
  */
-export function partyCalled(text: string, parties: readonly Party[]): Party | undefined {
-  return parties.find((one) => toHex(one.publicKey) === text) ?? parties.find((one) => one.name === text)
+export function findParty(text: string, parties: readonly Party[]): Party | undefined {
+  return (
+    parties.find((party) => toHex(party.publicKey) === text) ?? parties.find((party) => party.name === text)
+  )
 }
 
-function namedParty(field: string, name: string, { trustees }: Genesis): Result<Party, DraftRefusal> {
-  const party = partyCalled(name, trustees)
+function requireNamedTrustee(
+  field: string,
+  name: string,
+  { trustees }: Genesis,
+): Result<Party, DraftRefusal> {
+  const party = findParty(name, trustees)
   if (party !== undefined) return ok(party)
-  const known = trustees.length === 0 ? 'none' : trustees.map((one) => one.name).join(', ')
+  const known = trustees.length === 0 ? 'none' : trustees.map((trustee) => trustee.name).join(', ')
   return refuse(
     'draft-invalid',
     `"${field}": the network has no trustee "${name}"; it has ${known}; ` +
@@ -110,7 +120,7 @@ function namedParty(field: string, name: string, { trustees }: Genesis): Result<
   )
 }
 
-function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
+function parseCard(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
   const card = 'office' in item ? extractTrusteeCard(item) : item
   if (card === undefined)
     return refuse(
@@ -131,7 +141,7 @@ function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Pa
 }
 
 /** Returns an error message if a name or a key appears twice. */
-function repeated(parties: readonly Party[]): string | undefined {
+function describeRepeat(parties: readonly Party[]): string | undefined {
   const names = new Set<string>()
   const keys = new Map<string, string>()
   for (const { name, publicKey } of parties) {

@@ -27,7 +27,8 @@ export function checkEligible(
       'a rule refers to all eligible voters, but the roll will only have those who take part in the ' +
         'exchange; say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
     )
-  const weight = listed.reduce((sum, one) => sum + Number(one), 0)
+
+  const weight = listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
   if (eligible.people < listed.length || eligible.weight < weight)
     return refuse(
       'draft-invalid',
@@ -54,7 +55,7 @@ export function checkQuorumUnit(
   const { quorum, weightScale, eligible } = rules ?? {}
   if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
     return ok(undefined)
-  const total = eligible?.weight ?? listed.reduce((sum, one) => sum + Number(one), 0)
+  const total = eligible?.weight ?? listed.reduce((sum, voterWeight) => sum + Number(voterWeight), 0)
   if (quorum.needs <= total) return ok(undefined)
   return refuse(
     'draft-invalid',

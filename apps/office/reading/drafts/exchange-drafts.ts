@@ -28,18 +28,23 @@ const UUID_LENGTH = 14
  * Running an interrupted command again therefore drafts the same exchanges, as long as the file has absolute
  * times.
  */
-export function uuidOfContents(
+export function deriveUuid(
   draft: ElectionDraft,
   exchange: ExchangeFields,
   { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
 ): string {
   const origin = [toHex(networkId), toHex(administrator)]
-  const text = [...origin, JSON.stringify(exchange), contentOf({ ...draft, uuid: '' })].join('|')
+  const text = [...origin, JSON.stringify(exchange), serialiseDraft({ ...draft, uuid: '' })].join('|')
   return base58Digits(bigEndian(sha256(`psephos/exchanged/1|${text}`)), UUID_LENGTH)
 }
 
 /** Serialises a draft, so that two drafts can be compared. The description has the companion's hash. */
-export function contentOf({ questions, companion: _, files: _files, ...draft }: AccompaniedDraft): string {
+export function serialiseDraft({
+  questions,
+  companion: _,
+  files: _files,
+  ...draft
+}: AccompaniedDraft): string {
   const isBytes = (value: unknown): value is Uint8Array => value instanceof Uint8Array
   const fields = Object.entries(draft).sort(([a], [b]) => (a < b ? -1 : 1))
   const json = JSON.stringify(fields, (_, value: unknown) => (isBytes(value) ? toHex(value) : value))
@@ -55,12 +60,13 @@ export function exchangeDrafts(
   { sizes, first, reserve }: ExchangePlan,
 ): readonly ElectionDraft[] {
   const rounds = [{ ...first, isReserve: false }, ...(reserve ? [{ ...reserve, isReserve: true }] : [])]
-  const all = rounds.flatMap((round) =>
+  const exchanges = rounds.flatMap((round) =>
     sizes.flatMap(({ voters: _voters, ...size }) =>
       Array.from({ length: size.groups }, (_, group) => ({ ...round, ...size, group })),
     ),
   )
-  return all.map(({ opensAt, closesAt, ...facts }, number) => {
+
+  return exchanges.map(({ opensAt, closesAt, ...facts }, number) => {
     const exchange: ExchangeTerms = { ...facts, election: election.uuid }
     return {
       ...election,

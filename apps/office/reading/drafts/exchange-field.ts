@@ -28,8 +28,9 @@ type FieldRefusal = CodedError<'draft-invalid'>
  * Removes the field `exchange` from a parsed draft file and from its electorates. Returns the remaining draft
  * and the removed settings.
  */
-export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
+export function splitExchange(json: unknown): Result<DividedFile, FieldRefusal> {
   if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
+
   const { exchange: written, ...draft } = json
   const read = ELECTION.shape.exchange.unwrap().safeParse(written)
   if (!read.success)
@@ -38,13 +39,15 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
       '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: ' +
         '240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
     )
+
   if (read.data === false) return ok({ draft })
   const exchange = read.data === true ? {} : read.data
   if (!('electorates' in draft) || !Array.isArray(draft.electorates)) return ok({ draft, exchange })
+
   const electorates: unknown[] = []
   const ofElectorates: ExchangeFields[] = []
-  for (const one of draft.electorates as readonly unknown[]) {
-    const divided = ofElectorate(one, exchange)
+  for (const electorate of draft.electorates as readonly unknown[]) {
+    const divided = splitElectorate(electorate, exchange)
     if (!divided.ok) return divided
     electorates.push(divided.value.draft)
     ofElectorates.push(divided.value.exchange)
@@ -56,13 +59,14 @@ export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal
  * Removes the `exchange` field from an electorate, and returns the electorate's exchange settings. An
  * electorate may override the poll's `voters` and `weights`, but not its times.
  */
-function ofElectorate(
+function splitElectorate(
   electorate: unknown,
   { voters, weights, ...times }: ExchangeFields,
 ): Result<Required<Pick<DividedFile, 'draft' | 'exchange'>>, FieldRefusal> {
   const common = { ...times, voters, weights }
   if (typeof electorate !== 'object' || electorate === null || !('exchange' in electorate))
     return ok({ draft: electorate, exchange: common })
+
   const { exchange, ...draft } = electorate
   const sizes = EXCHANGE_SIZE.safeParse(exchange)
   const quotedName = JSON.stringify('name' in draft ? draft.name : '')

@@ -109,27 +109,29 @@ export function planExchanges(
   const sized: (readonly PlannedExchangeSize[])[] = []
   let safeMs = 0
   for (const { election, exchange } of elections) {
-    const sizes = checkedSizes(exchange, context)
+    const sizes = checkSizes(exchange, context)
     if (!sizes.ok) return sizes
     sized.push(sizes.value)
     safeMs = Math.max(safeMs, safeRoomMs(election, sizes.value, context.parameters))
   }
+
   const plans: ExchangePlan[] = []
-  for (const [i, one] of elections.entries()) {
-    const plan = planTimes(one, sized[i]!, safeMs, context)
+  for (const [i, planned] of elections.entries()) {
+    const plan = planTimes(planned, sized[i]!, safeMs, context)
     if (!plan.ok) return plan
-    const timed = withSigningTime(plan.value, one.election, safeMs, context.parameters)
-    plans.push(withSafeOpening(timed, one, safeMs, context))
+    const timed = addSigningTime(plan.value, planned.election, safeMs, context.parameters)
+    plans.push(addSafeOpening(timed, planned, safeMs, context))
   }
   return ok(plans)
 }
 
-function checkedSizes(
+function checkSizes(
   fields: ExchangeFields,
   context: ExchangePlanContext,
 ): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
-  const sizes = sizesOf(fields, context)
+  const sizes = planSizes(fields, context)
   if (!sizes.ok) return sizes
+
   const rounds = roundsOf(fields)
   const weightsMax = MAX_TICKETS / rounds
   if (sizes.value.length > weightsMax)
@@ -138,6 +140,7 @@ function checkedSizes(
       `"exchange": ${sizes.value.length} different weights, at most ${weightsMax}, ` +
         'because each needs an exchange of its own; round the weights, or leave out the exchange',
     )
+
   const exchanges = rounds * sizes.value.reduce((sum, { groups }) => sum + groups, 0)
   if (exchanges > EXCHANGES_MAX || sizes.value.some(({ groups }) => groups > MAX_EXCHANGE_GROUPS))
     return refusePlan(
@@ -162,19 +165,24 @@ function planTimes(
   const { reserve: wanted = true } = exchange
   const closesBy = election.opensAt - safeMs
   const preset = defaultFirst(exchange, election, closesBy, context)
-  const first = drafted === undefined ? timesOf('exchange', exchange, preset, context) : ok(drafted)
+  const first = drafted === undefined ? parsePeriod('exchange', exchange, preset, context) : ok(drafted)
   if (!first.ok) return first
-  const room = roomFault('the exchange', first.value, election, sizes, parameters)
+
+  const room = checkRoom('the exchange', first.value, election, sizes, parameters)
   if (room !== undefined)
     return refusePlan('times', `${room}; open the election later, or close the exchange earlier`)
   if (wanted === false) return ok({ sizes, first: first.value })
+
   const second = defaultReserve(first.value, election, closesBy)
   const written = wanted === true ? {} : wanted
-  const reserve = draftedReserve ? ok(draftedReserve) : timesOf('exchange.reserve', written, second, context)
+  const reserve = draftedReserve
+    ? ok(draftedReserve)
+    : parsePeriod('exchange.reserve', written, second, context)
   if (!reserve.ok) return reserve
+
   const fault =
     reserveFault(reserve.value, first.value) ??
-    roomFault('the exchange in reserve', reserve.value, election, sizes, parameters)
+    checkRoom('the exchange in reserve', reserve.value, election, sizes, parameters)
   return fault === undefined
     ? ok({ sizes, first: first.value, reserve: reserve.value })
     : refusePlan('times', `"exchange": ${fault}; choose other times, or say reserve: false`)
@@ -246,7 +254,7 @@ function ceremoniesMs(election: ElectionDraft, parameters: Parameters): number {
  * closes less than `safeMs` before the election, or if its first exchange opens too soon for a second key
  * ceremony.
  */
-function withSafeOpening(
+function addSafeOpening(
   plan: ExchangePlan,
   { election, exchange }: ElectionWithExchange,
   safeMs: number,
@@ -256,6 +264,7 @@ function withSafeOpening(
   const keysMs = ceremoniesMs(election, parameters)
   const isEarly = keysMs > 0 && plan.first.opensAt < now + keysMs
   if (!isEarly && closesAt + safeMs <= election.opensAt) return plan
+
   const rounded = (time: number): number => Math.ceil((time + HAND_SIGNING_MS) / MINUTE_MS) * MINUTE_MS
   const safeExchangeAt = isEarly && exchange.opensAt ? rounded(now + keysMs) : undefined
   const delay = safeExchangeAt === undefined ? 0 : safeExchangeAt - plan.first.opensAt
@@ -269,7 +278,7 @@ function withSafeOpening(
  * Adds `signingMs` if slow or absent trustees would leave registrars too little time to sign the roll by
  * hand.
  */
-function withSigningTime(
+function addSigningTime(
   plan: ExchangePlan,
   election: ElectionDraft,
   safeMs: number,
@@ -280,7 +289,7 @@ function withSigningTime(
   return signingMs < HAND_SIGNING_MS ? { ...plan, signingMs } : plan
 }
 
-function timesOf(
+function parsePeriod(
   field: string,
   written: WrittenTimes,
   preset: ExchangePeriod,
@@ -301,7 +310,7 @@ function timesOf(
 
 const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] => Array.isArray(weights)
 
-function sizesOf(
+function planSizes(
   { voters, weights }: ExchangeFields,
   { listed, isLarge, weightScale = 1 }: ExchangePlanContext,
 ): Result<readonly PlannedExchangeSize[], ExchangePlanRejection> {
@@ -310,6 +319,7 @@ function sizesOf(
       'draft-invalid',
       '"exchange": leave out voters and weights, because the list of voters has them',
     )
+
   const scaled = (votes: number | string): bigint => BigInt(weightIn(votes, weightScale) ?? 0)
   const counts = new Map<bigint, number | undefined>()
   if (listed !== undefined) for (const weight of listed) counts.set(weight, (counts.get(weight) ?? 0) + 1)
@@ -321,6 +331,7 @@ function sizesOf(
       '"exchange": say with weights how many voters have each weight, and leave out voters',
     )
   if (counts.size === 0) counts.set(scaled(1), voters)
+
   if ([...counts.keys()].some((weight) => weight < 1n || weight > MAX_TOTAL_WEIGHT))
     return refuse(
       'draft-invalid',
@@ -378,7 +389,7 @@ function safeRoomMs(
   return Math.ceil(ms / 1000) * 1000
 }
 
-function roomFault(
+function checkRoom(
   what: string,
   { closesAt }: ExchangePeriod,
   election: ElectionDraft,

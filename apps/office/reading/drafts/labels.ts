@@ -19,7 +19,7 @@ interface Labels {
 }
 
 /** Returns the lists of labels on one ballot paper. */
-export function labelsOf(questions: readonly AnyQuestion[]): readonly Labels[] {
+export function listLabels(questions: readonly AnyQuestion[]): readonly Labels[] {
   return [
     { kind: 'questions', texts: questions.map(({ question }) => question) },
     ...questions.flatMap((asked, question): readonly Labels[] => [
@@ -37,10 +37,10 @@ export function namesOn(list: readonly string[]): readonly string[] {
 /** Warns of each label that a list has twice. A language is named only if its translation causes that. */
 export function labelProblems(lists: readonly Labels[], translations: Translations = {}): readonly Problem[] {
   return lists.flatMap((list) => {
-    const repeats = repeatsIn(list.texts)
+    const repeats = listRepeats(list.texts)
     const translated = Object.entries(translations).flatMap(([language, pairs]) => {
       const texts = list.texts.map((text) => (Object.hasOwn(pairs, text) ? pairs[text]! : text))
-      const added = repeatsIn(texts).filter((i) => !repeats.includes(i))
+      const added = listRepeats(texts).filter((i) => !repeats.includes(i))
       return problemsAt(added, { ...list, texts }, language)
     })
     return [...problemsAt(repeats, list), ...translated]
@@ -60,11 +60,11 @@ function problemsAt(
 }
 
 /** Finds a text that looks like an earlier one, on the voters' page or on the letter. */
-export function repeatedIn(texts: readonly string[]): string | undefined {
-  return repeatsIn(texts).map((i) => texts[i])[0]
+export function findLookalike(texts: readonly string[]): string | undefined {
+  return listRepeats(texts).map((i) => texts[i])[0]
 }
 
-function repeatsIn(texts: readonly string[]): readonly number[] {
+function listRepeats(texts: readonly string[]): readonly number[] {
   const shown = texts.map(visibleKey)
   const printed = texts.map(asPrinted).map(visibleKey)
   return [...texts.keys()].filter((i) => shown.indexOf(shown[i]!) < i || printed.indexOf(printed[i]!) < i)

@@ -12,7 +12,7 @@ import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../
 import { bookletIn } from './appearance/text.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
 import { PAPERS } from './schema.ts'
-import { shortTexts, translationsAmong } from './translations.ts'
+import { selectTranslations, shortTexts } from './translations.ts'
 
 const NONCE_LENGTH = 22
 
@@ -62,13 +62,15 @@ export function planPapers(
     const [issue] = parsed.error.issues
     return refuse('draft-invalid', `"${issue?.path.join('.') || 'papers'}": ${issue?.message}`)
   }
+
   const { papers, translations, nonce: _, ...common } = parsed.data
-  const untranslated = papers.map(({ for: _, ...own }) => ({ ...common, ...own }))
-  const alone = draftsOf(untranslated, () => context)
+  const untranslated = papers.map(({ for: _, ...paper }) => ({ ...common, ...paper }))
+  const alone = readPaperDrafts(untranslated, () => context)
   if (!alone.ok) return alone
-  const texts = untranslated.map((file, i) => textsOf(file, alone.value[i]!))
+
+  const texts = untranslated.map((file, i) => listTexts(file, alone.value[i]!))
   const originals = Object.values(translations ?? {}).flatMap(Object.keys)
-  const stray = originals.find((original) => !texts.some((own) => own.has(original)))
+  const stray = originals.find((original) => !texts.some((paperTexts) => paperTexts.has(original)))
   if (stray !== undefined)
     return refuse(
       'draft-invalid',
@@ -76,8 +78,9 @@ export function planPapers(
     )
   const files = untranslated.map((file, i) => ({
     ...file,
-    translations: translationsAmong(texts[i]!, translations),
+    translations: selectTranslations(texts[i]!, translations),
   }))
+
   const first = alone.value[0]!
   // The companions cover the contents of pictures and documents, of which the file has only the paths.
   const companions = alone.value.filter((draft) => draft.files).map((draft) => draft.companion)
@@ -89,12 +92,13 @@ export function planPapers(
     papers: papers.map(({ name }) => name),
     audiences: papers.map((paper) => paper.for?.[0] ?? null),
   }
+
   const id = seriesId(origin.networkId, origin.administrator, first, series)
-  const drafts = draftsOf(files, (i) => ({ ...context, series, newUuid: () => memberUuid(id, i) }))
+  const drafts = readPaperDrafts(files, (i) => ({ ...context, series, newUuid: () => memberUuid(id, i) }))
   return drafts.ok ? ok({ id, series, drafts: drafts.value, files }) : drafts
 }
 
-function draftsOf(
+function readPaperDrafts(
   files: readonly { readonly name: string }[],
   surroundingsOf: (paper: number) => DraftFileContext,
 ): Planned<readonly AccompaniedDraft[]> {
@@ -107,7 +111,7 @@ function draftsOf(
   return ok(drafts)
 }
 
-function textsOf(
+function listTexts(
   { description = '' }: { readonly description?: string | undefined },
   draft: AccompaniedDraft,
 ): ReadonlySet<string> {

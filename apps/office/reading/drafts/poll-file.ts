@@ -61,17 +61,22 @@ export function readPollDraft(
     const [issue] = parsed.error.issues
     return refuse('draft-invalid', `"${issue?.path.join('.') || 'electorates'}": ${issue?.message}`)
   }
+
   const { electorates, uuid: _, ...common } = parsed.data
-  const own = electorates.map((one) => (typeof one === 'string' ? { name: one } : one))
-  const names: PollNames = { poll: common.name, electorates: own.map(({ name }) => name) }
+  const stated = electorates.map((electorate) =>
+    typeof electorate === 'string' ? { name: electorate } : electorate,
+  )
+  const names: PollNames = { poll: common.name, electorates: stated.map(({ name }) => name) }
   const fault = pollFault(names)
   if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
+
   const drafts: AccompaniedDraft[] = []
-  for (const { name, ...fields } of own) {
+  for (const { name, ...fields } of stated) {
     const draft = readDraft({ ...common, ...fields }, context)
     if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)
     drafts.push(draft.value)
   }
+
   // The poll's id covers the provisions, so they cannot differ.
   if (new Set(drafts.map((draft) => provisionsOf({ ...draft, draft }).maker)).size > 1)
     return refuse('draft-invalid', '"maker": name one for each electorate, or for none')
@@ -79,7 +84,7 @@ export function readPollDraft(
 }
 
 /** Gives the drafts their uuids and checks them again. Also returns the id of the poll. */
-export function identifiedDrafts(
+export function identifyDrafts(
   { names, drafts }: PollDraft,
   { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
 ): Result<IdentifiedPoll, CodedError<'draft-invalid'>> {

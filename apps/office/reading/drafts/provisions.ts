@@ -33,15 +33,15 @@ export function writtenProvisions(
   times: Times | undefined,
   draft: DraftField,
 ): Provisions {
-  const closing = times && closingRange(file, times, draft)
+  const closing = times && parseClosingRange(file, times, draft)
   const most = MAX_SPARES
   const spares = draft.at('spares').read(whole(file.spares ?? 0, 0, most), 'spares-invalid', { most })
   return {
     ...(closing && { closing }),
     ...(spares && { spares }),
     ...Object.fromEntries(SWITCH_NAMES.filter((name) => isSet(file, name)).map((name) => [name, true])),
-    ...returnCodesIn(file, spares, draft),
-    ...endingIn(file, draft),
+    ...parseReturnCodes(file, spares, draft),
+    ...parseEnding(file, draft),
     ...(!isNo(file.maker ?? false) && { maker: true as const }),
   }
 }
@@ -52,19 +52,21 @@ export function makerNameOf({ maker }: WrittenProvisions): string | undefined {
 }
 
 /** Reads how the election ends. An election with paper waits for a release, unless it says no. */
-function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
+function parseEnding(file: WrittenProvisions, draft: DraftField): Provisions {
   const paper = file.paper === undefined ? undefined : isSet(file, 'paper')
   if (paper === false && paperLocationOf({ ...file, paper: undefined }) !== undefined)
     draft.at('paper').note('paper-contradicts')
   const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
+
   const reconcile = isSet(file, 'reconcile')
   if (reconcile && !(paper && needsRelease))
     throwJsonError('"reconcile"', 'needs "paper: true", and does not work with "release: false"')
   if (reconcile && file.releaseWithin !== undefined)
     throwJsonError('"reconcile"', 'sets no deadline; leave out "releaseWithin" or "reconcile"')
+
   const waitOf = (name: 'releaseWithin' | 'countWithin'): number | undefined => {
     if (file[name] === undefined) return undefined
-    const ms = durationIn(file[name]) ?? 0
+    const ms = parseDuration(file[name]) ?? 0
     return ms >= MIN_WAIT_MS && ms <= MAX_WAIT_MS
       ? ms
       : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / 86_400_000 })
@@ -84,7 +86,11 @@ function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
 }
 
 /** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
-function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draft: DraftField): Provisions {
+function parseReturnCodes(
+  file: WrittenProvisions,
+  spares: number | undefined,
+  draft: DraftField,
+): Provisions {
   const hasPaper = isSet(file, 'votingOnPaper') || isSet(file, 'paper')
   if (!isSet(file, 'returnCodes')) return {}
   if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
@@ -143,19 +149,26 @@ function isSet(file: WrittenProvisions, field: Field): boolean {
   return isNo(value) ? false : throwJsonError(`"${field}"`, 'must be true or false')
 }
 
-function closingRange(file: WrittenProvisions, times: Times, draft: DraftField): ClosingRange | undefined {
+function parseClosingRange(
+  file: WrittenProvisions,
+  times: Times,
+  draft: DraftField,
+): ClosingRange | undefined {
   const { opensAt, closesAt, now } = times
   const timeOf = (name: Field): number | undefined =>
     file[name] === undefined ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
-  const [earliest, latest] = [timeOf('earliestClosing'), timeOf('latestClosing')]
+  const earliest = timeOf('earliestClosing')
+  const latest = timeOf('latestClosing')
   if (earliest === undefined || latest === undefined) return undefined
   if (earliest > closesAt || earliest <= opensAt) draft.at('earliestClosing').note('earliest-invalid')
   if (latest < closesAt) draft.at('latestClosing').note('latest-invalid')
-  const reopenMs = reopenTime(file.reopenWithin ?? '0s')
+
+  const reopenMs = parseReopenTime(file.reopenWithin ?? '0s')
   if (reopenMs > 0 && latest === closesAt)
     draft.at('latestClosing').refuse('latest-invalid', 'reopenWithin needs a latestClosing after closesAt')
   if (file.leastVoters !== undefined && earliest === closesAt)
     draft.at('earliestClosing').refuse('earliest-invalid', 'leastVoters needs one before closesAt')
+
   const least = MIN_EARLY_VOTERS
   const readLeast = whole(file.leastVoters ?? DEFAULT_MIN_VOTERS, least)
   const leastVoters = draft.at('leastVoters').read(readLeast, 'least-voters-invalid', { least }) ?? least
@@ -175,7 +188,7 @@ export function timeIn(
   return time.ok ? time.value : field.refuse(code, time.error.detail)
 }
 
-function durationIn(written: unknown): number | undefined {
+function parseDuration(written: unknown): number | undefined {
   const time = readTime(`+${String(written).replace(/^\+| (?=\D)/g, '')}`, 0)
   return time.ok ? time.value : undefined
 }
@@ -186,8 +199,8 @@ export function writtenDuration(ms: number, unit: 'm' | 'h' = 'h'): string {
   return ms % size === 0 ? `${ms / size}${unit}` : `${Math.ceil(ms / 1000)}s`
 }
 
-function reopenTime(written: unknown): number {
-  const ms = durationIn(written) ?? Infinity
+function parseReopenTime(written: unknown): number {
+  const ms = parseDuration(written) ?? Infinity
   return ms <= MAX_REOPEN_MS
     ? ms
     : throwJsonError('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')

@@ -25,10 +25,13 @@ const SEATED: readonly string[] = ['stv', 'scottish-stv']
 const GRADED: readonly string[] = ['majority-judgment', 'majority-judgment-belenios']
 
 /** Reads the questions of a draft. Refuses empty texts, and answers that voters could not tell apart. */
-export function questionsIn(json: readonly unknown[], field: DraftField): readonly AnyQuestion[] | undefined {
+export function checkQuestions(
+  json: readonly unknown[],
+  field: DraftField,
+): readonly AnyQuestion[] | undefined {
   if (json.length === 0) return field.note('questions-none')
   const written = json.map((question, i) => {
-    const belenios = beleniosForm(question, field.at(i))
+    const belenios = toBeleniosForm(question, field.at(i))
     return typeof belenios === 'string' ? throwJsonError(field.at(i).where, belenios) : belenios
   })
   const questions = field.isValid ? field.take(parseAnyQuestions(written)) : undefined
@@ -42,19 +45,20 @@ function numberOf({ path }: DraftField): number {
 }
 
 /** Converts a question to Belenios' format. Returns an error message if its short form is invalid. */
-function beleniosForm(question: unknown, field: DraftField): object | string | undefined {
+function toBeleniosForm(question: unknown, field: DraftField): object | string | undefined {
   if (typeof question !== 'object' || question === null) return question as undefined
   if ('method' in question) {
     const read = RANKED.safeParse(question)
-    return read.success ? countedForm(read.data, field) : issueOf(read.error)
+    return read.success ? toCountedForm(read.data, field) : describeIssue(read.error)
   }
   if (!('lists' in question)) {
     const read = 'type' in question ? undefined : CHOICE.safeParse(question)
-    return read?.error ? issueOf(read.error) : question
+    return read?.error ? describeIssue(read.error) : question
   }
+
   if ('min' in question) return field.note('lists-need-candidate')
   const read = LISTS.safeParse(question)
-  if (!read.success) return issueOf(read.error)
+  if (!read.success) return describeIssue(read.error)
   if (read.data.blank) return field.note('lists-need-candidate')
   const empty = read.data.lists.findIndex(({ candidates }) => candidates.length === 0)
   if (empty >= 0) return field.at('lists', empty).note('lists-need-candidate')
@@ -63,7 +67,7 @@ function beleniosForm(question: unknown, field: DraftField): object | string | u
   return { type: 'Lists', value: { answers, question: read.data.question } }
 }
 
-function countedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
+function toCountedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
   const { question, answers, method, grades = [], seats, points, ties, tieOrder, lot, blank } = written
   if (written.grades && grades.length < 2)
     return field.at('grades').note('grades-few', { number: numberOf(field) })
@@ -80,7 +84,8 @@ function countedForm(written: z.infer<typeof RANKED>, field: DraftField): object
   if (method === 'instant-runoff' && (seats ?? 1) > 1)
     return `the method ${method} fills one seat; for ${seats} seats, use stv or scottish-stv`
   if (lot && tieOrder) return 'it has both "lot" and "tieOrder"; keep one of them'
-  const order = tieOrder && tieOrderOf(tieOrder, field, answers)
+
+  const order = tieOrder && checkTieOrder(tieOrder, field, answers)
   const settings = {
     answers: answers.length,
     ...(seats !== undefined && { seats }),
@@ -96,9 +101,9 @@ function countedForm(written: z.infer<typeof RANKED>, field: DraftField): object
 }
 
 /** Describes the first error, and an unknown field, which may be the missing one under another name. */
-function issueOf({ issues }: z.ZodError): string {
+function describeIssue({ issues }: z.ZodError): string {
   const unknown = issues.find((issue) => issue.code === 'unrecognized_keys')
-  const issue = issues.find((one) => one !== unknown)
+  const issue = issues.find((candidate) => candidate !== unknown)
   const fieldPath = issue?.path.map((key) => (typeof key === 'number' ? key + 1 : key)).join(' ')
   const message = issue?.message.replace(/^Invalid input: /, '') ?? ''
   const fault = /received (?:undefined|null)$/.test(message)
@@ -109,7 +114,7 @@ function issueOf({ issues }: z.ZodError): string {
 }
 
 /** Reads the order in which the answers of a question win a tie. */
-export function tieOrderOf(
+export function checkTieOrder(
   written: unknown,
   question: DraftField,
   names: readonly unknown[],
@@ -125,6 +130,7 @@ function checkWording(asked: AnyQuestion, field: DraftField): void {
   checkText(asked.question, field)
   const max = isNumbers(asked) ? MAX_NUMBERS : MAX_ANSWERS
   if (asked.answers.flat().length > max) field.note('answers-many', { max })
+
   const key = isLists(asked) ? 'lists' : 'answers'
   const seen = new Map<string, string>()
   for (const [k, answer] of asked.answers.entries()) {

@@ -11,7 +11,7 @@ import { MAX_HOSTS } from '../../../../node/web/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { asPrinted } from '../../format/html.ts'
 import { oneLine } from '../../format/text.ts'
-import { repeatedIn, visibleKey } from './labels.ts'
+import { findLookalike, visibleKey } from './labels.ts'
 
 /** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */
 const RETURN_KEY_LEAD_MS = 7 * 86_400_000
@@ -35,7 +35,7 @@ export function questionsError(
     const soFar = questions.slice(0, question + 1)
     if (returnLinesError(soFar) !== undefined)
       return { question, words: (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES }) }
-    const twin = repeatedIn(soFar.map((one) => one.question)) ?? repeatedIn(answers.flat())
+    const twin = findLookalike(soFar.map((earlier) => earlier.question)) ?? findLookalike(answers.flat())
     if (twin !== undefined) return { question, words: (t) => t.returnCodes.equal({ text: oneLine(twin) }) }
   }
   return undefined
@@ -49,7 +49,9 @@ export function trusteesError(
   if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
   if (trustees.length > MAX_HOSTS) return (t) => t.returnCodes.many({ most: MAX_HOSTS })
   // The network has one current key for each institution, so this also bars a second key of one institution.
-  const outside = trustees.filter((one) => !ofNetwork.some((own) => equalBytes(own.publicKey, one.publicKey)))
+  const outside = trustees.filter(
+    (trustee) => !ofNetwork.some((known) => equalBytes(known.publicKey, trustee.publicKey)),
+  )
   const names = oneLine(outside.map(({ name }) => name).join(', '))
   return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
 }

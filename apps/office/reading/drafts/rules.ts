@@ -23,9 +23,18 @@ import {
   requireCurrency,
 } from '../../../../core/election/rules/index.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
-import { questionsIn, tieOrderOf } from './questions.ts'
+import { checkQuestions, checkTieOrder } from './questions.ts'
 import { RULE } from './schema.ts'
-import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
+import {
+  money,
+  QUORUM_WORDS,
+  requireMajority,
+  requireQuorum,
+  requireThreshold,
+  splitPhrase,
+  votes,
+  whole,
+} from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
@@ -76,30 +85,32 @@ export interface RuledQuestions {
 
 /** Reads the questions of a draft file together with its rules. */
 export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRejection> {
-  return collectProblems((draft) => ruledIn(file, draft))
+  return collectProblems((draft) => checkRuled(file, draft))
 }
 
 /** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
-export function ruledIn(file: WrittenRules, draft: DraftField): RuledQuestions | undefined {
+export function checkRuled(file: WrittenRules, draft: DraftField): RuledQuestions | undefined {
   const { quorum, eligible, weightScale = 1 } = file
   const parts = file.questions.map(splitRule)
   const field = draft.at('questions')
-  const questions = questionsIn(
+  const questions = checkQuestions(
     parts.map(({ question }) => question),
     field,
   )
   const scale = draft.at('weightScale').read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
   if (!statesRules(file) && scale === 1) return questions && { questions }
-  const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)
+
+  const isFixed = Object.values(QUORUM_WORDS.fixed).includes(splitPhrase(quorum).ending)
   const code = isFixed ? 'number-invalid' : 'share-invalid'
   const json = {
-    questions: questions?.map((question, i) => ruleOf(parts[i]!.rule, field.at(i), question, scale)),
+    questions: questions?.map((question, i) => parseRule(parts[i]!.rule, field.at(i), question, scale)),
     ...(quorum !== undefined && {
-      quorum: draft.at('quorum').read((at) => quorumOf(quorum, at, scale), code),
+      quorum: draft.at('quorum').read((at) => requireQuorum(quorum, at, scale), code),
     }),
-    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum, draft.at('eligible'), scale) }),
+    ...(eligible !== undefined && { eligible: parseEligible(eligible, quorum, draft.at('eligible'), scale) }),
     ...(scale > 1 && { weightScale: scale }),
   }
+
   if (questions === undefined || !draft.isValid) return undefined
   const rules = field.take(parseRules(json, questions))
   return rules && { questions, rules }
@@ -137,36 +148,38 @@ interface Asked {
 }
 
 /** Converts a question's rule to the JSON that `parseRules` checks. */
-function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
+function parseRule(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
   const { where } = field
   if (Object.keys(fields).length === 0) return { kind: 'none' }
-  const kind = kindOf(fields, where, question)
+
+  const kind = chooseKind(fields, where, question)
   const { needed, optional } = FIELDS[kind]
   const known: readonly string[] = [...needed, ...optional]
-  const other = Object.keys(fields).find((key) => !known.includes(key))
-  if (other !== undefined)
-    throwJsonError(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
+  const stray = Object.keys(fields).find((key) => !known.includes(key))
+  if (stray !== undefined)
+    throwJsonError(where, `"${stray}" does not fit this rule, which has ${known.join(', ')}`)
   const missing = needed.find((key) => fields[key] === undefined)
   if (missing !== undefined)
     throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
+
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
-  const asked = { kind, question, names, cannotWin: cannotWinOf(fields, field.at('cannotWin'), names) }
+  const asked = { kind, question, names, cannotWin: parseCannotWin(fields, field.at('cannotWin'), names) }
   switch (kind) {
     case 'motion':
       if ('max' in question && question.max !== 1) field.at('max').note('motion-max')
-      return { kind, ...motionOf(fields, field, asked) }
+      return { kind, ...parseMotion(fields, field, asked) }
     case 'seats':
-      return { kind, ...seatsOf(fields, field, asked) }
+      return { kind, ...parseSeats(fields, field, asked) }
     case 'lists':
-      return { kind, ...listsOf(fields, field, asked), ...contestOf(fields, field, asked) }
+      return { kind, ...parseLists(fields, field, asked), ...parseContest(fields, field, asked) }
     case 'budget':
-      return { kind, ...budgetOf(fields, field, asked, scale) }
+      return { kind, ...parseBudget(fields, field, asked, scale) }
     case 'ranked':
       return { kind, ...fields }
   }
 }
 
-function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typeof FIELDS {
+function chooseKind(fields: Fields, where: string, question: AnyQuestion): keyof typeof FIELDS {
   if (isNumbers(question)) return 'ranked'
   if (isLists(question) || 'method' in fields) return 'lists'
   const kind = (['motion', 'budget', 'seats'] as const).find((key) => key in fields)
@@ -178,23 +191,26 @@ function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typ
   )
 }
 
-function motionOf({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
+function parseMotion({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
   const { where } = field.at('motion')
   if (!isFields(motion)) throwJsonError(where, `must name two answers, such as ${EXAMPLES.motion}`)
   const sides = object(motion, where, ['for', 'against'])
   const [yes, no] = ['for', 'against'].map((side) =>
-    field.at('motion', side).read((at) => answerOf(sides[side], at, asked.names), 'motion-sides'),
+    field.at('motion', side).read((at) => requireAnswer(sides[side], at, asked.names), 'motion-sides'),
   )
   if (yes !== undefined && yes === no) field.at('motion', 'against').note('motion-sides')
-  const majorities = [majority].flat().map((one, k) => majorityIn(one, field.at('majority', k), asked))
-  const bases = majorities.map((one) => one && JSON.stringify(one.base))
+
+  const majorities = [majority]
+    .flat()
+    .map((written, k) => parseMajority(written, field.at('majority', k), asked))
+  const bases = majorities.map((parsed) => parsed && JSON.stringify(parsed.base))
   const repeated = bases.findIndex((base, k) => base !== undefined && bases.indexOf(base) < k)
   if (repeated >= 0) field.at('majority', repeated).note('bases-same')
   return { yes, no, majorities }
 }
 
-function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority | undefined {
-  const read = asked.kind === 'lists' ? thresholdOf : majorityOf
+function parseMajority(written: unknown, field: DraftField, asked: Asked): Majority | undefined {
+  const read = asked.kind === 'lists' ? requireThreshold : requireMajority
   const majority = field.read((where) => read(written, where), 'share-invalid')
   if (majority === undefined) return undefined
   const code = baseError(majority.base, asked, asked.question)
@@ -226,27 +242,29 @@ function checkParts(
     )
 }
 
-function cannotWinOf(fields: Fields, field: DraftField, names: readonly string[]): Asked['cannotWin'] {
-  const answers = new Set([fields.cannotWin ?? []].flat().map((name) => answerOf(name, field.where, names)))
+function parseCannotWin(fields: Fields, field: DraftField, names: readonly string[]): Asked['cannotWin'] {
+  const answers = new Set(
+    [fields.cannotWin ?? []].flat().map((name) => requireAnswer(name, field.where, names)),
+  )
   if (answers.size === names.length) return field.note('winners-none')
   return answers.size === 0 ? undefined : [...answers]
 }
 
-function seatsIn({ seats }: Fields, field: DraftField): number | undefined {
+function parseSeatCount({ seats }: Fields, field: DraftField): number | undefined {
   return field.at('seats').read(whole(seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS })
 }
 
-function seatsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+function parseSeats(fields: Fields, field: DraftField, asked: Asked): Fields {
   if (Array.isArray(fields.majority))
     throwJsonError(`${field.where}, majority`, 'only a motion can have a list of them')
   return {
-    seats: seatsIn(fields, field),
-    ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority'), asked) }),
-    ...contestOf(fields, field, asked),
+    seats: parseSeatCount(fields, field),
+    ...('majority' in fields && { majority: parseMajority(fields.majority, field.at('majority'), asked) }),
+    ...parseContest(fields, field, asked),
   }
 }
 
-function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+function parseLists(fields: Fields, field: DraftField, asked: Asked): Fields {
   const hasCandidates = isLists(asked.question)
   const { where } = field
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
@@ -258,20 +276,20 @@ function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
     throwJsonError(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
   return {
-    seats: seatsIn(fields, field),
+    seats: parseSeatCount(fields, field),
     method,
     candidates,
     unfilled,
     ...('threshold' in fields && {
-      threshold: majorityIn(fields.threshold, field.at('threshold'), asked),
+      threshold: parseMajority(fields.threshold, field.at('threshold'), asked),
     }),
   }
 }
 
-function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
+function parseBudget(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
   const { budget, currency, tooCostly, minimumVotes } = fields
   const amount = field.at('budget').read(money(budget, 1), 'budget-invalid')
-  const costs = costsOf(fields.costs, field.at('costs').where, asked).map(
+  const costs = listCosts(fields.costs, field.at('costs').where, asked).map(
     (cost, k) => field.at('costs', k).read(money(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
   )
   const max = MAX_CURRENCY_LENGTH
@@ -283,28 +301,28 @@ function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number
     ...(minimumVotes !== undefined && {
       minimumVotes: field.at('minimumVotes').read(votes(minimumVotes, 1, scale), 'number-invalid'),
     }),
-    ...contestOf(fields, field, asked, costs),
+    ...parseContest(fields, field, asked, costs),
   }
 }
 
 /** Returns the written cost of each answer. The file has them by name, or in the order of the answers. */
-function costsOf(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
+function listCosts(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
   if (Array.isArray(costs) && costs.length === names.length)
     return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
   if (!isFields(costs))
     throwJsonError(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
-  for (const name of Object.keys(costs)) answerOf(name, where, names)
+  for (const name of Object.keys(costs)) requireAnswer(name, where, names)
   return names.map((name, k) => {
     if (Object.hasOwn(costs, name)) return costs[name]
     return cannotWin.includes(k) ? 0 : throwJsonError(where, `"${name}" has none`)
   })
 }
 
-function contestOf(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
-  return { cannotWin: asked.cannotWin, ...tiesOf(fields, field, asked, costs) }
+function parseContest(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
+  return { cannotWin: asked.cannotWin, ...parseTies(fields, field, asked, costs) }
 }
 
-function tiesOf(
+function parseTies(
   fields: Fields,
   field: DraftField,
   { names, cannotWin = [] }: Asked,
@@ -316,15 +334,16 @@ function tiesOf(
     if ('ties' in fields) throwJsonError(where, 'it has both "ties" and "tieOrder"; keep one of them')
     const written = [tieOrder].flat()
     const unnamed = names.filter((name, k) => cannotWin.includes(k) && !written.includes(name))
-    return { tieOrder: tieOrderOf([...written, ...unnamed], field, names) }
+    return { tieOrder: checkTieOrder([...written, ...unnamed], field, names) }
   }
+
   const rule = oneOf(ties, `${where}, ties`, ['open', 'answer-order', ...(costs ? ['cheaper-first'] : [])])
   if (rule === 'open') return {}
   const order = [...names.keys()]
   return { tieOrder: rule === 'cheaper-first' ? order.sort((a, b) => costs![a]! - costs![b]!) : order }
 }
 
-function answerOf(name: unknown, where: string, names: readonly string[]): number {
+function requireAnswer(name: unknown, where: string, names: readonly string[]): number {
   if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
   return throwJsonError(
     where,
@@ -332,14 +351,14 @@ function answerOf(name: unknown, where: string, names: readonly string[]): numbe
   )
 }
 
-function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
+function parseEligible(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
   const stated = isFields(written) ? object(written, 'eligible', ['people', 'weight']) : { people: written }
   const people = field.read(whole(stated.people, 1), 'number-invalid')
   const weightOf = (where: string): number | undefined => {
     if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
     if (scale > 1)
       throwJsonError(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
-    if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
+    if (splitPhrase(quorum).ending !== QUORUM_WORDS.share.weights) return people
     return throwJsonError(
       where,
       'the quorum counts weights, so state their sum too: {people: 240, weight: 900}',

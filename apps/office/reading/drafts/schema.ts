@@ -471,7 +471,9 @@ const VALUE = NUMERAL.transform(String)
 const FOR_ADVICE = 'name one column of the list of voters and its values, such as { Ward: [3, 4] }'
 const AUDIENCE = z
   .record(z.string(), z.union([VALUE, z.array(VALUE)], FOR_ADVICE), FOR_ADVICE)
-  .transform((columns) => Object.entries(columns).map(([column, all]) => ({ column, values: [all].flat() })))
+  .transform((columns) =>
+    Object.entries(columns).map(([column, values]) => ({ column, values: [values].flat() })),
+  )
   .refine((audiences) => audiences.length === 1, FOR_ADVICE)
 
 const PAPER = named(

@@ -40,7 +40,7 @@ export const PART_WORDS: Readonly<Record<BasePart, string>> = {
   invalid: 'plus invalid ballots',
 }
 
-/** Writes a base as {@link majorityOf} reads it. */
+/** Writes a base as {@link requireMajority} reads it. */
 export function writtenBase(base: StatedBase): string {
   if (typeof base === 'string') return BASE_WORDS[base]
   const first = base.counts === 'votes-per-seat' ? BASE_WORDS.perSeat : BASE_WORDS.valid
@@ -67,13 +67,14 @@ export interface SharePhrase {
 const ENDINGS = [BASE_WORDS, QUORUM_WORDS.share, QUORUM_WORDS.fixed].flatMap((words) => Object.values(words))
 
 /** Splits a written share into its parts, without checking the amount. */
-export function phraseOf(written: unknown): SharePhrase {
+export function splitPhrase(written: unknown): SharePhrase {
   const text = typeof written === 'string' ? written.trim().replace(/\s+/g, ' ').toLowerCase() : ''
-  const part = BASE_PARTS.find((one) => text.endsWith(` ${PART_WORDS[one]}`))
+  const part = BASE_PARTS.find((name) => text.endsWith(` ${PART_WORDS[name]}`))
   if (part !== undefined) {
-    const phrase = phraseOf(text.replaceAll(` ${PART_WORDS[part]}`, ''))
+    const phrase = splitPhrase(text.replaceAll(` ${PART_WORDS[part]}`, ''))
     return { ...phrase, plus: [...phrase.plus, part] }
   }
+
   const comparison = Object.values(COMPARISON_WORDS).find((words) => text.startsWith(words)) ?? ''
   const ending = ENDINGS.find((words) => text.endsWith(` ${words}`)) ?? ''
   return {
@@ -146,20 +147,20 @@ export function plainDigits(text: string): string {
 }
 
 /** Reads a threshold. Without a base, as in "at least 5%", it is a share of the valid votes. */
-export function thresholdOf(written: unknown, where: string): Majority {
-  const phrase = phraseOf(written)
+export function requireThreshold(written: unknown, where: string): Majority {
+  const phrase = splitPhrase(written)
   const isBare = phrase.ending === '' && phrase.plus.length === 0 && !phrase.amount.includes(' of ')
-  return isBare ? { ...shareOf(phrase, where), base: 'valid' } : majorityOf(written, where)
+  return isBare ? { ...requireShare(phrase, where), base: 'valid' } : requireMajority(written, where)
 }
 
 /** Reads a share with its base, such as "more than 1/2 of valid votes plus blank ballots". */
-export function majorityOf(written: unknown, where: string): Majority {
-  const phrase = phraseOf(written)
-  const base = baseIn(phrase, where)
-  return { ...shareOf(phrase, where), base }
+export function requireMajority(written: unknown, where: string): Majority {
+  const phrase = splitPhrase(written)
+  const base = requireBase(phrase, where)
+  return { ...requireShare(phrase, where), base }
 }
 
-function baseIn({ ending, plus }: SharePhrase, where: string): StatedBase {
+function requireBase({ ending, plus }: SharePhrase, where: string): StatedBase {
   if (ending === BASE_WORDS.valid) return statedBase('ballots', plus)
   if (ending === BASE_WORDS.perSeat) return statedBase('votes-per-seat', plus)
   // These two bases have all parts already.
@@ -174,16 +175,17 @@ function baseIn({ ending, plus }: SharePhrase, where: string): StatedBase {
 }
 
 /** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
-export function quorumOf(written: unknown, where: string, scale = 1): TurnoutQuorum {
-  const phrase = phraseOf(written)
+export function requireQuorum(written: unknown, where: string, scale = 1): TurnoutQuorum {
+  const phrase = splitPhrase(written)
   if (phrase.plus.length > 0)
     throwJsonError(where, 'counts all ballots already; leave out the words from "plus" on')
+
   const isScaled = phrase.ending === QUORUM_WORDS.fixed.weights && scale > 1
   const number = isScaled ? votes(phrase.amount, 1, scale)(where) : wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
-    if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: shareOf(phrase, where) }
+    if (phrase.ending === QUORUM_WORDS.share[counts]) return { counts, needs: requireShare(phrase, where) }
     if (phrase.ending === QUORUM_WORDS.fixed[counts] && number !== undefined && number > 0)
-      return { counts, needs: comparisonOf(phrase, where) === 'more-than' ? number + 1 : number }
+      return { counts, needs: requireComparison(phrase, where) === 'more-than' ? number + 1 : number }
   }
   return throwJsonError(
     where,
@@ -192,14 +194,14 @@ export function quorumOf(written: unknown, where: string, scale = 1): TurnoutQuo
   )
 }
 
-function comparisonOf({ comparison }: SharePhrase, where: string): RequiredShare['comparison'] {
+function requireComparison({ comparison }: SharePhrase, where: string): RequiredShare['comparison'] {
   if (comparison === '') throwJsonError(where, 'must begin with "more than" or "at least"')
   return comparison === COMPARISON_WORDS['more-than'] ? 'more-than' : 'at-least'
 }
 
-function shareOf(phrase: SharePhrase, where: string): RequiredShare {
-  const comparison = comparisonOf(phrase, where)
-  const [numerator, denominator] = fractionOf(plainDigits(phrase.amount), where)
+function requireShare(phrase: SharePhrase, where: string): RequiredShare {
+  const comparison = requireComparison(phrase, where)
+  const [numerator, denominator] = requireFraction(plainDigits(phrase.amount), where)
   const max = comparison === 'more-than' ? denominator - 1 : denominator
   if (denominator > MAX_DENOMINATOR)
     throwJsonError(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
@@ -208,13 +210,15 @@ function shareOf(phrase: SharePhrase, where: string): RequiredShare {
   return { comparison, numerator, denominator }
 }
 
-function fractionOf(text: string, where: string): readonly [number, number] {
+function requireFraction(text: string, where: string): readonly [number, number] {
   const fraction = /^(\d+) ?\/ ?(\d+)$/.exec(text)
   if (fraction !== null) return [Number(fraction[1]), Number(fraction[2])]
+
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d+))? ?%$/.exec(text) ?? []
   if (whole === undefined)
     throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
-  const [numerator, denominator] = [Number(whole + decimals), 100 * 10 ** decimals.length]
+  const numerator = Number(whole + decimals)
+  const denominator = 100 * 10 ** decimals.length
   if (/^(?:33\.3|66\.[67])/.test(`${whole}.${decimals}`)) {
     const third = whole === '33' ? '1/3' : '2/3'
     throwJsonError(

@@ -39,7 +39,7 @@ export const DESCRIBED = ELECTION.pick({ description: true, telephone: true, tra
 type Described = z.infer<typeof DESCRIBED>
 
 /** Returns a telephone number as it is published; undefined if the text is none. */
-function telephoneIn(text: string): string | undefined {
+function normaliseTelephone(text: string): string | undefined {
   const plain = plainDigits(text)
     .replace(/[\p{Pd}ー−]/gu, '-')
     .replace(/[\s\p{Cf}]+/gu, ' ')
@@ -47,7 +47,7 @@ function telephoneIn(text: string): string | undefined {
 }
 
 export function checkTelephone(text: string | undefined, draft: DraftField): void {
-  if (text && !telephoneIn(text)) draft.at('telephone').note('telephone-invalid')
+  if (text && !normaliseTelephone(text)) draft.at('telephone').note('telephone-invalid')
 }
 
 /** The fields of a draft file that lead to texts for voters, apart from the description. */
@@ -75,13 +75,14 @@ export function publishedTexts(
   { description, telephone = '', translations }: Described,
   json: unknown,
 ): Described {
-  const number = telephoneIn(telephone)
+  const number = normaliseTelephone(telephone)
   if (number === undefined) return { description, translations }
+
   const whole = withTelephone(description, number)
   const languages = Object.entries(translations ?? {}).map(([language, pairs]) => {
-    const { [description]: own, ...others } = pairs
-    const kept = hasText(json, description) ? pairs : others
-    return [language, { ...kept, ...(own && { [whole]: withTelephone(own, number) }) }]
+    const { [description]: translated, ...others } = pairs
+    const remaining = hasText(json, description) ? pairs : others
+    return [language, { ...remaining, ...(translated && { [whole]: withTelephone(translated, number) }) }]
   })
   return { description: whole, translations: translations && Object.fromEntries(languages) }
 }
@@ -111,22 +112,21 @@ export function attachCompanion(
 ): Accompanied {
   if (lacksCompanion({ draft }))
     return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
+
   const { translations, appearance } = attachments
   const texts = shortTexts(draft, appearance)
-  const description = certifiedDescription(
-    draft.description,
-    new Set([...texts, ...statements]),
-    translations,
-  )
+  const description = certifyDescription(draft.description, new Set([...texts, ...statements]), translations)
   if (!description.ok) return description
+
   const withFile = { ...draft, description: description.value }
   if (!draftFeatures(version).hasCompanion) {
     const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
-    return part === undefined ? checked(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
+    return part === undefined ? checkForm(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
   }
-  const short = statements.length === 0 ? translations : translationsAmong(new Set(texts), translations)
-  const whole = withCompanion(draft, { ...attachments, translations: short })
-  return whole.ok ? whole : withCompanion(withFile, { ...attachments, translations: undefined })
+
+  const short = statements.length === 0 ? translations : selectTranslations(new Set(texts), translations)
+  const whole = addCompanion(draft, { ...attachments, translations: short })
+  return whole.ok ? whole : addCompanion(withFile, { ...attachments, translations: undefined })
 }
 
 /** The parts that only a companion can carry, with their names in an error. */
@@ -145,18 +145,19 @@ function needsUpgrade(what: string, version: number): string {
   )
 }
 
-function withCompanion(draft: ElectionDraft, attachments: DraftAttachments): Accompanied {
+function addCompanion(draft: ElectionDraft, attachments: DraftAttachments): Accompanied {
   const companion = present(attachments)
-  if (Object.keys(companion).length === 0) return checked(draft)
+  if (Object.keys(companion).length === 0) return checkForm(draft)
+
   const text = encodeCompanion(companion, draft.questions)
   if (!text.ok) return text
   const description = withCompanionLine(draft.description, text.value)
-  const whole = checked({ ...draft, description, companion: text.value })
+  const whole = checkForm({ ...draft, description, companion: text.value })
   // A time zone alone must not make a draft too long that earlier releases accept.
-  return !whole.ok && Object.keys(companion).join() === 'timeZone' ? checked(draft) : whole
+  return !whole.ok && Object.keys(companion).join() === 'timeZone' ? checkForm(draft) : whole
 }
 
-function checked(draft: AccompaniedDraft): Accompanied {
+function checkForm(draft: AccompaniedDraft): Accompanied {
   const form = checkDraft(draft)
   return form.ok ? ok(draft) : refuse('draft-invalid', form.error.detail)
 }
@@ -165,7 +166,7 @@ function checked(draft: AccompaniedDraft): Accompanied {
  * Returns the description with the hash of the translations added. Refuses translations of texts that the
  * election does not have.
  */
-function certifiedDescription(
+function certifyDescription(
   description: string,
   texts: ReadonlySet<string>,
   translations: Translations | undefined,
@@ -191,6 +192,7 @@ function certifiedDescription(
         )
     }
   }
+
   const certified = certifyTranslations(description, translations)
   if (certified.file.length > TRANSLATIONS_BYTES_MAX)
     return refuse('draft-invalid', `"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`)
@@ -207,18 +209,18 @@ export function shortTexts(
     name,
     description,
     ...questions.flatMap(({ question, answers }) => [question, ...answers.flat()]),
-    ...named.flatMap((one) => one?.name ?? []),
+    ...named.flatMap((part) => part?.name ?? []),
   ]
 }
 
 /** Returns the translations of these texts; undefined if there are none. */
-export function translationsAmong(
+export function selectTranslations(
   texts: ReadonlySet<string>,
   translations: Translations = {},
 ): Translations | undefined {
   const languages = Object.entries(translations).flatMap(([language, pairs]) => {
-    const own = Object.entries(pairs).filter(([original]) => texts.has(original))
-    return own.length === 0 ? [] : [[language, Object.fromEntries(own)] as const]
+    const selected = Object.entries(pairs).filter(([original]) => texts.has(original))
+    return selected.length === 0 ? [] : [[language, Object.fromEntries(selected)] as const]
   })
   return languages.length === 0 ? undefined : Object.fromEntries(languages)
 }
@@ -239,6 +241,7 @@ export async function saveTranslations(json: unknown, home: string): Promise<str
   const parsed = DESCRIBED.safeParse(json)
   const translations = parsed.success ? publishedTexts(parsed.data, json).translations : undefined
   if (translations === undefined) return undefined
+
   const { file, name } = certifyTranslations('', translations)
   const directory = join(home, 'translations')
   await mkdir(directory, { recursive: true })

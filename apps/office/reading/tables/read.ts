@@ -4,7 +4,7 @@
  * refuses ambiguous files.
  */
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { binaryKind, readTextBytes } from '../../encodings/decode-text.ts'
+import { detectBinaryKind, readTextBytes } from '../../encodings/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
 import type { TableSheet } from './table.ts'
 import { isZip, readWorkbook } from './workbook.ts'
@@ -39,7 +39,7 @@ export function readList(
     return sheets.ok ? ok({ sheets: sheets.value }) : sheets
   }
 
-  const binary = binaryKind(bytes)
+  const binary = detectBinaryKind(bytes)
   if (binary !== undefined)
     return refuse('file-unreadable', `this is ${binary}; open it, and save the list as .xlsx or "CSV UTF-8"`)
 

@@ -4,7 +4,7 @@
  * text that can be read in two ways is refused, too, and the error shows both readings.
  */
 import { type CodedError, normalised, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { isTimeZone, localDateText, momentsOf } from '../../format/local-time.ts'
+import { findMoments, isTimeZone, localDateText } from '../../format/local-time.ts'
 import { TIME_LENGTH_MAX } from '../../limits.ts'
 import { asciiDigits } from './numbers.ts'
 import {
@@ -91,7 +91,7 @@ function parseTime(text: string, timeZone: string | undefined): Reading {
 /** Whether a zone has GMT in January, but not at this local time. People there often say "GMT" all year. */
 function hasLeftGmt(zone: string | undefined, local: number): boolean {
   if (zone === undefined || !isTimeZone(zone)) return false
-  const hasGmt = (ms: number): boolean => momentsOf(ms, zone).includes(ms)
+  const hasGmt = (ms: number): boolean => findMoments(ms, zone).includes(ms)
   return hasGmt(new Date(local).setUTCMonth(0)) && !hasGmt(local)
 }
 
@@ -107,7 +107,7 @@ function resolveMoment(
   if (!isTimeZone(zone))
     return `cannot be read: there is no time zone ${JSON.stringify(zone)}; write for example Europe/Athens`
 
-  const moments = momentsOf(local, zone)
+  const moments = findMoments(local, zone)
   if (moments.length === 0)
     return `does not exist in ${zone}: the clocks skip this hour when summer time begins`
   const fitting = moments.filter((ms) => words.length === 0 || isNameOfZone(words, zone, ms))

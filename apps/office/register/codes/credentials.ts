@@ -25,7 +25,7 @@ import {
 } from '../../../../core/election/index.ts'
 import { collectGarbageIfCountLarge } from '../../../../node/system/index.ts'
 import { warn } from '../../diagnostics/message.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { usageError } from '../../error.ts'
 import { fileName, makePrivateDirectory, writeNewFile } from '../../files/read-write.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
@@ -235,7 +235,7 @@ export async function issueWithProgress(
 ): Promise<NewCredentials> {
   // Free the list's cells before the threads need their own memory.
   await collectGarbageIfCountLarge(count)
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
   return issueOnThreads(
     { uuid, count },
     (done) => tell(() => `credentials: ${done} of ${count}`),

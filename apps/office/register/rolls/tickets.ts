@@ -16,7 +16,7 @@ import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index
 import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
 import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../../error.ts'
 import { readText, writeNewFile } from '../../files/read-write.ts'
 import { DRAFT_BYTES_MAX } from '../../limits.ts'
@@ -180,7 +180,7 @@ function issueTickets(
   count: number,
   reporter: Reporter,
 ): Promise<NewCredentials> {
-  const tell = slowProgress(reporter)
+  const tell = throttleProgress(reporter)
   const among = { group, groups, ...(reserve !== undefined && { reserve }) }
   return issueOnThreads(
     { uuid, count, ...(groups > 1 && { among }) },

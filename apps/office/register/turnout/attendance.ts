@@ -7,7 +7,7 @@
 import type { Client } from '../../../../client/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { requireFree } from '../../files/read-write.ts'
-import { workbook, writeTable } from '../../files/spreadsheet.ts'
+import { encodeWorkbook, writeTable } from '../../files/spreadsheet.ts'
 import { tableFormatOf } from '../../files/table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
@@ -67,7 +67,7 @@ export function attendanceWorkbook(
   texts: AttendanceTexts,
 ): Promise<Uint8Array> {
   const { heading, rows } = attendanceTable(voters, texts)
-  return workbook(heading, rows)
+  return encodeWorkbook(heading, rows)
 }
 
 /**

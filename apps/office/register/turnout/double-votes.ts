@@ -12,7 +12,7 @@ import {
   listTicketsStruckByTransaction,
   type MadeUnstrike,
 } from '../../../../core/ledger/index.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../diagnostics/reporter.ts'
 import { interrupted, OfficeError } from '../../error.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
@@ -94,7 +94,7 @@ export async function lookUpVoters(
   reporter?: LookUpReporter,
 ): Promise<readonly CertifiedVoter[]> {
   const found: CertifiedVoter[] = []
-  const tell = reporter && slowProgress(reporter)
+  const tell = reporter && throttleProgress(reporter)
   for (let from = 0; from < credentials.length; from += AT_ONCE) {
     if (reporter?.signal().aborted) interrupted(reporter.signal().reason)
     tell?.(() => `${from} of ${credentials.length} voters looked up`)

@@ -20,9 +20,9 @@ import { decodeReply, encodeReply } from '../../../../apps/office/plans/founding
 import { readPaperCount, readPaperRankings } from '../../../../apps/office/reading/ballots/paper-files.ts'
 import { readDraft, readTime } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { readTrustees, type TrusteeFields } from '../../../../apps/office/reading/drafts/draft-trustees.ts'
-import { withoutExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
+import { splitExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import { planExchanges } from '../../../../apps/office/reading/drafts/exchange-plan.ts'
-import { identifiedDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
+import { identifyDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
 import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { openSeal, sealCell } from '../../../../apps/office/register/codes/seal.ts'
@@ -343,7 +343,7 @@ export function commandFiles(): readonly FuzzTarget[] {
       (json) => {
         const poll = readPollDraft(json, surroundings)
         const networkId = new Uint8Array(32)
-        return poll.ok ? identifiedDrafts(poll.value, { networkId, administrator: networkId }) : poll
+        return poll.ok ? identifyDrafts(poll.value, { networkId, administrator: networkId }) : poll
       },
     ),
     ofJson(
@@ -357,7 +357,7 @@ export function commandFiles(): readonly FuzzTarget[] {
         ],
       },
       (json) => {
-        const read = withoutExchange(json)
+        const read = splitExchange(json)
         if (!read.ok || read.value.exchange === undefined) return read
         const { now } = surroundings
         const opensAt = now + 864_000_000

@@ -2,7 +2,7 @@
 
 import { readForm } from '../../../../apps/desk/pages/forms.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
-import { openHandover, sealHandover } from '../../../../apps/office/signing/handover.ts'
+import { encryptHandover, openHandover } from '../../../../apps/office/signing/handover.ts'
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { readDescription, readTranslations } from '../../../../client/queries/translations.ts'
@@ -112,7 +112,7 @@ function handoverTarget(): FuzzTarget {
     name: 'handover file',
     covers: ['apps/office/signing/handover.ts openHandover'],
     form: 'text',
-    samples: [sealHandover({ 'roll.json': utf8('[]') }, step, key, seededRandom('handover'))],
+    samples: [encryptHandover({ 'roll.json': utf8('[]') }, step, key, seededRandom('handover'))],
     take: (file) => declaredLater(OfficeError, async () => void openHandover(file, step, key)),
   }
 }

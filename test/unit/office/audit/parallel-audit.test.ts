@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { closeSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { nextBallots } from '../../../../apps/office/reading/archives/audit-task.ts'
+import { claimBallots } from '../../../../apps/office/reading/archives/audit-task.ts'
 import {
   type AuditThreads,
   startAuditThreads,
@@ -78,7 +78,7 @@ describe('an audit on several threads', () => {
       count: 1,
       ended: Promise.resolve(),
       checkRoll: () => {},
-      examine: (task) => void nextBallots(task),
+      examine: (task) => void claimBallots(task),
       makeHints: () => assert.fail('an audit makes no hints'),
       stop: () => {
         stopped += 1

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
 import { reportPage } from '../../../../apps/office/output/report/page.ts'
-import { auditedResult } from '../../../../apps/office/reading/archives/results.ts'
+import { decideAudited } from '../../../../apps/office/reading/archives/results.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
 import { htmlErrors } from '../../../support/desk/html.ts'
@@ -19,7 +19,7 @@ const ranked = (extra?: object): NumbersQuestion => {
 
 describe('the results in an audit', () => {
   it('have a table for lists, and the explained count of rankings', async () => {
-    const { text = '' } = await auditedResult(audit)
+    const { text = '' } = await decideAudited(audit)
     assert.match(text, /^Which list\?\n[\s\S]*\n {2}Right +2 .*\n {4}Cy +2\n {4}Bo +1\n/)
     assert.match(
       text,
@@ -29,7 +29,7 @@ describe('the results in an audit', () => {
   })
 
   it('are in the JSON with every question', async () => {
-    const [lists, ranking, plain] = (await auditedResult(audit)).fields.results!
+    const [lists, ranking, plain] = (await decideAudited(audit)).fields.results!
     assert.deepEqual(lists?.votes, [
       [0, 0],
       [2, 1, 2],
@@ -40,7 +40,7 @@ describe('the results in an audit', () => {
   })
 
   it('are missing if a check failed', async () => {
-    const { text, fields } = await auditedResult({ ...audit, ok: false })
+    const { text, fields } = await decideAudited({ ...audit, ok: false })
     assert.deepEqual([text, fields], [undefined, {}])
   })
 
@@ -72,7 +72,7 @@ describe('the results in an audit', () => {
       [0, 0],
     ]
     const outcomes = [{ type: 'NonHomomorphic', question: ranked(), votes: ballots }] as const
-    const { text = '' } = await auditedResult({ ...audit, outcomes })
+    const { text = '' } = await decideAudited({ ...audit, outcomes })
     assert.match(text, / 2 ballots .*, 1 blank\n.*names no counting method.*psephos count/)
     assert.match(text, /^ {4}Ada {5}1 {2}1 {2}0\n {4}Bo {6}1 {2}0 {2}1$/m)
   })

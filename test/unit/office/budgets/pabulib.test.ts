@@ -9,9 +9,9 @@ import {
 import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/reading/budgets/limits.ts'
 import { type PabulibBudget, readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
 import {
-  countedPabulib,
   type ElectionBudget,
-  electionPabulib,
+  formatCountedBudget,
+  formatElectionBudget,
 } from '../../../../apps/office/reading/budgets/write.ts'
 import { fundProjects } from '../../../../core/election/verdict/index.ts'
 
@@ -87,7 +87,7 @@ describe('reading a Pabulib file', () => {
   it('names the lines that count as blank ballots, and writes them again', () => {
     const counted = count(aFile('cost a;1', 'vote #1;a #2;'))
     assert.match(budgetText(counted), /Blank ballots among them: 1 \(line 12\)/)
-    assert.equal(read(countedPabulib(counted)).voters, 2)
+    assert.equal(read(formatCountedBudget(counted)).voters, 2)
   })
 
   it('adds up points, and places whose scores the file confirms', () => {
@@ -132,7 +132,7 @@ describe('counting a Pabulib file', () => {
   it('leaves a tie open until an order decides it', () => {
     const tied = aFile('cost;selected a;60;1 b;70;0', 'vote 1;a,b')
     assert.match(budgetText(count(tied)), /Tie between the projects a, b: .*--tie-order/)
-    assert.equal(read(countedPabulib(count(tied))).selected, undefined)
+    assert.equal(read(formatCountedBudget(count(tied))).selected, undefined)
     assert.equal(fundedIn(count(tied, { tieOrder: ['b', 'a'] })), 'b')
   })
 
@@ -157,7 +157,7 @@ describe('counting a Pabulib file', () => {
 
 describe('writing a Pabulib file', () => {
   it('keeps the ballots and columns of a counted file, with the new rule and result', () => {
-    const written = countedPabulib(count(TOWN, { minimumVotes: 2 }))
+    const written = formatCountedBudget(count(TOWN, { minimumVotes: 2 }))
     assert.match(written, /\nrule;greedy-threshold\n.*\nc;20.5;1;Bench;0;-7.1\n/s)
     assert.deepEqual(read(written).ballots, read(TOWN).ballots)
     assert.match(budgetText(count(written)), /^Funded: 1 of 3.*names the same projects/s)
@@ -172,11 +172,14 @@ describe('writing a Pabulib file', () => {
       votes: [2n, 5n],
       ballots: 6,
     }
-    const written = electionPabulib({ ...election, verdict: fundProjects(election.rule, election.votes) })
+    const written = formatElectionBudget({
+      ...election,
+      verdict: fundProjects(election.rule, election.votes),
+    })
     assert.match(written, /#1: The section VOTES is empty.*;'=1\+1;0\nVOTES\nvoter_id;vote\n$/s)
     assert.deepEqual(read(written).names, ['A "park"; VOTES', '=1+1'])
     assert.match(budgetText(count(written)), /Allocated: 70 EUR.*no single ballots.*names the same projects/s)
     assert.throws(() => count(written, { funding: 'equalshares' }), /only totals/)
-    assert.equal(read(electionPabulib(election)).selected, undefined)
+    assert.equal(read(formatElectionBudget(election)).selected, undefined)
   })
 })

@@ -4,7 +4,7 @@ import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
 import { collectProblems } from '../../../../apps/office/reading/drafts/draft-field.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { checkRulesFor } from '../../../../apps/office/reading/drafts/features.ts'
-import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
+import { checkRuled } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {
@@ -23,7 +23,7 @@ const BUDGET = { budget: 1, currency: 'EUR', costs: [1, 1, 1], tooCostly: 'skip'
 
 const read = (rule: object, version?: number) =>
   collectProblems((draft) => {
-    const ruled = ruledIn({ questions: [{ ...QUESTION, ...rule }] }, draft)
+    const ruled = checkRuled({ questions: [{ ...QUESTION, ...rule }] }, draft)
     if (ruled && version) checkRulesFor(version, ruled, draft)
     return ruled
   })

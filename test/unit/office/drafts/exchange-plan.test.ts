@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert'
 import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import {
-  contentOf,
+  deriveUuid,
   exchangeDrafts,
   exchangeProblems,
-  uuidOfContents,
+  serialiseDraft,
 } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
-import { withoutExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
+import { splitExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangePlanContext,
@@ -35,7 +35,7 @@ const ELECTION = aDraft({
 const { parameters } = aGenesis()
 
 const plan = (field: unknown, more: Partial<ExchangePlanContext> = {}, opensAt = OPENS) => {
-  const read = withoutExchange({ exchange: field })
+  const read = splitExchange({ exchange: field })
   if (!read.ok) return read
   const election = { ...ELECTION, opensAt, closesAt: opensAt + DAY }
   const plans = planExchanges([{ election, exchange: read.value.exchange! }], {
@@ -154,7 +154,7 @@ describe('the exchange of a draft file', () => {
 
   it('has the sizes of each electorate of a poll, and is absent if the file says no', () => {
     const own = { name: 'B', trustees: ['T'], exchange: { weights: [1, 2] } }
-    const poll = unwrap(withoutExchange({ exchange: { voters: 9, reserve: false }, electorates: ['A', own] }))
+    const poll = unwrap(splitExchange({ exchange: { voters: 9, reserve: false }, electorates: ['A', own] }))
     assert.deepEqual(poll.draft, { electorates: ['A', { name: 'B', trustees: ['T'] }] })
     const sizes = { voters: undefined, weights: undefined, reserve: false }
     assert.deepEqual(
@@ -165,25 +165,25 @@ describe('the exchange of a draft file', () => {
       ],
     )
     for (const file of [{ name: 'A' }, { name: 'A', exchange: false }])
-      assert.deepEqual(unwrap(withoutExchange(file)), { draft: { name: 'A' } })
+      assert.deepEqual(unwrap(splitExchange(file)), { draft: { name: 'A' } })
   })
 
   it('gives the same file the same uuid, and another one if anything changes', () => {
     const origin = { networkId: sha256('network'), administrator: keyOf('administrator 1') }
-    const uuid = uuidOfContents(ELECTION, {}, origin)
-    assert.equal(uuidOfContents({ ...ELECTION, uuid: 'x' }, {}, origin), uuid)
+    const uuid = deriveUuid(ELECTION, {}, origin)
+    assert.equal(deriveUuid({ ...ELECTION, uuid: 'x' }, {}, origin), uuid)
     const others = [
-      uuidOfContents({ ...ELECTION, opensAt: OPENS + 1 }, {}, origin),
-      uuidOfContents(
+      deriveUuid({ ...ELECTION, opensAt: OPENS + 1 }, {}, origin),
+      deriveUuid(
         { ...ELECTION, questions: exchangeDrafts(ELECTION, unwrap(plan(true)))[0]!.questions },
         {},
         origin,
       ),
-      uuidOfContents(ELECTION, { voters: 3 }, origin),
-      uuidOfContents(ELECTION, {}, { ...origin, administrator: keyOf('administrator 2') }),
+      deriveUuid(ELECTION, { voters: 3 }, origin),
+      deriveUuid(ELECTION, {}, { ...origin, administrator: keyOf('administrator 2') }),
     ]
     assert.equal(new Set([uuid, ...others]).size, 5)
-    assert.notEqual(contentOf(ELECTION), contentOf({ ...ELECTION, registrarThreshold: 1 }))
+    assert.notEqual(serialiseDraft(ELECTION), serialiseDraft({ ...ELECTION, registrarThreshold: 1 }))
   })
 })
 
@@ -201,7 +201,7 @@ describe('a draft without an exchange', () => {
       closesAt: '2027-05-12T08:00:00Z',
     }
     const newUuid = (): string => 'WnyhTPYF4WmyKH'
-    const { draft: content } = unwrap(withoutExchange(file))
+    const { draft: content } = unwrap(splitExchange(file))
     const draft = unwrap(readDraft(content, { genesis: aGenesis({ trustees }), now: NOW, newUuid }))
     const administrator = keyOf('administrator 1')
     const transaction = signed(sha256('network'), { kind: 'draft', draft, administrator }, 'administrator 1')

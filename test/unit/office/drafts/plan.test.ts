@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import type { PublicationPlan } from '../../../../apps/office/plans/drafts/plan.ts'
 import { planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
-import { differencesOf } from '../../../../apps/office/reading/drafts/differences.ts'
+import { compareWithOriginal } from '../../../../apps/office/reading/drafts/differences.ts'
 import { hashOfPlan } from '../../../../apps/office/signing/plan.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
@@ -164,7 +164,7 @@ describe('the differences of a corrected copy', () => {
       await planOf(both),
       await planOf({ uuid: 'CopyCopyCopyCo', ...both, ...more }),
     ].map(({ content }) => draftBody(content.drafts[0]!, new Uint8Array(32)))
-    return differencesOf(original as unknown as ElectionRecord, copy!).map(({ path }) => path.join('.'))
+    return compareWithOriginal(original as unknown as ElectionRecord, copy!).map(({ path }) => path.join('.'))
   }
 
   const asking = (more: object): object => ({ questions: [{ ...QUESTION, ...more }] })

@@ -4,7 +4,7 @@ import { draftPreview, rulesIn } from '../../../../apps/office/plans/drafts/prev
 import { termsLines } from '../../../../apps/office/plans/drafts/terms.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { checkEligible } from '../../../../apps/office/reading/drafts/eligible.ts'
-import { identifiedDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
+import { identifyDrafts, readPollDraft } from '../../../../apps/office/reading/drafts/poll-file.ts'
 import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
 import { type CodedError, type Result, unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
@@ -164,7 +164,7 @@ describe('the rules in a draft file', () => {
   it('are the same for all electorates of a poll', () => {
     const poll = unwrap(readPollDraft(fileOf(`${PLAIN}, seats: 2`, 'electorates: [A, B]'), AROUND))
     const key = new Uint8Array(32)
-    const { drafts } = unwrap(identifiedDrafts(poll, { networkId: key, administrator: key }))
+    const { drafts } = unwrap(identifyDrafts(poll, { networkId: key, administrator: key }))
     for (const i of [0, 1])
       assert.match(draftPreview(drafts[i]!, 'UTC').join('\n'), /2 seats.*sum of all electorates/s)
   })

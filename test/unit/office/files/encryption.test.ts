@@ -6,12 +6,12 @@ import { dirname, join } from 'node:path'
 import { keyKindOf } from '../../../../apps/desk/store/files.ts'
 import { changeFile } from '../../../../apps/office/files/change-file.ts'
 import {
+  decryptStored,
   deriveFileKey,
   encryptBelow,
   encryptLike,
   ifLocked,
   LockedError,
-  plainBytes,
   requireUnlocked,
   type SecretKind,
 } from '../../../../apps/office/files/encryption.ts'
@@ -99,7 +99,7 @@ describe('an encrypted file', () => {
           bytes.map((byte, i) => (i === at ? byte ^ 1 : byte)),
           bytes.subarray(0, at),
         )
-      for (const one of damaged) assert.throws(() => plainBytes(file, one), { code: 'desk-damaged' })
+      for (const one of damaged) assert.throws(() => decryptStored(file, one), { code: 'desk-damaged' })
     }))
 
   it('opens neither as a register if it has codes, nor with the key of another registrar', () =>
@@ -107,7 +107,7 @@ describe('an encrypted file', () => {
       const file = path('credentials.csv')
       const body = (await stored(file)).subarray(CODES_LINE.length)
       const relabelled = Buffer.concat([Buffer.from('psephos/encrypted/1 register\n'), body])
-      assert.throws(() => plainBytes(file, relabelled), { code: 'desk-damaged' })
+      assert.throws(() => decryptStored(file, relabelled), { code: 'desk-damaged' })
 
       keys.set('codes', deriveFileKey(new Uint8Array(32).fill(8), 'codes'))
       await assert.rejects(read(file), { code: 'desk-damaged' })

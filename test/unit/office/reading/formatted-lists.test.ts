@@ -13,7 +13,7 @@ import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { readPeople } from '../../../../apps/enrolment/open.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { loadFacts, refusesMisread, saveFacts } from '../../../../apps/enrolment/serving/facts.ts'
-import { workbook } from '../../../../apps/office/files/spreadsheet.ts'
+import { encodeWorkbook } from '../../../../apps/office/files/spreadsheet.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { PersonDirectory } from '../../../../apps/office/reading/voters/directory.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
@@ -331,7 +331,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       ['name', 'credential', 'number'],
       ['Ada_x000D_', 'ab'.repeat(32), '_x005F_x0041_'],
     ]
-    for (const file of [bookOf(heading, row), await workbook(heading, [row])]) {
+    for (const file of [bookOf(heading, row), await encodeWorkbook(heading, [row])]) {
       const [ada] = unwrap(readHolders(file))
       assert.deepEqual([ada?.name, ada?.credential, ada?.id], row)
     }

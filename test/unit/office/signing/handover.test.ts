@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import {
+  encryptHandover,
   type HandoverStep,
   isHandover,
   openHandover,
-  sealHandover,
 } from '../../../../apps/office/signing/handover.ts'
 import type { SigningKey } from '../../../../apps/office/signing/session.ts'
 import { concat, toHex, utf8 } from '../../../../core/base/index.ts'
@@ -21,7 +21,7 @@ describe('a handover file', () => {
     registrars: [ada.publicKey, sam.publicKey],
   }
   const parts = { 'register.csv': utf8('Katherine Voss'), empty: new Uint8Array(0), 'roll.json': utf8('[]') }
-  const file = sealHandover(parts, step, ada)
+  const file = encryptHandover(parts, step, ada)
 
   it('gives each registrar its parts, and differs from a plain file', () => {
     for (const key of [ada, sam]) assert.deepEqual(openHandover(file, step, key), parts)
@@ -44,7 +44,7 @@ describe('a handover file', () => {
     const text = Buffer.from(file.subarray(0, -SIGNATURE_BYTES)).toString('latin1')
     const body = Buffer.from(text.replace(/(?<="sender":")\w+/, toHex(sam.publicKey)), 'latin1')
     const claimed = concat(body, sign(concat(utf8('psephos/handover/1\n'), sha256(body)), sam.privateKey))
-    for (const forged of [sealHandover(parts, step, eve), claimed])
+    for (const forged of [encryptHandover(parts, step, eve), claimed])
       assert.throws(() => openHandover(forged, step, ada), { code: 'handover-damaged' })
   })
 

@@ -1,16 +1,16 @@
 import { strict as assert } from 'node:assert'
 import { oneLine } from '../../../../apps/office/format/text.ts'
-import { shortNames } from '../../../../apps/office/terminal/short-names.ts'
+import { shortenNames } from '../../../../apps/office/terminal/short-names.ts'
 
 const POOL = 'Rebuild the swimming pool at the harbour'
 
 describe('names in a terminal', () => {
   it('lose their end if they have more than 32 characters', () => {
-    assert.deepEqual(shortNames(['a'.repeat(32), 'b'.repeat(33)]), ['a'.repeat(32), `${'b'.repeat(31)}…`])
+    assert.deepEqual(shortenNames(['a'.repeat(32), 'b'.repeat(33)]), ['a'.repeat(32), `${'b'.repeat(31)}…`])
   })
 
   it('keep their end if it tells them apart, also in numbered rows', () => {
-    assert.deepEqual(shortNames([`1 ${POOL} with a roof`, `2 ${POOL} without a roof`]), [
+    assert.deepEqual(shortenNames([`1 ${POOL} with a roof`, `2 ${POOL} without a roof`]), [
       '1 Rebuild th…harbour with a roof',
       '2 Rebuild th…bour without a roof',
     ])
@@ -18,7 +18,7 @@ describe('names in a terminal', () => {
 
   it('stay whole if they differ only in the middle', () => {
     const names = [`${POOL} now. ${POOL}`, `${POOL} later. ${POOL}`]
-    assert.deepEqual(shortNames(names), names)
+    assert.deepEqual(shortenNames(names), names)
   })
 
   it('keep a joiner only where it belongs to the spelling', () => {

@@ -1,7 +1,7 @@
 /** Derived secrets, commitments and identifiers. */
 
 import { LogInStates } from '../../../../apps/enrolment/log-in/log-in-state.ts'
-import { uuidOfContents } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { deriveUuid } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { fingerprintOf } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import type { RegisterEntry } from '../../../../apps/office/register/codes/register.ts'
 import type { SigningKey } from '../../../../apps/office/signing/session.ts'
@@ -126,7 +126,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
   'the group of a ticket': (the) => groupOf(the.bytes('ticket'), 1000 + the.number('groups')),
   'the uuid of an election with exchanges': (the) => {
     const origin = { networkId: the.bytes('network'), administrator: the.bytes('administrator') }
-    return uuidOfContents(
+    return deriveUuid(
       aDraft({ name: the.text('draft') }),
       { voters: the.number('plan of exchanges') },
       origin,

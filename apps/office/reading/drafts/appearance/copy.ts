@@ -24,8 +24,10 @@ export async function copyWithFiles(
 ): Promise<Fields> {
   const { appearance, translations } = companionOf(record)
   if (appearance === undefined) return copy
+
   const published = await fetchPublished(client, record)
   await savePublished(join(directory, folder), published)
+
   const { logo, booklet } = published
   const { organiser } = appearance
   const questions = (copy.questions as readonly CopiedQuestion[]).map((question, i) => {
@@ -35,20 +37,21 @@ export async function copyWithFiles(
     )
     const file = `${folder}/${documentName(i)}`
     return present({
-      ...withProfiles(question, profiles),
+      ...addProfiles(question, profiles),
       randomOrder,
       document: document && { ...document, file },
     })
   })
+
   return present({
     ...copy,
     organiser: organiser && present({ ...organiser, logo: logo && `${folder}/${logoName(logo)}` }),
     questions,
-    translations: merged(translations, booklet?.translations),
+    translations: mergeTranslations(translations, booklet?.translations),
   })
 }
 
-function withProfiles(question: CopiedQuestion, profiles: readonly Fields[]): Fields {
+function addProfiles(question: CopiedQuestion, profiles: readonly Fields[]): Fields {
   let next = 0
   const answerOf = (name: string): unknown => {
     const profile = profiles[next++] ?? {}
@@ -65,7 +68,10 @@ function withProfiles(question: CopiedQuestion, profiles: readonly Fields[]): Fi
   }
 }
 
-function merged(texts: Translations = {}, statements: Translations = {}): Translations | undefined {
+function mergeTranslations(
+  texts: Translations = {},
+  statements: Translations = {},
+): Translations | undefined {
   const languages = Object.keys({ ...texts, ...statements })
   if (languages.length === 0) return undefined
   return Object.fromEntries(languages.map((tag) => [tag, { ...statements[tag], ...texts[tag] }]))

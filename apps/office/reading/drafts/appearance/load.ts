@@ -1,6 +1,6 @@
 /** Loads and prepares the files that a draft file names. */
 import { resolve } from 'node:path'
-import { type Reporter, slowProgress } from '../../../diagnostics/reporter.ts'
+import { type Reporter, throttleProgress } from '../../../diagnostics/reporter.ts'
 import { ofFile } from '../../../error.ts'
 import { readInput } from '../../../files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from './limits.ts'
@@ -28,8 +28,8 @@ export async function loadDraftFiles(
   reporter?: Pick<Reporter, 'progress'>,
 ): Promise<DraftFiles> {
   const files = new Map<`${FileRole} ${string}`, Uint8Array>()
-  const named = namedIn(json)
-  const tell = reporter && slowProgress(reporter)
+  const named = listNamedFiles(json)
+  const tell = reporter && throttleProgress(reporter)
   for (const [i, [role, path]] of named.entries()) {
     if (files.has(`${role} ${path}`)) continue
     tell?.(() => `preparing file ${i + 1} of ${named.length}`, i / named.length)
@@ -40,12 +40,12 @@ export async function loadDraftFiles(
   return files
 }
 
-function namedIn(json: unknown): readonly (readonly [FileRole, string])[] {
-  if (Array.isArray(json)) return json.flatMap(namedIn)
+function listNamedFiles(json: unknown): readonly (readonly [FileRole, string])[] {
+  if (Array.isArray(json)) return json.flatMap(listNamedFiles)
   if (typeof json !== 'object' || json === null) return []
   return Object.entries(json).flatMap(([key, value]) => {
     if (key !== 'picture' && key !== 'logo' && key !== 'document')
-      return PARENTS.includes(key) ? namedIn(value) : []
+      return PARENTS.includes(key) ? listNamedFiles(value) : []
     const path: unknown = value?.file ?? value
     return typeof path === 'string' ? [[key, path] as const] : []
   })

@@ -57,11 +57,12 @@ export async function prepareFile(
     return isPdf(bytes)
       ? ok({ bytes, extension: 'pdf' })
       : refuse('not-a-pdf', 'this is no PDF document; export it as PDF')
-  const header = headerOf(bytes)
+
+  const header = readHeader(bytes)
   if (!header.ok) return header
   const { orientation = 1 } = header.value
   const conversion = { role, bytes, orientation: orientation <= 8 ? orientation : 1 }
-  const converted = (await withoutThread(conversion)) ?? (await onThread(conversion))
+  const converted = (await convertHere(conversion)) ?? (await convertOnThread(conversion))
   const picture = converted && decodePicture(converted)
   return picture?.ok ? ok(asFile(picture.value)) : DAMAGED
 }
@@ -79,12 +80,13 @@ export function fitsFrame(role: FileRole, bytes: Uint8Array): boolean {
   return width <= frame.width && height <= frame.height && bytes.length <= frame.bytes
 }
 
-function headerOf(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
+function readHeader(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
   const start = String.fromCharCode(...bytes.subarray(0, 2048))
   if (!ACCEPTED.test(start)) {
     const [, name = 'no picture', code = 'not-a-picture'] = OTHERS.find(([sign]) => sign.test(start)) ?? []
     return refuse(code, `this is ${name}; export the picture as JPEG or PNG`)
   }
+
   try {
     const header = imageMeta(bytes)
     const { width, height } = header
@@ -100,7 +102,7 @@ function headerOf(bytes: Uint8Array): Result<ImageMeta, DraftFileRejection> {
 }
 
 /** Converts a small, plain picture, which takes less time than starting a thread; undefined for any other. */
-async function withoutThread(conversion: PictureConversion): Promise<Uint8Array | undefined> {
+async function convertHere(conversion: PictureConversion): Promise<Uint8Array | undefined> {
   if (!fitsFrame(conversion.role, conversion.bytes)) return undefined
   const { convert } = await import('./convert.ts')
   try {
@@ -110,7 +112,7 @@ async function withoutThread(conversion: PictureConversion): Promise<Uint8Array 
   }
 }
 
-async function onThread(conversion: PictureConversion): Promise<Uint8Array | undefined> {
+async function convertOnThread(conversion: PictureConversion): Promise<Uint8Array | undefined> {
   const thread = startThread('picture-worker', import.meta.url, conversion)
   const signal = AbortSignal.timeout(CONVERSION_MS)
   try {

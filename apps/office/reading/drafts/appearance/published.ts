@@ -46,6 +46,7 @@ export async function savePublished(
     for (const [answer, { picture }] of (booklet?.profiles[i] ?? []).entries())
       if (picture) files.set(pictureName(picture, i, answer), picture.bytes)
   }
+
   if (files.size > 0) await mkdir(directory, { recursive: true }).catch(unwritable(directory))
   for (const [name, bytes] of files) await replaceFile(join(directory, name), bytes)
   return [...files.keys()]

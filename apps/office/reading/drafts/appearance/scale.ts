@@ -14,15 +14,15 @@ export interface Pixels extends PictureSize {
 }
 
 /** Shrinks a picture until it fits a frame. Each new pixel is the mean of the area that it covers. */
-export function shrunk(from: Pixels, frame: PictureSize): Pixels {
+export function shrink(from: Pixels, frame: PictureSize): Pixels {
   const scale = Math.min(1, frame.width / from.width, frame.height / from.height)
   const width = Math.max(1, Math.round(from.width * scale))
   const height = Math.max(1, Math.round(from.height * scale))
   const area = { width: from.width / width, height: from.height / height }
-  return painted({ width, height }, (x, y) => meanOf(from, x * area.width, y * area.height, area))
+  return paint({ width, height }, (x, y) => averageArea(from, x * area.width, y * area.height, area))
 }
 
-function meanOf(
+function averageArea(
   { data, width, height }: Pixels,
   left: number,
   top: number,
@@ -30,6 +30,7 @@ function meanOf(
 ): readonly number[] {
   const right = Math.min(width, left + area.width)
   const bottom = Math.min(height, top + area.height)
+
   const sum = { red: 0, green: 0, blue: 0, opacity: 0 }
   for (let y = Math.floor(top); y < bottom; y++) {
     const rowShare = Math.min(y + 1, bottom) - Math.max(y, top)
@@ -42,6 +43,7 @@ function meanOf(
       sum.opacity += weight
     }
   }
+
   const colour = [sum.red, sum.green, sum.blue].map((part) => part / (sum.opacity || 1))
   return [...colour, sum.opacity / (area.width * area.height)].map(Math.round)
 }
@@ -52,8 +54,8 @@ export function turnedSize({ width, height }: PictureSize, orientation: number):
 }
 
 /** Turns and mirrors a picture as its Exif orientation says. */
-export function upright(from: Pixels, orientation: number): Pixels {
-  return painted(turnedSize(from, orientation), (x, y) => {
+export function turnUpright(from: Pixels, orientation: number): Pixels {
+  return paint(turnedSize(from, orientation), (x, y) => {
     const [across, down] = orientation >= 5 ? [y, x] : [x, y]
     const column = [2, 3, 7, 8].includes(orientation) ? from.width - 1 - across : across
     const row = [3, 4, 6, 7].includes(orientation) ? from.height - 1 - down : down
@@ -61,8 +63,8 @@ export function upright(from: Pixels, orientation: number): Pixels {
   })
 }
 
-export function onWhite(from: Pixels): Pixels {
-  return painted(from, (x, y) => {
+export function layOnWhite(from: Pixels): Pixels {
+  return paint(from, (x, y) => {
     const pixel = pixelAt(from, x, y)
     return pixel.map((part) => 255 - Math.round(((255 - part) * pixel[3]!) / 255)).with(3, 255)
   })
@@ -73,7 +75,7 @@ function pixelAt({ data, width }: Pixels, x: number, y: number): Uint8Array {
   return data.subarray(at, at + 4)
 }
 
-export function painted(
+export function paint(
   { width, height }: PictureSize,
   colourAt: (x: number, y: number) => ArrayLike<number>,
 ): Pixels {

@@ -16,14 +16,14 @@ const SIDE_MASK = 0x3fff
 export function framesFit(file: Uint8Array, canvas: PictureSize): boolean {
   const chunks = Buffer.from(file.buffer, file.byteOffset, file.length).subarray(FILE_HEADER_BYTES)
   let pixels = 0
-  for (const { width, height } of framesIn(chunks)) {
+  for (const { width, height } of listFrames(chunks)) {
     pixels += canvas.width * canvas.height
     if (width > canvas.width || height > canvas.height || pixels > PIXELS_MAX) return false
   }
   return true
 }
 
-function* framesIn(chunks: Buffer, isNested = false): Generator<PictureSize> {
+function* listFrames(chunks: Buffer, isNested = false): Generator<PictureSize> {
   for (let at = 0; at + CHUNK_HEADER_BYTES <= chunks.length; ) {
     const name = chunks.toString('latin1', at, at + 4)
     const length = chunks.readUint32LE(at + 4)
@@ -32,7 +32,7 @@ function* framesIn(chunks: Buffer, isNested = false): Generator<PictureSize> {
     if (name === 'VP8 ') yield lossySize(chunks.subarray(start, at))
     if (name === 'VP8L') yield losslessSize(chunks.subarray(start, at))
     if (name === 'ANMF' && !isNested)
-      yield* framesIn(chunks.subarray(start + ANIMATION_HEADER_BYTES, at), true)
+      yield* listFrames(chunks.subarray(start + ANIMATION_HEADER_BYTES, at), true)
   }
 }
 

@@ -19,7 +19,7 @@ import {
 } from '../../../../../core/election/rules/index.ts'
 import { isFields } from '../rules.ts'
 import { DOCUMENT, ORGANISER, PROFILE } from '../schema.ts'
-import { translationsAmong } from '../translations.ts'
+import { selectTranslations } from '../translations.ts'
 import type { DraftFiles } from './load.ts'
 import type { FileRole } from './prepare.ts'
 
@@ -61,15 +61,19 @@ export function splitAppearance(
       return referenceTo(file)
     },
   }
+
   return checkedJson('draft-invalid', () => {
-    const parts = written.questions.map((one, i) => splitQuestion(one, `question ${i + 1}`, files))
+    const parts = written.questions.map((question, i) => splitQuestion(question, `question ${i + 1}`, files))
     const profiles = parts.map((part) => part.profiles)
     const statements = profiles.flat().flatMap(({ statement }) => statement ?? [])
-    const translations = translationsAmong(new Set(statements), written.translations)
+    const translations = selectTranslations(new Set(statements), written.translations)
+
     const appearance = present({
-      organiser: written.organiser === undefined ? undefined : organiserOf(written.organiser, files),
+      organiser: written.organiser === undefined ? undefined : parseOrganiser(written.organiser, files),
       questions: parts.some(({ own }) => hasFields(own)) ? parts.map(({ own }) => own) : undefined,
-      booklet: profiles.flat().some(hasFields) ? files.attach(bookletOf(profiles, translations)) : undefined,
+      booklet: profiles.flat().some(hasFields)
+        ? files.attach(makeBooklet(profiles, translations))
+        : undefined,
     })
     const questions = parts.map(({ question }) => question)
     return {
@@ -85,13 +89,13 @@ function hasFields(value: object): boolean {
   return Object.keys(value).length > 0
 }
 
-function flagOf(json: unknown, where: string): true | undefined {
+function parseFlag(json: unknown, where: string): true | undefined {
   return json === undefined || typeof json === 'boolean'
     ? json || undefined
     : throwJsonError(where, 'write true or false')
 }
 
-function organiserOf(json: unknown, files: Files): ElectionOrganiser {
+function parseOrganiser(json: unknown, files: Files): ElectionOrganiser {
   if (typeof json === 'string') return { name: json }
   const { name, colour, logo } = object(json, 'organiser', ['name'], Object.keys(ORGANISER.shape))
   return {
@@ -101,7 +105,7 @@ function organiserOf(json: unknown, files: Files): ElectionOrganiser {
   }
 }
 
-function bookletOf(profiles: readonly (readonly Profile[])[], translations: Translations = {}): Uint8Array {
+function makeBooklet(profiles: readonly (readonly Profile[])[], translations: Translations = {}): Uint8Array {
   for (const [language, texts] of Object.entries(translations))
     for (const [original, translated] of Object.entries(texts))
       requireStatement(translated, `translations.${language}, "${original.slice(0, 40)}"`)
@@ -118,9 +122,12 @@ function splitQuestion(
 ): { readonly question: unknown; readonly own: QuestionAppearance; readonly profiles: readonly Profile[] } {
   if (!isFields(written)) return { question: written, own: {}, profiles: [] }
   const { randomOrder, document, ...question }: Record<string, unknown> = written
+
   const profiles: Profile[] = []
   const nameOf = (answer: unknown): unknown => {
-    profiles.push(isFields(answer) ? profileOf(answer, `${where}, answer ${profiles.length + 1}`, files) : {})
+    profiles.push(
+      isFields(answer) ? parseProfile(answer, `${where}, answer ${profiles.length + 1}`, files) : {},
+    )
     return isFields(answer) ? answer.name : answer
   }
   const listOf = (list: unknown): unknown => {
@@ -130,20 +137,21 @@ function splitQuestion(
   }
   if (Array.isArray(question.lists)) question.lists = question.lists.map(listOf)
   else if (Array.isArray(question.answers)) question.answers = question.answers.map(nameOf)
+
   const having = (part: keyof Profile): readonly number[] | undefined => {
     const answers = profiles.flatMap((profile, answer) => (profile[part] === undefined ? [] : answer))
     return answers.length === 0 ? undefined : answers
   }
   const own = present({
-    randomOrder: flagOf(randomOrder, `${where}, randomOrder`),
-    document: document === undefined ? undefined : documentOf(document, where, files),
+    randomOrder: parseFlag(randomOrder, `${where}, randomOrder`),
+    document: document === undefined ? undefined : parseDocument(document, where, files),
     statements: having('statement'),
     pictures: having('picture'),
   })
   return { question, own, profiles }
 }
 
-function profileOf(json: object, where: string, files: Files): Profile {
+function parseProfile(json: object, where: string, files: Files): Profile {
   if (!('name' in json))
     throwJsonError(where, 'must be a text, in quotes if it has a colon, or have a "name"')
   const { statement = '', picture: path } = object(json, where, ['name'], Object.keys(PROFILE.shape))
@@ -155,7 +163,7 @@ function profileOf(json: object, where: string, files: Files): Profile {
   })
 }
 
-function documentOf(json: unknown, where: string, files: Files): QuestionAppearance['document'] {
+function parseDocument(json: unknown, where: string, files: Files): QuestionAppearance['document'] {
   const { file: path, name } = object(
     isFields(json) ? json : { file: json },
     `${where}, document`,

@@ -11,7 +11,7 @@ import { memberUuids } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { encryptLike, storedChunks } from '../../../files/encryption.ts'
 import { readInput, unwritable, writeNewFileOf } from '../../../files/read-write.ts'
-import { zipOf } from '../../../files/zip.ts'
+import { streamZip } from '../../../files/zip.ts'
 import { REGISTERS_BYTES_MAX } from '../../../limits.ts'
 import type { PapersPlan } from '../../../reading/chain/papers.ts'
 
@@ -27,7 +27,7 @@ export interface RollPaths {
 export type SeriesFiles = ReadonlyMap<string, RollPaths>
 
 export async function packRegisters(path: string, files: SeriesFiles): Promise<void> {
-  function* parts(): Parameters<typeof zipOf>[0] {
+  function* parts(): Parameters<typeof streamZip>[0] {
     for (const [uuid, { roll, register }] of files)
       for (const file of [roll, register])
         yield { name: `${uuid}/${basename(file)}`, content: contentOf(file) }
@@ -35,7 +35,7 @@ export async function packRegisters(path: string, files: SeriesFiles): Promise<v
   async function* contentOf(file: string): AsyncGenerator<Uint8Array> {
     yield await readInput(file, REGISTERS_BYTES_MAX)
   }
-  await writeNewFileOf(path, zipOf(parts()), 0o600)
+  await writeNewFileOf(path, streamZip(parts()), 0o600)
 }
 
 /** Unpacks the file into a private temporary directory, which is deleted when `use` ends. */

@@ -19,8 +19,8 @@ const OF_ORDER_4 = new Uint8Array(POINT_BYTES)
 const NOT_CANONICAL = new Uint8Array(POINT_BYTES).fill(255)
 
 /**
- * g^a, g^b and g^c, where a is `deriveTestScalar('a')`, and so on. The points are written as constants, because
- * computing them would take longer than the rest of the test.
+ * g^a, g^b and g^c, where a is `deriveTestScalar('a')`, and so on. The points are written as constants,
+ * because computing them would take longer than the rest of the test.
  */
 const POINTS = [
   'ff1ab2a21f1afb702bfef3f842e82a40568fd8870310f087fa7b41410b541c19',

@@ -6,20 +6,20 @@
  *     4.5 to 4.7   dkg/                    trustees' keys, and the threshold key ceremony
  *     4.8          voters/                 credentials and the roll
  *     4.9, 4.10    setup/                  questions and elections
- *     4.11         ballots/elgamal.ts      encryption; homomorphic/, numbers/ and lists/ have the three answers
- *     4.12 to 4.14 proofs/disjunction.ts   the form of these proofs; each answer's proofs.ts has the statements
+ *     4.11         ballots/elgamal.ts      encryption; the answers are in homomorphic/, numbers/ and lists/
+ *     4.12 to 4.14 proofs/disjunction.ts   these proofs; each answer's proofs.ts has their statements
  *     4.15         lists/                  the proof of a non-zero plaintext
  *     4.16, 4.17   ballots/                start with create-ballot.ts and verify-ballot.ts
  *     4.18         tally/                  the encrypted tally
  *     4.19, 6      mixnet/                 shuffles
  *     4.20, 4.21   tally/                  partial decryptions, and their combination to the result
  *
- * The specification multiplies group elements, and the code adds points. So a b is `a.add(b)`, and g^r y^s is the
- * list `[[GENERATOR, r], [y, s]]`. `multiplySecrets` computes such lists for secret scalars, and
+ * The specification multiplies group elements, and the code adds points. So a b is `a.add(b)`, and g^r y^s is
+ * the list `[[GENERATOR, r], [y, s]]`. `multiplySecrets` computes such lists for secret scalars, and
  * `linearCombination` for public ones. `hashToScalar` is SHA-256 modulo q, and `modOrder` reduces modulo q.
  *
- * Verifiers recompute commitments with `GroupArithmetic`. `core/crypto/plain-arithmetic.ts` implements it with
- * the specification's formulas, and the kernels are tested against that file.
+ * Verifiers recompute commitments with `GroupArithmetic`. `core/crypto/plain-arithmetic.ts` implements it
+ * with the specification's formulas, and the kernels are tested against that file.
  */
 
 export {

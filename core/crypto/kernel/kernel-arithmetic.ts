@@ -38,7 +38,7 @@ import { createKernelLogarithms } from './logarithms.ts'
 import type { KernelMemory } from './memory.ts'
 import { commitInPairs } from './pair-commitments.ts'
 import { sumOfMultiples } from './pippenger.ts'
-import { checkPoints, decodeChecked, decodeToCoordinates, validityOf } from './point-checks.ts'
+import { checkPoints, computeCoordinates, decodeChecked, validityOf } from './point-checks.ts'
 import { addWeighted } from './sums.ts'
 import { createTables, type FixedBaseTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'
@@ -59,7 +59,7 @@ export function createKernelArithmetic(
     kind: memory.kind,
     bulk: createKernelBulk(memory),
     check: (encoded) => checkPoints(memory, encoded),
-    coordinates: (encoded) => decodeToCoordinates(memory, encoded),
+    coordinates: (encoded) => computeCoordinates(memory, encoded),
     decode: (encoded) => decodePoint(memory, encoded),
     combination: (terms) => computeCombination(memory, tables, terms),
     sumOfMultiples: (encoded, scalars) => sumOfMultiples(memory, encoded, scalars),

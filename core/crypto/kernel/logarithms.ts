@@ -23,7 +23,9 @@ const sharedSearch = memoize((kernel: KernelMemory) =>
   createSearch(createWalker(kernel.sibling()), planLogarithms(MAX_SHARED_LOGARITHM, SHARED_COUNT)),
 )
 
-/** Prepares the search for `count` logarithms in 0..bound. The first search creates the table of baby steps. */
+/**
+ * Prepares the search for `count` logarithms in 0..bound. The first search creates the table of baby steps.
+ */
 export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): DiscreteLogs {
   const plan = planLogarithms(bound, count)
   let find: DiscreteLogs['find'] | undefined

@@ -21,7 +21,7 @@ export function checkPoints(memory: KernelMemory, encoded: Uint8Array): readonly
   return verdicts
 }
 
-export function decodeToCoordinates(memory: KernelMemory, encoded: Uint8Array): Uint8Array | undefined {
+export function computeCoordinates(memory: KernelMemory, encoded: Uint8Array): Uint8Array | undefined {
   const { functions, sizes } = memory
   assert(encoded.length % POINT_BYTES === 0, 'every point has 32 bytes')
   const count = encoded.length / POINT_BYTES

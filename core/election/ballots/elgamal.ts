@@ -1,6 +1,6 @@
 /**
- * Encrypts a small number m with El Gamal (specification 4.11.1): alpha = g^r and beta = y^r g^m, for a random r
- * and the election key y.
+ * Encrypts a small number m with El Gamal (specification 4.11.1): alpha = g^r and beta = y^r g^m, for a
+ * random r and the election key y.
  *
  * This module only drafts the products, so that one call of `multiplySecrets` can compute all points of an
  * answer. Each product gives an *eighth*, a point whose eighth power is the wanted point

@@ -11,8 +11,8 @@
  * fingerprint are inserted only after the search for marks. The searched bytes hold nothing but marks and the
  * format's fixed words.
  *
- * The result of the search is a *template*. It depends only on the form of the questions and the uuid's length,
- * so elections share it, and with it most of their plans' memory.
+ * The result of the search is a *template*. It depends only on the form of the questions and the uuid's
+ * length, so elections share it, and with it most of their plans' memory.
  */
 import {
   assert,

@@ -25,8 +25,8 @@ export function findInvalid<T>(
   let budget = passes * items.length
 
   /**
-   * Returns whether the items from..to-1 are all right. `isOneWrong` means that the group is known to have a
-   * wrong item, so the test of the whole group is skipped.
+   * Returns whether the items from..to-1 are all right. `hasWrongItem` means that the group is known to have
+   * a wrong item, so the test of the whole group is skipped.
    */
   const search = (from: number, to: number, hasWrongItem: boolean): boolean => {
     if (!hasWrongItem) {

@@ -43,9 +43,9 @@ interface Search extends BallotUncertainty {
 type VotesOf = (...answers: readonly number[]) => Interval
 
 /**
- * Tests whether a rival can take a seat. The winners must fill all seats. The margin is unknown if the search is
- * too long. With several seats it is never called close, because each surplus widens the intervals so far that
- * most upsets cannot happen.
+ * Tests whether a rival can take a seat. The winners must fill all seats. The margin is unknown if the search
+ * is too long. With several seats it is never called close, because each surplus widens the intervals so far
+ * that most upsets cannot happen.
  */
 export function testRounds(
   rankings: readonly BallotGroup<readonly number[]>[],

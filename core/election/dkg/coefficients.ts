@@ -26,15 +26,17 @@ export function coefficientBytes(points: readonly Point[]): Uint8Array {
   return concat(...points.map(encodePoint))
 }
 
-/** Computes f(index) = a_0 + a_1 index + a_2 index^2 + ... For dealer i and member j, this is the share s_ij. */
+/**
+ * Computes f(index) = a_0 + a_1 index + a_2 index^2 + ... For dealer i and member j, this is the share s_ij.
+ */
 export function polynomialAt(polynomial: readonly bigint[], index: number): bigint {
   const x = BigInt(index)
   return polynomial.reduceRight((sum, coefficient) => modOrder(sum * x + coefficient), 0n)
 }
 
 /**
- * Computes g^f(index), the product of A_k^(index^k) over all k (4.6.5). Use this for public points only. It uses
- * Horner's rule, which needs only small exponents and is twenty times as fast as a general
+ * Computes g^f(index), the product of A_k^(index^k) over all k (4.6.5). Use this for public points only. It
+ * uses Horner's rule, which needs only small exponents and is twenty times as fast as a general
  * multi-exponentiation.
  */
 export function evaluateCommitments(coefficients: readonly Point[], index: number): Point {

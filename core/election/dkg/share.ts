@@ -1,9 +1,9 @@
 /**
  * Creates and opens the secret shares of the key ceremony (specification 4.6.4, 4.6.5). Dealer i sends the
  * share s_ij = f_i(j) to member j. The member checks that g^(s_ij) is the product of A_ik^(j^k) over all k,
- * where A_ik are the commitments to the coefficients of f_i. This check is in {@link decryptShare}. Validators
- * judge a complaint with the same function and inputs, so they cannot disagree with an honest member. An
- * encoded share consists of alpha, beta (32 bytes each) and the encrypted data.
+ * where A_ik are the commitments to the coefficients of f_i. This check is in {@link decryptShare}.
+ * Validators judge a complaint with the same function and inputs, so they cannot disagree with an honest
+ * member. An encoded share consists of alpha, beta (32 bytes each) and the encrypted data.
  *
  * A share travels in a message between two members (4.6.1, 4.6.3). `send(sk, recipient, message)` adds the
  * recipient's key to the message, signs both, and encrypts the result with El Gamal and AES-256-CCM. The AES

@@ -19,8 +19,9 @@ import { combinedCoefficients, evaluateCommitments } from './coefficients.ts'
 import { certificateShape, coefficientsShape, writeSeenCertificates } from './messages.ts'
 
 /**
- * Computes the joint public key of a threshold group: the product of A_z0 over all members z (4.6.4), where A_z0
- * commits to the constant term of the member's polynomial. Returns a refusal if a commitment cannot be parsed.
+ * Computes the joint public key of a threshold group: the product of A_z0 over all members z (4.6.4), where
+ * A_z0 commits to the constant term of the member's polynomial. Returns a refusal if a commitment cannot be
+ * parsed.
  */
 export function computeThresholdKey(
   parameters: ThresholdParameters,

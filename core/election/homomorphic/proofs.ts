@@ -89,8 +89,8 @@ export function buildIntervalPrefix(s: string, ciphertext: string): string {
 }
 
 /**
- * Returns the branches of the overall proof: M is in min..max (4.11.1). If blank votes are allowed, they state
- * that m_0 = 1 or m_Sigma is in min..max (4.13).
+ * Returns the branches of the overall proof: M is in min..max (4.11.1). If blank votes are allowed, they
+ * state that m_0 = 1 or m_Sigma is in min..max (4.13).
  */
 export function listOverallBranches(question: Question): readonly ProofBranch[] {
   const interval = Array.from({ length: question.max - question.min + 1 }, (_, index): ProofBranch => {
@@ -99,7 +99,9 @@ export function listOverallBranches(question: Question): readonly ProofBranch[] 
   return question.blank ? [{ of: 0, value: 1 }, ...interval] : interval
 }
 
-/** The branches of the blank proof: m_0 = 0 (the vote is not blank) or m_Sigma = 0 (nothing is chosen; 4.13). */
+/**
+ * The branches of the blank proof: m_0 = 0 (the vote is not blank) or m_Sigma = 0 (nothing is chosen; 4.13).
+ */
 export const BLANK_BRANCHES: readonly ProofBranch[] = [
   { of: 0, value: 0 },
   { of: 'sum', value: 0 },

@@ -42,8 +42,8 @@ export function verifyChoices(
 }
 
 /**
- * Builds the input for `ciphertextCommitments`, which checks the points and recomputes A and B of each branch: an
- * answer's ciphertexts, their sum, and the equations of its proofs in order.
+ * Builds the input for `ciphertextCommitments`, which checks the points and recomputes A and B of each
+ * branch: an answer's ciphertexts, their sum, and the equations of its proofs in order.
  */
 export function buildCiphertextGroup(question: Question, answer: EncryptedAnswer): CiphertextGroup {
   const { choices } = answer

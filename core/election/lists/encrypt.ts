@@ -95,7 +95,8 @@ export function encryptLists(
 }
 
 /**
- * Prepares the proof that a ciphertext (alpha, beta) does not encrypt 0, without revealing its plaintext (4.15).
+ * Prepares the proof that a ciphertext (alpha, beta) does not encrypt 0, without revealing its plaintext
+ * (4.15).
  *
  * The prover knows the ciphertext's randomness r and plaintext m, so it can compute all three commitments
  * from the generator g and the key y alone. With e = r w1 + w2:

@@ -1,7 +1,7 @@
 /**
  * Defines what each proof in an answer to a `Lists` question claims, and which text it hashes (specification
- * 4.11.3, 4.14, 4.15). The prover and the verifier share this code. An answer has one ciphertext for each list and each
- * candidate. It encrypts 1 if the voter chose that list or candidate.
+ * 4.11.3, 4.14, 4.15). The prover and the verifier share this code. An answer has one ciphertext for each
+ * list and each candidate. It encrypts 1 if the voter chose that list or candidate.
  *
  * An answer's `CiphertextGroup` holds the ciphertexts of all lists, then the ciphertexts of all candidates,
  * and finally a neutral ciphertext. With this order, every sum covers a contiguous range. If a list has no

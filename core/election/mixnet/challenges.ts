@@ -1,7 +1,7 @@
 /**
- * Computes the hashes in a shuffle proof: GetNIZKPChallenges and GetNIZKPChallenge (specification 6). The prover
- * and the verifier share this code. In the hashed texts, a comma follows every element of a list, including the
- * last element.
+ * Computes the hashes in a shuffle proof: GetNIZKPChallenges and GetNIZKPChallenge (specification 6). The
+ * prover and the verifier share this code. In the hashed texts, a comma follows every element of a list,
+ * including the last element.
  */
 import { sha256HexOf, utf8 } from '../../base/index.ts'
 import { hashToScalar, modOrder, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'

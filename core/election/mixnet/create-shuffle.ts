@@ -1,8 +1,8 @@
 /**
- * Shuffles the ciphertexts of a question and proves that the shuffle is correct: GenShuffle and GenShuffleProof
- * (specification 6; `shuffle.ts` explains the letters). The new order and all randomness are secret. There is a
- * known weakness: the memory access pattern depends on the order, and other programs on the same machine might
- * observe that pattern.
+ * Shuffles the ciphertexts of a question and proves that the shuffle is correct: GenShuffle and
+ * GenShuffleProof (specification 6; `shuffle.ts` explains the letters). The new order and all randomness are
+ * secret. There is a known weakness: the memory access pattern depends on the order, and other programs on
+ * the same machine might observe that pattern.
  *
  * The proof contains a chain of commitments, each defined by the previous one (`c^` is read "c hat"):
  *

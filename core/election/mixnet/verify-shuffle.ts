@@ -1,7 +1,7 @@
 /**
- * Verifies the proof of a shuffle: CheckShuffleProof (specification 6; `shuffle.ts` explains the letters). For N
- * ciphertexts, it has N + 5 equations. They are written with sums here, k is the challenge (the specification's
- * c), and c^_0 is h:
+ * Verifies the proof of a shuffle: CheckShuffleProof (specification 6; `shuffle.ts` explains the letters).
+ * For N ciphertexts, it has N + 5 equations. They are written with sums here, k is the challenge (the
+ * specification's c), and c^_0 is h:
  *
  *     t1   + k (SUM c_i - SUM h_i)      = s1 g
  *     t2   + k (c^_N - u_1 ... u_N h)   = s2 g

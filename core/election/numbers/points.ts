@@ -1,11 +1,11 @@
 /**
  * Encodes ranks or grades as a curve point: `of_ints` and `to_ints` (specification 4.11.2, 5.2.1). A single
- * ciphertext can then hold one number from 0 to 255 for each answer of a question. The counting method defines
- * what the numbers mean.
+ * ciphertext can then hold one number from 0 to 255 for each answer of a question. The counting method
+ * defines what the numbers mean.
  *
  * The numbers form the digits of a large base-256 integer, with the first answer's number as the highest
- * digit. After these digits come 14 bits of padding. The padding is the smallest value for which the resulting
- * 32 bytes encode a point of the subgroup.
+ * digit. After these digits come 14 bits of padding. The padding is the smallest value for which the
+ * resulting 32 bytes encode a point of the subgroup.
  *
  * A voter could also encrypt a point that does not follow this rule. The official Belenios tool still reads
  * the numbers from the same bit positions (found by running the tool), and so does this code.

@@ -1,15 +1,15 @@
 /**
  * Creates and checks proofs that one of several statements is true, without revealing which one
- * (Cramer, Damgard, Schoenmakers 1994). The interval proofs (specification 4.12), the proofs of possibly blank
- * votes (4.13) and the list proofs (4.14) all have this form. A proof has one branch for each statement. Branch j
- * states that a ciphertext (alpha, beta) encrypts the value M_j.
+ * (Cramer, Damgard, Schoenmakers 1994). The interval proofs (specification 4.12), the proofs of possibly
+ * blank votes (4.13) and the list proofs (4.14) all have this form. A proof has one branch for each
+ * statement. Branch j states that a ciphertext (alpha, beta) encrypts the value M_j.
  *
  * The verifier recomputes the commitments of each branch, in `GroupArithmetic.ciphertextCommitments`:
  *
  *     A_j = g^response alpha^challenge      B_j = y^response (beta / g^M_j)^challenge
  *
- * The challenges must add up to the hash of a prefix followed by all commitments. The prefix binds the proof to
- * the election, the credential and the ciphertexts (T01, T02, T03).
+ * The challenges must add up to the hash of a prefix followed by all commitments. The prefix binds the proof
+ * to the election, the credential and the ciphertexts (T01, T02, T03).
  *
  * The prover knows that alpha = g^r and beta = y^r g^m, so it can compute the same points from g and y alone:
  *
@@ -86,8 +86,8 @@ export function draftDisjunction(
 }
 
 /**
- * Whether the challenges add up to the hash of the prefix and the commitments. `commitments` holds concatenated
- * encoded points.
+ * Whether the challenges add up to the hash of the prefix and the commitments. `commitments` holds
+ * concatenated encoded points.
  */
 export function isChallenge(prefix: string, commitments: Uint8Array, proofs: readonly Proof[]): boolean {
   let challenges = 0n

@@ -126,7 +126,10 @@ export function verifyStatement(statement: FactorStatement, proof: Uint8Array): 
   )
 }
 
-/** Verifies the proof, given the sums of the alphas and of the checked factors with {@link deriveFactorWeights}. */
+/**
+ * Verifies the proof, given the sums of the alphas and of the checked factors with
+ * {@link deriveFactorWeights}.
+ */
 export function verifyFactorSums(
   statement: FactorStatement,
   base: Point,

@@ -162,8 +162,8 @@ export function verifyEnvelopes(
     lines.push({ Z, E })
   }
 
-  return deriveChallenge(subject, index, pointsToHex([...points, ...statements.map(({ P }) => P)])) ===
-    challenge
+  const texts = pointsToHex([...points, ...statements.map(({ P }) => P)])
+  return deriveChallenge(subject, index, texts) === challenge
     ? ok({ index, lines })
     : refuse('envelopes-invalid', `the proof of member ${index} does not verify`)
 }

@@ -1,13 +1,13 @@
 /**
- * Creates and verifies partial decryptions (specification 4.20). A trustee with the private key x and the public
- * key X = g^x publishes the *factor* alpha^x for every ciphertext of the tally. Each factor comes with a proof,
- * whose challenge is the hash of "decrypt|phi|X|A,B":
+ * Creates and verifies partial decryptions (specification 4.20). A trustee with the private key x and the
+ * public key X = g^x publishes the *factor* alpha^x for every ciphertext of the tally. Each factor comes with
+ * a proof, whose challenge is the hash of "decrypt|phi|X|A,B":
  *
  *     prover     A = g^w                       B = alpha^w
  *     verifier   A = g^response X^challenge    B = alpha^response factor^challenge
  *
- * If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee at fault (T19).
- * The hash does not cover the factor, so psephos also requires `../proofs/factor-proof.ts`.
+ * If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee at fault
+ * (T19). The hash does not cover the factor, so psephos also requires `../proofs/factor-proof.ts`.
  */
 import { assert, type CodedError, memoize, ok, type Result } from '../../base/index.ts'
 import {

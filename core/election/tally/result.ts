@@ -1,12 +1,12 @@
 /**
- * Computes the result of an election (specification 4.21). For each ciphertext, the trustees' factors combine to
- * F, and beta / F = g^m. The vote count m is that point's discrete logarithm. Rankings and grades are read
+ * Computes the result of an election (specification 4.21). For each ciphertext, the trustees' factors combine
+ * to F, and beta / F = g^m. The vote count m is that point's discrete logarithm. Rankings and grades are read
  * directly from the point beta / F instead.
  *
- * F is the product of a sub-factor for each item in the list of trustees. A `Single` trustee's factor is used as
- * it is, like that of a group of one. For a threshold group (`Pedersen`), the sub-factor is the product of
- * factor_delta^lambda_delta over `threshold` members delta. This code picks the lowest-numbered members who have
- * decrypted, but any other choice would give the same product.
+ * F is the product of a sub-factor for each item in the list of trustees. A `Single` trustee's factor is used
+ * as it is, like that of a group of one. For a threshold group (`Pedersen`), the sub-factor is the product of
+ * factor_delta^lambda_delta over `threshold` members delta. This code picks the lowest-numbered members who
+ * have decrypted, but any other choice would give the same product.
  */
 import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { PAGE_LENGTH_MAX, SENDER_LENGTH_MAX, VOTER_NAME_LENGTH_MAX } from '../../apps/office/limits.ts'
-import { templatesWith } from '../../apps/office/output/letters/texts.ts'
+import { buildTemplates } from '../../apps/office/output/letters/texts.ts'
 import { MAX_LABEL_LENGTH } from '../../core/election/rules/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -17,7 +17,7 @@ import { runCommand } from '../support/processes/command-line.ts'
 import { codesOf } from './scanner.ts'
 
 /** German has the longest texts, and Japanese a layout of its own. */
-const LANGUAGES = byDepth(['de', 'ja'], Object.keys(templatesWith({})))
+const LANGUAGES = byDepth(['de', 'ja'], Object.keys(buildTemplates({})))
 const UUID = 'TheBridgeVote27'
 const VOTERS = [
   'Ada',

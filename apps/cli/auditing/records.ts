@@ -21,7 +21,7 @@ import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { groupReport, reportElection } from '../../office/output/report/certified.ts'
-import { declarationPage } from '../../office/output/report/declaration.ts'
+import { fetchDeclarationPage } from '../../office/output/report/declaration.ts'
 import type { Language } from '../../office/output/report/languages.ts'
 import { courseFields } from '../../office/output/text/course.ts'
 import { groupField } from '../../office/output/text/group-text.ts'
@@ -179,7 +179,7 @@ interface PageJob {
 
 async function writeDeclaration(id: string, { file, network, context, language }: PageJob): Promise<void> {
   await requireFree(file)
-  await writeNewFile(file, await declarationPage(id, network, language, context), 0o644)
+  await writeNewFile(file, await fetchDeclarationPage(id, network, language, context), 0o644)
   context.say(
     `${file}: the declaration, with its proof. Open or print it in any browser.`,
     inPipe(shell`Its annex: psephos records ${id} --html report.html ${context.given.network}`),

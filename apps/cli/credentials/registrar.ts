@@ -12,9 +12,13 @@ import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.t
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { loadElection } from '../../office/output/letters/election-file.ts'
 import { readLanguage } from '../../office/output/letters/language.ts'
-import { type LettersOptions, templateIn, writeLetters } from '../../office/output/letters/letters.ts'
+import {
+  type LettersOptions,
+  requireDefaultTemplate,
+  writeLetters,
+} from '../../office/output/letters/letters.ts'
 import type { LetterContent } from '../../office/output/letters/page.ts'
-import { certifiedSheets } from '../../office/output/letters/sheets.ts'
+import { verifySheets } from '../../office/output/letters/sheets.ts'
 import { hasField } from '../../office/output/letters/template.ts'
 import type { LetterRules } from '../../office/output/letters/texts.ts'
 import { requireKeysSent } from '../../office/plans/rolls/return-key.ts'
@@ -257,7 +261,7 @@ async function compareSheets(
         'To check them, add --home DIR or --genesis FILE',
     )
   await withNetwork(options, context, async ({ client, trust }) => {
-    const reads = await certifiedSheets({ client, networkId: trust.networkId }, sheets, directory)
+    const reads = await verifySheets({ client, networkId: trust.networkId }, sheets, directory)
     const keyed = reads.filter(({ record }) => record.returnKey !== undefined)
     await testTrustees({ client, trust }, keyed, options.page ?? [], context)
   })
@@ -286,7 +290,7 @@ export function runTemplate(
   context: CommandContext,
 ): void {
   const language = readLanguage(tag, rules)
-  const template = templateIn(language, exchange ? 'exchange' : page ? 'page' : 'plain')
+  const template = requireDefaultTemplate(language, exchange ? 'exchange' : page ? 'page' : 'plain')
   context.say(template.trimEnd())
   context.end({ ok: true, language: language.tag, template })
 }

@@ -7,7 +7,7 @@ import { throttleProgress } from '../../office/diagnostics/reporter.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { checkServer, type ServerReport } from '../../office/output/pages/check.ts'
 import { fetchPageFile } from '../../office/output/pages/fetch.ts'
-import { ownRelease } from '../../office/output/pages/release.ts'
+import { loadOwnRelease } from '../../office/output/pages/release.ts'
 import type { CommandContext } from '../context.ts'
 import { type DoctorResult, resultMakers } from './check-results.ts'
 import { LISTED_ERRORS_MAX } from './limits.ts'
@@ -25,7 +25,7 @@ export async function checkSite(
   const signal = context.signal()
   const progress = throttleProgress(context)
   const server = await checkServer(address, signal, (done, all) => progress(() => `${done} of ${all} files`))
-  const pages = pagesFindings(server, await ownRelease())
+  const pages = pagesFindings(server, await loadOwnRelease())
   if (server.site === undefined) return { findings: pages }
   const id = server.site.network
   const trust = await fetchTrust(address, signal)

@@ -31,7 +31,7 @@ import {
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import { organiserField } from '../../office/output/letters/organiser.ts'
+import { fetchOrganiserField } from '../../office/output/letters/organiser.ts'
 import type { SaveOptions } from '../../office/output/results/result-file.ts'
 import { changedFields, changedLines, courseFields } from '../../office/output/text/course.ts'
 import {
@@ -157,7 +157,7 @@ export async function runShow(
       ok: true,
       ...fields,
       ...sheets?.sheetsField(trust.networkId, currentRecords(group)),
-      ...(await organiserField(client, read.record, context)),
+      ...(await fetchOrganiserField(client, read.record, context)),
     })
   })
 }

@@ -6,12 +6,12 @@ import { OfficeError } from '../../office/error.ts'
 import { count, idText, indent } from '../../office/format/text.ts'
 import {
   checkServer,
-  contradictions,
+  findContradictions,
   type ServerReport,
   serverAddress,
 } from '../../office/output/pages/check.ts'
-import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.ts'
-import { ownRelease } from '../../office/output/pages/release.ts'
+import { compareCheckpoints } from '../../office/output/pages/checkpoints.ts'
+import { loadOwnRelease } from '../../office/output/pages/release.ts'
 import type { CommandContext } from '../context.ts'
 import { type Wording, wordingOf } from '../wording.ts'
 
@@ -28,7 +28,7 @@ export async function runPagesCheck(
   context: CommandContext,
 ): Promise<void> {
   const addresses = [...new Set(typed.map(serverAddress))]
-  const release = await ownRelease()
+  const release = await loadOwnRelease()
   const signal = context.signal()
   const progress = throttleProgress(context)
   const reports = await Promise.all(
@@ -36,8 +36,8 @@ export async function runPagesCheck(
       checkServer(address, signal, (done, all) => progress(() => `${address}: ${done} of ${all} files`)),
     ),
   )
-  const servers = withCheckpointsCompared(reports)
-  const differences = contradictions(servers)
+  const servers = compareCheckpoints(reports)
+  const differences = findContradictions(servers)
   const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
   const ok = bad.length === 0 && differences.length === 0
   context.say(servers.map((server) => serverText(server, release, wordingOf(context))).join('\n\n'))

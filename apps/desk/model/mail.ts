@@ -8,7 +8,7 @@ import { isFailure } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { areBallotsFinal } from '../../office/output/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
-import { type MailRecipient, readRecipients, recipientsIn } from '../../office/output/mail/recipients.ts'
+import { loadRecipients, type MailRecipient, readRecipients } from '../../office/output/mail/recipients.ts'
 import type { MailRecord } from '../../office/output/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
 import { findContact } from '../store/letters.ts'
@@ -53,7 +53,7 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
   if (checksMaker(election)) {
     // The kept register has the names and addresses of this desk's own list.
     const { added } = (await changedRegisterOf(election)) ?? {}
-    const recipients = await recipientsIn((await storedRegister(election)) ?? '', record.addresses, added)
+    const recipients = await loadRecipients((await storedRegister(election)) ?? '', record.addresses, added)
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.

@@ -9,7 +9,7 @@ import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { type CertifiedContent, groupReport, savePublicRecord } from '../../office/output/report/certified.ts'
-import { declarationPage } from '../../office/output/report/declaration.ts'
+import { fetchDeclarationPage } from '../../office/output/report/declaration.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
@@ -46,7 +46,7 @@ export async function recountElection(
   const { chain, board, problem } = kept
   const { record } = chain.records.read
   if (statusOf(record) === 'declared') {
-    const declaration = await declarationPage(poll ?? folder.uuid, connection, language)
+    const declaration = await fetchDeclarationPage(poll ?? folder.uuid, connection, language)
     await replaceFile(fileIn(folder.path, 'declaration.html'), declaration)
   }
   await afterwardsFile(folder).change((after) => ({

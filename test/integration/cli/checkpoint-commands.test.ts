@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
 import { trustOf } from '../../../apps/office/network/connection.ts'
-import { changesIn, withCheckpointsCompared } from '../../../apps/office/output/pages/checkpoints.ts'
+import { compareCheckpoints, verifyChanges } from '../../../apps/office/output/pages/checkpoints.ts'
 import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
 import { encodeCheckpointFile, lastCheckpointChangeOf } from '../../../client/index.ts'
@@ -175,8 +175,8 @@ describe('the check of pages', () => {
     const later = aCopy(real)
     seat(later, 5)
     const verdicts = (...files: readonly (Uint8Array | undefined)[]): string =>
-      withCheckpointsCompared(
-        files.map((file, i) => ({ address: `${i}`, ...changesIn(genesisFile(real.genesis), file) })),
+      compareCheckpoints(
+        files.map((file, i) => ({ address: `${i}`, ...verifyChanges(genesisFile(real.genesis), file) })),
       )
         .map(({ differences }) => /outdated|false|refuse/.exec(differences[0]?.text ?? '')?.[0] ?? 'fine')
         .join()

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../../../apps/office/limits.ts'
-import { ballotsFile } from '../../../apps/office/output/report/ballots-page.ts'
+import { streamBallots } from '../../../apps/office/output/report/ballots-page.ts'
 import { METHODS } from '../../../core/election/counting/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { htmlErrors } from '../../support/desk/html.ts'
@@ -94,7 +94,7 @@ describe('psephos print', () => {
   it('divides many ballots into files, of which the first has the instructions', () => {
     const ballots = Array.from({ length: BALLOTS_IN_FILE_MAX + 1 }, () => [1, 2])
     const content = { ...CONTENT, answers: ['<b>Ada</b>', 'Bo'], ballots }
-    const last = [...ballotsFile(content, BALLOTS_IN_FILE_MAX, ballots.length)].join('')
+    const last = [...streamBallots(content, BALLOTS_IN_FILE_MAX, ballots.length)].join('')
     assert.deepEqual([last.match(/<section>/g)?.length, last.includes('<header>')], [1, false])
     assert.match(textOf(last), /Ballot 501 of 501/)
     assert.ok(last.includes('&lt;b&gt;Ada'))
@@ -103,7 +103,7 @@ describe('psephos print', () => {
   it('says for each method how people count', () => {
     for (const method of METHODS) {
       const content = { ...CONTENT, answers: ['Ada', 'Bo'], ballots: [[1, 0]], method }
-      const [head = ''] = ballotsFile(content, 0, 1)
+      const [head = ''] = streamBallots(content, 0, 1)
       assert.ok((head.match(/<li>/g)?.length ?? 0) >= 2, method)
     }
   })

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { html } from '../../../apps/office/format/html.ts'
-import { sharedStatements, withoutStatements } from '../../../apps/office/output/report/statements.ts'
+import { dropStatements, sharedStatements } from '../../../apps/office/output/report/statements.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
@@ -73,7 +73,7 @@ describe('the records of a series', () => {
       acts: Array.from({ length }, () => html`Replaced`),
     }))
     const shared = sharedStatements([two!, one!])
-    const parts = [shared, withoutStatements(two!, shared), withoutStatements(one!, shared)]
+    const parts = [shared, dropStatements(two!, shared), dropStatements(one!, shared)]
     assert.deepEqual(
       parts.map(({ acts }) => acts.length),
       [1, 1, 0],

@@ -10,7 +10,7 @@ import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files/read-write.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
-import { organiserField } from '../../../office/output/letters/organiser.ts'
+import { fetchOrganiserField } from '../../../office/output/letters/organiser.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
 import { planRequests } from '../../../office/plans/changes/requests.ts'
 import { signRequests } from '../../../office/plans/changes/send.ts'
@@ -105,7 +105,7 @@ async function prepareLetters(
 ): Promise<void> {
   const { client } = await network!.connection()
   const read = await client.election(folder.uuid)
-  const organiser = await organiserField(client, read.record, { warn: () => {} })
+  const organiser = await fetchOrganiserField(client, read.record, { warn: () => {} })
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
   const [page = ''] = (await desk.settings.read()).page

@@ -5,7 +5,7 @@ import { changeFile } from '../../../office/files/change-file.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { csvChunks } from '../../../office/files/spreadsheet.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
-import { addressOfCodes, saveAddress } from '../../../office/output/letters/address-file.ts'
+import { loadAddressColumns, saveAddress } from '../../../office/output/letters/address-file.ts'
 import { readRecipients } from '../../../office/output/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/tables/headings.ts'
 import {
@@ -106,7 +106,7 @@ async function readMerged(
 ): Promise<{ readonly text: Generator<string>; readonly address: AddressColumns }> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
-  const [before, after] = [await addressOfCodes(dirname(path), columns), table.address ?? {}]
+  const [before, after] = [await loadAddressColumns(dirname(path), columns), table.address ?? {}]
   const id = columns.find((one) => kindOf(one) === 'id')
   const isId = (one: string): boolean =>
     one === id || (kindOf(one) === 'id' && !headingsOf(before).includes(one))

@@ -1,5 +1,5 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
-import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
+import { fetchDeclarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recountElection, recountSeries } from '../../model/recount.ts'

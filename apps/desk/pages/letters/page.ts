@@ -10,7 +10,7 @@ import { isFailure } from '../../../office/error.ts'
 import { LockedError } from '../../../office/files/encryption.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
-import { lettersOf } from '../../../office/output/letters/letters.ts'
+import { streamLetters } from '../../../office/output/letters/letters.ts'
 import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
@@ -74,7 +74,7 @@ export const lettersFilePage: DeskPage = electionPage({
     const isVoid = (code: string): boolean => register?.statusOfLetter(code).revoked !== undefined
     const key = ready.content.back && (await request.keyring.key('registrar'))
     try {
-      return printable([...lettersOf(ready, { from, upTo, key }, work.reporter, isVoid)].join(''))
+      return printable([...streamLetters(ready, { from, upTo, key }, work.reporter, isVoid)].join(''))
     } catch (error) {
       if (!isFailure(error, 'passphrase-missing')) throw error
       throw new LockedError(error.message)

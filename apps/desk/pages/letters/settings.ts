@@ -6,7 +6,7 @@ import { type Html, html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
 import { hasTelephone } from '../../../office/output/letters/back.ts'
 import { isDay } from '../../../office/output/letters/language.ts'
-import { organiserField } from '../../../office/output/letters/organiser.ts'
+import { fetchOrganiserField } from '../../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../../office/output/letters/sheets.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
 import { papersJson } from '../../../office/reading/chain/papers.ts'
@@ -128,7 +128,9 @@ export async function takeSettings(
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const { client } = await network!.connection()
   const warnings: unknown[] = []
-  const organiser = await organiserField(client, members[0]!.record, { warn: (text) => warnings.push(text) })
+  const organiser = await fetchOrganiserField(client, members[0]!.record, {
+    warn: (text) => warnings.push(text),
+  })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
   await saveLetterSettings(folder, letters)
   await folder.keepShown({

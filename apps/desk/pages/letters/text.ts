@@ -5,9 +5,9 @@ import { html } from '../../../office/format/html.ts'
 import { LETTER_TEXT_LENGTH_MAX } from '../../../office/limits.ts'
 import type { LetterField } from '../../../office/output/letters/fields.ts'
 import { readLanguage } from '../../../office/output/letters/language.ts'
-import { type ReadyLetters, templateIn } from '../../../office/output/letters/letters.ts'
-import { LETTERS_END, letter, lettersHead } from '../../../office/output/letters/page.ts'
-import { hasField, readTemplate, withoutLinesOf } from '../../../office/output/letters/template.ts'
+import { type ReadyLetters, requireDefaultTemplate } from '../../../office/output/letters/letters.ts'
+import { drawLetter, LETTERS_END, lettersHead } from '../../../office/output/letters/page.ts'
+import { dropLinesOf, hasField, readTemplate } from '../../../office/output/letters/template.ts'
 import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
@@ -57,7 +57,7 @@ async function answerOf(
     oneBallot: isOneBallot,
     returnCodes: back !== undefined,
   })
-  const usual = templateIn(language, letterKind(progress.letters)).trim()
+  const usual = requireDefaultTemplate(language, letterKind(progress.letters)).trim()
   const key = textKey(progress.letters)
   const stored = progress.letterTexts?.[key] ?? usual
   if (form === undefined) {
@@ -92,7 +92,7 @@ function mistakeIn({ letters: t }: Texts, text: string, ready: ReadyLetters): st
   const line = template.ok ? undefined : /^line (\d+)/.exec(template.error.detail)?.[1]
   if (line !== undefined) return t.text.unknown({ line: text.split('\n')[Number(line) - 1]! })
   // A line with {contact} is left out if the office has no contact details.
-  const blocks = template.ok ? withoutLinesOf(template.value, 'contact') : []
+  const blocks = template.ok ? dropLinesOf(template.value, 'contact') : []
   if (!hasField(blocks, 'credential')) return t.text.missing({ field: '{credential}' })
   const place = placeField(ready)
   return hasField(blocks, place) || hasField(blocks, 'where')
@@ -113,7 +113,7 @@ export function sampleOf(
   const voter = { ...voters[0]!, credential: TRIAL_CODE }
   const [papers = []] = votersPapers.values()
   return printable(
-    [lettersHead({ ...content, notice }, 1), letter({ ...content, papers }, voter), LETTERS_END].join(''),
+    [lettersHead({ ...content, notice }, 1), drawLetter({ ...content, papers }, voter), LETTERS_END].join(''),
     'self',
   )
 }

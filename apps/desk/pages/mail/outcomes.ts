@@ -1,7 +1,7 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
 import { type Html, html, userText } from '../../../office/format/html.ts'
-import { failedAddresses, innocentAddresses } from '../../../office/output/mail/bounces.ts'
+import { findFailedAddresses, findInnocentAddresses } from '../../../office/output/mail/bounces.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
 import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
@@ -228,7 +228,7 @@ async function noteReturned(
   const { server, settings, election } = mails
   const book = mailLogOf(election.folder)
   const quoted = [server.from, server.replyTo, ...Object.values(settings.texts[mailing] ?? {})].join('\n')
-  const [failed, innocent] = [failedAddresses(text, quoted), innocentAddresses(text, quoted)]
+  const [failed, innocent] = [findFailedAddresses(text, quoted), findInnocentAddresses(text, quoted)]
   // The clerk can also give up an e-mail that is held up again and again.
   const tried = [...votersWith(mails, mailing, 'handed'), ...heldUp(mails, mailing)].map(
     ({ voter, address = '' }) => ({ voter, key: addressKey(address) }),

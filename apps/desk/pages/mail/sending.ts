@@ -6,7 +6,7 @@ import { letterLink } from '../../../../client/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { html } from '../../../office/format/html.ts'
-import { withCountedBallots } from '../../../office/output/mail/cast.ts'
+import { selectCounted } from '../../../office/output/mail/cast.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/limits.ts'
 import { type MailRecipient, RecipientCodes } from '../../../office/output/mail/recipients.ts'
 import { type StopSignals, sendMailing } from '../../../office/output/mail/send.ts'
@@ -146,7 +146,7 @@ async function recipientsOf(
   const { client } = await network!.connection()
   const people = await participationIn(client, election, reporter)
   if (mailing === 'cast') {
-    const voted = withCountedBallots(asked, people, reporter)
+    const voted = selectCounted(asked, people, reporter)
     if (voted.length === 0) warn(reporter, (t) => t.cast.none)
     return voted
   }

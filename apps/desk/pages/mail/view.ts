@@ -3,10 +3,10 @@ import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { announcedEnd } from '../../../office/format/local-time.ts'
 import { shortenDescription } from '../../../office/output/letters/description.ts'
-import { timeWriter } from '../../../office/output/letters/language.ts'
+import { createTimeWriter } from '../../../office/output/letters/language.ts'
 import { phrasesIn } from '../../../office/output/letters/texts.ts'
 import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'
-import { type Mailing, type MailText, quotedName, withoutFields } from '../../../office/output/mail/text.ts'
+import { disableFields, type Mailing, type MailText, quotedName } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
 import { type ElectionMail, isEarly, isInTime } from '../../model/mail.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -40,8 +40,8 @@ export async function textOf(
   const record = election.slowest?.record
   const { timeZone } = election
   const texts = await votersTexts(request, election.progress.letters)
-  const time = (ms = 0): string => timeWriter(texts, timeZone)(ms)
-  const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
+  const time = (ms = 0): string => createTimeWriter(texts, timeZone)(ms)
+  const [safePage, safeContact] = [disableFields(page), disableFields(contact)]
   const provisions = record && provisionsOf(record)
   const closes = time(record && announcedEnd(closingOf(record), timeZone))
   const facts = {

@@ -4,8 +4,8 @@ import { type DecidedQuestion, decide } from '../../../../client/verdict/index.t
 import { utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
-import { ballotWriters } from '../../../office/output/results/ballots-file.ts'
-import { budgetFile, isBudget } from '../../../office/output/results/budget-file.ts'
+import { createBallotWriters } from '../../../office/output/results/ballots-file.ts'
+import { formatBudgetFile, isBudget } from '../../../office/output/results/budget-file.ts'
 import { link, list, paragraph, stack } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import type { PageResponse } from '../page.ts'
@@ -62,7 +62,7 @@ function writersOf(
   const title = one.question.question
   if (one.kind === 'numbers') {
     if (verdict.kind !== 'count' || verdict.status === 'tied') return {}
-    return { ...ballotWriters(one, figures, title) }
+    return { ...createBallotWriters(one, figures, title) }
   }
-  return isBudget(one) && verdict.kind === 'budget' ? { pb: () => budgetFile(one, figures) } : {}
+  return isBudget(one) && verdict.kind === 'budget' ? { pb: () => formatBudgetFile(one, figures) } : {}
 }

@@ -7,11 +7,16 @@ import type { Question } from '../../../../core/election/index.ts'
 import { orFail } from '../../../office/error.ts'
 import { announcedEnd } from '../../../office/format/local-time.ts'
 import { shortenDescription } from '../../../office/output/letters/description.ts'
-import { letterDate, readLanguage, timeWriter } from '../../../office/output/letters/language.ts'
-import { templateIn } from '../../../office/output/letters/letters.ts'
+import { createTimeWriter, letterDate, readLanguage } from '../../../office/output/letters/language.ts'
+import { requireDefaultTemplate } from '../../../office/output/letters/letters.ts'
 import { loadOrganiser, ORGANISER } from '../../../office/output/letters/organiser.ts'
-import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../../office/output/letters/page.ts'
-import { readTemplate, withoutLinesOf, withPaper } from '../../../office/output/letters/template.ts'
+import {
+  drawLetter,
+  LETTERS_END,
+  type LetterContent,
+  lettersHead,
+} from '../../../office/output/letters/page.ts'
+import { addPaperLine, dropLinesOf, readTemplate } from '../../../office/output/letters/template.ts'
 import { paperLocationOf } from '../../../office/reading/drafts/provisions.ts'
 import { readPages } from '../../../office/register/codes/voters-page.ts'
 import { votersTexts } from '../../languages.ts'
@@ -46,7 +51,7 @@ export const trialLetterPage: DeskPage = electionPage({
         date: letterDate(content.language, draft.timeZone),
       },
     }
-    return printable([lettersHead(headed, 1), letter(headed, voter), LETTERS_END].join(''), 'self')
+    return printable([lettersHead(headed, 1), drawLetter(headed, voter), LETTERS_END].join(''), 'self')
   },
 })
 
@@ -61,12 +66,12 @@ async function contentOf(
   const contact = letters?.contact || (await contactOf(folder, draft))
   // The made-up voter has no columns, so a text that prints one gives way to the usual text.
   const own = readTemplate(letterTexts?.[`${texts.tag} page`] ?? '')
-  const template = withPaper(
-    own.ok ? own.value : orFail(readTemplate(templateIn(language, 'page'))),
+  const template = addPaperLine(
+    own.ok ? own.value : orFail(readTemplate(requireDefaultTemplate(language, 'page'))),
     texts.tag,
     paperLocationOf(draft),
   )
-  const writeTime = timeWriter(language, timeZone)
+  const writeTime = createTimeWriter(language, timeZone)
   return {
     language,
     uuid,
@@ -74,7 +79,7 @@ async function contentOf(
     description: shortenDescription(draft.description),
     papers: draft.paperHeads?.flatMap((head) => head.name || []) ?? [],
     where: '',
-    template: contact === '' ? withoutLinesOf(template, 'contact') : template,
+    template: contact === '' ? dropLinesOf(template, 'contact') : template,
     opens: writeTime(opensAt),
     closes: writeTime(announcedEnd(closesAt, timeZone)),
     pages: readPages([`${address}${VOTERS_PAGE}`]),

@@ -8,9 +8,14 @@ import { type AddressColumns, proposeAddress } from '../../reading/voters/addres
 import { loadAddress, MAPPING_FILE, VOTER_MAPPING } from '../../reading/voters/mapping.ts'
 
 /** Returns the stored roles. Proposes roles if there are none, or if a stored heading is not among `columns`. */
-export async function addressOfCodes(directory: string, columns: readonly string[]): Promise<AddressColumns> {
+export async function loadAddressColumns(
+  directory: string,
+  columns: readonly string[],
+): Promise<AddressColumns> {
   const stored = await loadAddress(directory)
-  return stored && headingsOf(stored).every((one) => columns.includes(one)) ? stored : proposeAddress(columns)
+  return stored && headingsOf(stored).every((heading) => columns.includes(heading))
+    ? stored
+    : proposeAddress(columns)
 }
 
 /** Replaces the stored roles, and keeps the rest of the mapping. */

@@ -59,7 +59,7 @@ export function hasTelephone(contact: string): boolean {
 }
 
 /** Returns a whole letter: the pages of its front, then its check numbers. Samples have only zeros. */
-export function pagedLetter(
+export function drawPagedLetter(
   content: BackContent,
   { name, front }: { readonly name: string; readonly front: readonly Html[] },
   digits: LetterCheckNumbers = content.back.papers.map(({ questions }) =>
@@ -68,9 +68,10 @@ export function pagedLetter(
 ): Html {
   const t = backTextsIn(content.language.tag)
   const papers = content.back.papers.flatMap((paper, i) =>
-    digits[i] ? paperPieces(content, paper, digits[i]) : [],
+    digits[i] ? drawPaper(content, paper, digits[i]) : [],
   )
-  const backs = paginate([...rulePieces(content), ...papers])
+  const backs = paginate([...drawRules(content), ...papers])
+
   const pages = [...front, ...backs.map((blocks) => html`<div class="back">${blocks}</div>`)]
   if (pages.length % 2 === 1) pages.push(html`<p>${t.empty}</p>`)
   const sides = pages.map((page, i) => {
@@ -80,17 +81,18 @@ export function pagedLetter(
   return html`<section>\n${sides}</section>\n`
 }
 
-function rulePieces({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
+function drawRules({ back, language, contact = '', isSpare }: BackContent): readonly UnbreakableBlock[] {
   const t = backTextsIn(language.tag)
   const isSeries = back.papers.length > 1
   const sentence = (text: string): UnbreakableBlock => ({
     html: html`<p>${text}</p>`,
-    mm: heightOf([text], SENTENCE_WIDTH_MAX),
+    mm: estimateHeight([text], SENTENCE_WIDTH_MAX),
   })
   const stressed = (text: string): UnbreakableBlock => ({
     ...sentence(text),
     html: html`<p><strong>${text}</strong></p>`,
   })
+
   return [
     { html: html`<h2>${t.title}</h2>`, mm: 10 },
     ...(back.isCopy ? [stressed(t.copy)] : []),
@@ -99,37 +101,39 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
       [t.compare, ...(isSeries ? [t.papers] : []), ...(isSeries && isSpare ? [t.ticked] : [])].join(' '),
     ),
     stressed(t.wrong),
-    { html: html`<p><strong>${userText(contact)}</strong></p>`, mm: heightOf([contact]) },
+    { html: html`<p><strong>${userText(contact)}</strong></p>`, mm: estimateHeight([contact]) },
     sentence(t.early),
     sentence(t.secret),
   ]
 }
 
-function paperPieces(
+function drawPaper(
   content: BackContent,
   paper: BackPaper,
   digits: readonly string[],
 ): readonly UnbreakableBlock[] {
   const { back, language, isSpare } = content
   const t = backTextsIn(language.tag)
-  const label = (text: string): Label => translated(text, paper.translations, language.tag)
+  const label = (text: string): Label => translate(text, paper.translations, language.tag)
   const lines = linesOf(paper.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
+
   const blocks = paper.questions.flatMap((question, index) =>
-    questionPieces(
+    drawQuestion(
       question,
       lines.filter((line) => line.question === index),
       label,
       t,
     ),
   )
+
   const box = isSpare && back.papers.length > 1 ? html`<span class="box"></span>` : undefined
   const title = label(paper.name)
   const { mm, aheadMm = 0 } = blocks[0]!
   const heading = html`<h3>${box}${labelHtml(title)}</h3>\n`
-  return [{ html: heading, mm: 2 * GAP_MM + heightOf(title), aheadMm: mm + aheadMm }, ...blocks]
+  return [{ html: heading, mm: 2 * GAP_MM + estimateHeight(title), aheadMm: mm + aheadMm }, ...blocks]
 }
 
-function questionPieces(
+function drawQuestion(
   { question, answers, blank }: Question,
   lines: readonly (ReturnCodeLine & { readonly digits: string })[],
   label: (text: string) => Label,
@@ -140,28 +144,29 @@ function questionPieces(
     const ours = kind === 'count' ? t.count({ count: value }) : t.blank
     // Our own labels are in italics, so that no answer can pass for one.
     const shown = answer === undefined ? html`<em>${ours}</em>` : labelHtml(label(answer))
-    const mm = heightOf(answer === undefined ? [ours] : label(answer))
+    const mm = estimateHeight(answer === undefined ? [ours] : label(answer))
     return { html: html`<div class="line"><b>${digits}</b><span>${shown}</span></div>\n`, mm }
   })
+
   const countsCrosses = lines.some(({ kind, value }) => kind === 'count' && value > 0)
   const notes = countsCrosses ? [blank ? `${t.crosses} ${t.blankAlone}` : t.crosses] : []
   const heading = {
     html: html`<h4>${labelHtml(label(question))}</h4>${notes.map((note) => html`<p>${note}</p>`)}\n`,
-    mm: heightOf(label(question)) + heightOf(notes, SENTENCE_WIDTH_MAX),
+    mm: estimateHeight(label(question)) + estimateHeight(notes, SENTENCE_WIDTH_MAX),
     aheadMm: Math.min(
       OPENING_MM,
-      rows.reduce((all, { mm }) => all + mm, 0),
+      rows.reduce((total, { mm }) => total + mm, 0),
     ),
   }
   return [heading, ...rows]
 }
 
 /** Translates a text. The check numbers do not cover translations, so the letter also shows the original. */
-function translated(text: string, translations: Translations = {}, tag: string): Label {
+function translate(text: string, translations: Translations = {}, tag: string): Label {
   const texts = translations[tag] ?? translations[tag.split('-')[0]!] ?? {}
-  const found = Object.hasOwn(texts, text) ? texts[text]! : text
+  const translation = Object.hasOwn(texts, text) ? texts[text]! : text
   // A longer translation might not fit on one page with its original.
-  return found === text || widthOf(found) > MAX_TEXT_BYTES ? [text] : [found, text]
+  return translation === text || widthOf(translation) > MAX_TEXT_BYTES ? [text] : [translation, text]
 }
 
 function labelHtml(label: Label): Html {
@@ -169,7 +174,7 @@ function labelHtml(label: Label): Html {
   return html`${userText(shown)}${original && html`<br><small>${userText(original)}</small>`}`
 }
 
-function heightOf(label: Label, width = LINE_WIDTH_MAX): number {
+function estimateHeight(label: Label, width = LINE_WIDTH_MAX): number {
   return label.reduce((mm, text) => mm + LINE_MM * Math.ceil(widthOf(text) / width), GAP_MM)
 }
 

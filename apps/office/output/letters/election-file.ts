@@ -67,11 +67,13 @@ export async function loadElection(
       'election-invalid',
       `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
     )
+
   const parsed = ELECTION.safeParse(await loadShown(path, warn))
   if (!parsed.success) {
     const issue = parsed.error.issues[0]
     throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
   }
+
   const { name, ...file } = parsed.data
   const uuid = file.uuid ?? file.election
   if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
@@ -82,6 +84,7 @@ export async function loadElection(
     if (!time.ok || Number.isNaN(time.value)) throw wrong(`"${field}" is not a date with a time`)
     return time.value
   }
+
   return {
     uuid,
     election: name,

@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
 import { canShowTimesIn, clockTime, localFormat } from '../../format/local-time.ts'
-import { type LetterRules, templatesWith } from './texts.ts'
+import { buildTemplates, type LetterRules } from './texts.ts'
 
 /** Modern scripts that are written from right to left (ISO 15924). */
 const RIGHT_TO_LEFT = new Set([
@@ -39,8 +39,9 @@ export function readLanguage(tag: string, rules: LetterRules = {}): LetterLangua
   } catch {
     throw new OfficeError('usage', `--language: "${tag}" is no language; write one as de, fr-CA or ar`)
   }
-  const all = templatesWith(rules)
-  const texts = Object.hasOwn(all, locale.language) ? all[locale.language] : undefined
+
+  const templates = buildTemplates(rules)
+  const texts = Object.hasOwn(templates, locale.language) ? templates[locale.language] : undefined
   return {
     tag: locale.toString(),
     direction: RIGHT_TO_LEFT.has(locale.maximize().script ?? '') ? 'rtl' : 'ltr',
@@ -49,7 +50,10 @@ export function readLanguage(tag: string, rules: LetterRules = {}): LetterLangua
 }
 
 /** Returns a function that formats times for letters and e-mails, with the weekday and the zone. */
-export function timeWriter({ tag }: Pick<LetterLanguage, 'tag'>, timeZone: string): (time: number) => string {
+export function createTimeWriter(
+  { tag }: Pick<LetterLanguage, 'tag'>,
+  timeZone: string,
+): (time: number) => string {
   if (!canShowTimesIn(timeZone))
     throw new OfficeError('usage', `--time-zone: "${timeZone}" is no time zone; write one as Europe/Athens`)
   return (time) => localFormat(tag).timeWithZone(time, timeZone)

@@ -35,24 +35,24 @@ import { type LetterCounts, rollForLetters } from '../../register/codes/roll.ts'
 import { isRollOf } from '../../register/codes/roll-forms.ts'
 import { readPages } from '../../register/codes/voters-page.ts'
 import type { SigningKey } from '../../signing/session.ts'
-import { addressOfCodes } from './address-file.ts'
+import { loadAddressColumns } from './address-file.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
 import type { LetterField } from './fields.ts'
-import { type LetterLanguage, letterDate, readLanguage, timeWriter } from './language.ts'
+import { createTimeWriter, type LetterLanguage, letterDate, readLanguage } from './language.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
-import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
+import { drawLetter, LETTERS_END, type LetterContent, lettersHead } from './page.ts'
 import { hasOverlongBlock, mayOverflow } from './pagination.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
 import {
+  addPaperLine,
   columnsIn,
+  dropEmptyLines,
+  dropLinesOf,
   hasField,
   readTemplate,
   type TemplateBlock,
-  withoutEmptyLines,
-  withoutLinesOf,
-  withPaper,
 } from './template.ts'
 import { phrasesIn } from './texts.ts'
 import { type NamedPaper, readVotersPapers, type VotersPapers } from './voters-papers.ts'
@@ -114,8 +114,9 @@ export async function readLetters(
     limits.CREDENTIALS_BYTES_MAX,
     readCredentials,
   )
+
   const columns = Object.keys(voters[0]?.columns ?? {})
-  const address = await addressOfCodes(directory, columns)
+  const address = await loadAddressColumns(directory, columns)
   const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...content } = await readContent(
     directory,
     options,
@@ -125,6 +126,7 @@ export async function readLetters(
   )
   if (content.back && hasOverlongBlock(content))
     throw usageError('a paragraph of the text is longer than a page; divide it with empty lines')
+
   const rollFile = join(directory, 'roll.json')
   const roll = await readAs(rollFile, limits.ROLL_BYTES_MAX, (text) => {
     if (acceptedRoll !== undefined && !isRollOf(text, acceptedRoll))
@@ -134,6 +136,7 @@ export async function readLetters(
       )
     return rollForLetters(text)
   })
+
   if (options.spares) {
     if (roll.spareLetters === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
     const { address: _, ...unaddressed } = content
@@ -153,6 +156,7 @@ export async function readLetters(
       digitsFor,
     }
   }
+
   const doubts = [...checkAddresses(voters, address, columnsIn(content.template), options.isMappingSeen)]
   const isLonger = content.description !== '' || votersPapers.size > 0
   if (
@@ -177,12 +181,14 @@ export async function writeLetters(
   await requireFree(out)
   const ready = await readLetters(directory, options, reporter)
   const { content, voters, roll } = ready
+
   const files = await writeStacks(
     out,
     { pages: voters.length, most: limits.LETTERS_IN_FILE_MAX },
-    (from, upTo) => lettersOf(ready, { from, upTo, key }, reporter),
+    (from, upTo) => streamLetters(ready, { from, upTo, key }, reporter),
     0o600,
   )
+
   warnOfAddress(content, reporter)
   for (const doubt of ready.doubts) warn(reporter, doubt)
   if (ready.assumedZone !== undefined)
@@ -200,6 +206,7 @@ export async function writeLetters(
       `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
         'again. "psephos credentials template --one-ballot" prints a text for such elections',
     )
+
   if (roll.spareLetters > 0)
     reporter.progress(
       options.spares
@@ -221,7 +228,10 @@ export async function writeLetters(
 export type LetterKind = 'plain' | 'page' | 'exchange'
 
 /** Returns the language's default template for this kind of letter. Throws if there is none. */
-export function templateIn({ tag, text, pageText, exchangeText }: LetterLanguage, kind: LetterKind): string {
+export function requireDefaultTemplate(
+  { tag, text, pageText, exchangeText }: LetterLanguage,
+  kind: LetterKind,
+): string {
   const chosen = { plain: text, page: pageText, exchange: exchangeText }[kind]
   if (chosen !== undefined) return chosen
   throw new OfficeError(
@@ -241,38 +251,45 @@ async function readContent(
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft, (line) => reporter?.warn(line))
   const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
+
   const named = options.spares ? [] : (options.papers ?? series)
   const votersPapers = await readVotersPapers(directory, election.uuid, named)
-  const papers = [...votersPapers.values()].reduce((most, own) => (own.length > most.length ? own : most), [])
+  const papers = [...votersPapers.values()].reduce(
+    (most, names) => (names.length > most.length ? names : most),
+    [],
+  )
   const back = await loadBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
-  const template = await templateFor(options, language, columns, isExchange)
+  const template = await loadTemplate(options, language, columns, isExchange)
+
   const knownZone = options.timeZone ?? timeZone
   const zone = knownZone ?? machineTimeZone()
-  const writeTime = timeWriter(language, zone)
-  const where = textOf(options, 'where') ?? ''
-  const contact = textOf(options, 'contact')
+  const writeTime = createTimeWriter(language, zone)
+  const where = checkOptionText(options, 'where') ?? ''
+  const contact = checkOptionText(options, 'contact')
+
   if (back && !hasTelephone(contact ?? ''))
     throw usageError(
       'voters with wrong check numbers must find a telephone number on the letter; ' +
         'add one of at least six digits, for example --contact "Town hall, 21 0555 0100"',
     )
   if (options.text === undefined) requireFields(options, template, back !== undefined)
+
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
-  const printed = withoutEmptyLines(template, { ...election, papers })
+  const printed = dropEmptyLines(template, { ...election, papers })
   return {
     language,
     // A template from a file is printed as it is.
     template:
       options.template === undefined
-        ? withPaper(printed, language.tag, options.paperPlace ?? paperPlace)
+        ? addPaperLine(printed, language.tag, options.paperPlace ?? paperPlace)
         : printed,
     papers,
     votersPapers,
     isOneBallot,
     ...election,
     ...back,
-    head: await letterheadOf(options, organiser, letterDate(language, zone, options.date)),
+    head: await loadLetterhead(options, organiser, letterDate(language, zone, options.date)),
     where,
     opens: writeTime(opensAt),
     closes: canMove ? phrasesIn(language.tag).movable({ time }) : time,
@@ -283,12 +300,12 @@ async function readContent(
   }
 }
 
-async function letterheadOf(
+async function loadLetterhead(
   options: Omit<LettersOptions, 'out'>,
   organiser: WrittenOrganiser | undefined,
   date: string,
 ): Promise<PrintedLetterhead | undefined> {
-  const sender = textOf(options, 'sender')
+  const sender = checkOptionText(options, 'sender')
   if (options.letterhead === false && sender !== undefined)
     throw usageError('--sender is part of the letterhead; leave out --sender or --no-letterhead')
   const from = options.letterhead === false ? undefined : organiser
@@ -297,25 +314,27 @@ async function letterheadOf(
   return { ...(await loadOrganiser(from, dirname(options.draft))), sender, date }
 }
 
-async function templateFor(
+async function loadTemplate(
   options: Omit<LettersOptions, 'out'>,
   language: LetterLanguage,
   columns: readonly string[],
   isExchange: boolean,
 ): Promise<readonly TemplateBlock[]> {
   const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
-  const given = (['page', 'contact'] as const).filter((field) => options[field] !== undefined)
-  const free = columns.filter((column) => !given.some((field) => field === headingKey(column)))
+  const stated = (['page', 'contact'] as const).filter((field) => options[field] !== undefined)
+  const free = columns.filter((column) => !stated.some((field) => field === headingKey(column)))
+
   const template =
     options.template === undefined
       ? orFail(
           options.text === undefined
-            ? readTemplate(templateIn(language, kind))
+            ? readTemplate(requireDefaultTemplate(language, kind))
             : readTemplate(options.text, columns, []),
         )
       : await readAs(options.template, limits.TEMPLATE_BYTES_MAX, (text) => readTemplate(text, free))
+
   if (options.contact !== undefined) return template
-  const rest = withoutLinesOf(template, 'contact')
+  const rest = dropLinesOf(template, 'contact')
   if (hasField(rest, 'credential')) return rest
   throw usageError('the line with {credential} also has {contact}; add --contact, or divide the line')
 }
@@ -326,7 +345,10 @@ const LENGTHS_MAX = {
   sender: limits.SENDER_LENGTH_MAX,
 } as const
 
-function textOf(options: Omit<LettersOptions, 'out'>, name: keyof typeof LENGTHS_MAX): string | undefined {
+function checkOptionText(
+  options: Omit<LettersOptions, 'out'>,
+  name: keyof typeof LENGTHS_MAX,
+): string | undefined {
   const text = options[name]
   if (text !== undefined && (text.trim() === '' || text.length > LENGTHS_MAX[name]))
     throw usageError(`--${name} must have from 1 to ${LENGTHS_MAX[name]} characters`)
@@ -343,6 +365,7 @@ function requireFields(
   hasBack: boolean,
 ): void {
   const has = (field: LetterField): boolean => hasField(template, field)
+
   if (page === undefined && where === undefined && has('where'))
     throw usageError(
       "the letter must say where to vote; add it, for example --where https://vote.athens.example, or --page with the address of your voters' page",
@@ -351,6 +374,7 @@ function requireFields(
     throw usageError(
       "the letter names your voters' page; add its address, for example --page https://vote.athens.example/",
     )
+
   const advice = 'leave it out, or put the field into a text of your own (--template)'
   if (page !== undefined && where !== undefined && !has('where'))
     throw usageError(
@@ -375,7 +399,7 @@ function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): 
  * Yields one HTML file in chunks, with the letters from index `from` up to but excluding `upTo`. Leaves out
  * the letters whose code `isVoid`. Throws if a credential is not on the roll.
  */
-export function* lettersOf(
+export function* streamLetters(
   { content, voters, roll, votersPapers, digitsFor }: ReadyLetters,
   {
     from,
@@ -388,12 +412,14 @@ export function* lettersOf(
   const signal = reporter.signal()
   const part = upTo - from < voters.length ? `, ${from + 1} to ${upTo} of ${voters.length}` : ''
   yield lettersHead(content, upTo - from, part)
+
   for (let i = from; i < upTo; i++) {
     const voter = voters[i]!
     if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request; no letters were written')
     if (i > 0 && i % limits.LETTERS_PROGRESS_EVERY === 0)
       reporter.progress(`letters: ${i} of ${voters.length}`)
     if (isVoid(voter.credential)) continue
+
     const credential = publicCredential(credentialSecret(content.uuid, voter.credential))
     if (placeOnRoll(roll, credential) === undefined)
       throw new OfficeError(
@@ -401,7 +427,7 @@ export function* lettersOf(
         `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
       )
     const papers = votersPapers.get(toHex(credential)) ?? []
-    yield letter({ ...content, papers }, voter, digitsFor?.(voter.credential, key))
+    yield drawLetter({ ...content, papers }, voter, digitsFor?.(voter.credential, key))
   }
   yield LETTERS_END
 }

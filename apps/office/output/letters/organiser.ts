@@ -27,7 +27,7 @@ export const ORGANISER = z.preprocess(
 export type WrittenOrganiser = z.infer<typeof ORGANISER>
 
 /** Returns the JSON field `organiser` with the certified logo. Warns if the logo cannot be fetched. */
-export async function organiserField(
+export async function fetchOrganiserField(
   client: Client,
   record: ElectionRecord,
   reporter: Pick<Reporter, 'warn'>,

@@ -14,12 +14,12 @@ import type { PrivateCredential } from '../../register/codes/credentials-file.ts
 import { LETTERS_MARK } from '../../register/codes/forget.ts'
 import type { VotersPages } from '../../register/codes/voters-page.ts'
 import { BASE_STYLE } from '../report/style.ts'
-import { BACK_STYLE, type LetterBack, type LetterCheckNumbers, pagedLetter } from './back.ts'
+import { BACK_STYLE, drawPagedLetter, type LetterBack, type LetterCheckNumbers } from './back.ts'
 import type { LetterField } from './fields.ts'
 import type { LetterLanguage } from './language.ts'
 import { letterheadHtml, letterheadStyle, logoSymbol, type PrintedLetterhead } from './letterhead.ts'
-import { heightsOf, paginate, surplusOf } from './pagination.ts'
-import { type TemplateBlock, type TemplatePart, withoutEmptyLines } from './template.ts'
+import { estimateHeights, estimateSurplus, paginate } from './pagination.ts'
+import { dropEmptyLines, type TemplateBlock, type TemplatePart } from './template.ts'
 import { backTextsIn, phrasesIn } from './texts.ts'
 
 /**
@@ -87,6 +87,7 @@ export function lettersHead(content: LetterContent, count: number, part = ''): s
     ].join(''),
     hasPictures: content.head?.logo !== undefined,
   })
+
   const top = trial === undefined ? noticeHtml(notice) : html`<h1 class="trial">${trial}</h1>`
   return html`${head}
 ${new Html(LETTERS_MARK)}
@@ -110,12 +111,12 @@ function englishNotice({ election, back }: LetterContent, count: number, part: s
 }
 
 /** Returns the HTML of one letter. Without `digits`, any check numbers are zeros. */
-export function letter(
+export function drawLetter(
   content: LetterContent,
   voter: PrivateCredential,
   digits?: LetterCheckNumbers,
 ): string {
-  const template = withoutEmptyLines(content.template, { description: '', papers: [], ...content })
+  const template = dropEmptyLines(content.template, { description: '', papers: [], ...content })
   const partHtml = (part: TemplatePart): Html => {
     if ('text' in part) return trustedText(part.text)
     if ('column' in part) return userText(voter.columns?.[part.column] ?? '')
@@ -123,26 +124,29 @@ export function letter(
   }
   const line = (parts: readonly TemplatePart[]): Html => html`${parts.map(partHtml)}`
   const blocks = template.map(({ kind, lines }) =>
-    kind === 'heading' ? html`<h2>${lines.map(line)}</h2>\n` : html`<p>${withBreaks(lines.map(line))}</p>\n`,
+    kind === 'heading'
+      ? html`<h2>${lines.map(line)}</h2>\n`
+      : html`<p>${joinWithBreaks(lines.map(line))}</p>\n`,
   )
+
   const practice =
     content.isPractice && html`<p><strong>${phrasesIn(content.language.tag).practice}</strong></p>`
   const { head, address, back } = content
   const top = html`${head && letterheadHtml(head, address !== undefined)}${addressHtml(content, voter)}${practice}`
   if (back === undefined) return html`<section>\n${top}${blocks}</section>\n`.text
-  return pagedLetter(
+  return drawPagedLetter(
     { ...content, back },
-    { name: voter.name, front: frontPages({ ...content, template }, top, blocks) },
+    { name: voter.name, front: paginateFront({ ...content, template }, top, blocks) },
     digits,
   ).text
 }
 
 /** Divides the front of a letter with check numbers into pages. It ends with a pointer to these numbers. */
-function frontPages(content: LetterContent, top: Html, blocks: readonly Html[]): readonly Html[] {
-  const heights = heightsOf(content)
+function paginateFront(content: LetterContent, top: Html, blocks: readonly Html[]): readonly Html[] {
+  const heights = estimateHeights(content)
   const pointer = html`<p><strong>${backTextsIn(content.language.tag).turn}</strong></p>\n`
   return paginate([
-    { html: top, mm: heights.top + surplusOf(content) },
+    { html: top, mm: heights.top + estimateSurplus(content) },
     ...blocks.map((block, i) => ({ html: block, mm: heights.blocks[i]! })),
     { html: pointer, mm: 7 },
   ]).map((blocks) => html`${blocks}`)
@@ -154,10 +158,10 @@ function addressHtml(
 ): Html | undefined {
   if (address === undefined) return undefined
   const lines = formatAddressLines(name, address, columns, language.tag)
-  return html`<address>${withBreaks(lines.map((line) => userText(line)))}</address>\n`
+  return html`<address>${joinWithBreaks(lines.map((line) => userText(line)))}</address>\n`
 }
 
-function withBreaks(lines: readonly Html[]): Html {
+function joinWithBreaks(lines: readonly Html[]): Html {
   return new Html(lines.map(({ text }) => text).join('<br>'))
 }
 
@@ -179,9 +183,9 @@ function fieldHtml(
     case 'credential':
       return html`<code class="credential" dir="ltr">${credential}</code>`
     case 'code': {
-      if (content.pages === undefined) return qrPicture(credential)
+      if (content.pages === undefined) return drawQrCode(credential)
       const link = letterLink(content.pages.link, content.uuid, credential)
-      const picture = qrPicture(link)
+      const picture = drawQrCode(link)
       if (content.trial === undefined) return picture
       return html`<a href="${link}" target="_blank" rel="noopener" aria-label="${link}">${picture}</a>`
     }
@@ -241,7 +245,7 @@ function trustedText(text: string): Html {
  * Draws a QR code that stays readable if a fold or a stain destroys a quarter of it. Adjacent dark squares in
  * a row are drawn as one rectangle.
  */
-function qrPicture(text: string): Html {
+function drawQrCode(text: string): Html {
   const rows = encodeQR(text, 'raw', { ecc: 'quartile', border: 4 })
   const runs = rows.flatMap((row, y) =>
     [

@@ -41,17 +41,17 @@ export interface UnbreakableBlock {
 }
 
 export function mayOverflow(content: Front): boolean {
-  const { top, blocks } = heightsOf(content)
+  const { top, blocks } = estimateHeights(content)
   return top + sum(blocks) > PAGE_MM
 }
 
 /** Whether a page of a letter with check numbers would cut off a paragraph. */
 export function hasOverlongBlock(content: Front): boolean {
-  return heightsOf(content).blocks.some((mm) => mm > PAGE_MM - FOOT_MM)
+  return estimateHeights(content).blocks.some((mm) => mm > PAGE_MM - FOOT_MM)
 }
 
 /** Estimates the height that a practice mark, and unusually long fields, add to a letter. */
-export function surplusOf({ election, where, contact = '', isPractice }: Front): number {
+export function estimateSurplus({ election, where, contact = '', isPractice }: Front): number {
   const lines = (text: string, perLine: number): number => Math.floor(widthOf(text) / perLine)
   return 7.5 * lines(election, 40) + 5 * (lines(where, 60) + lines(contact, 60)) + (isPractice ? 7 : 0)
 }
@@ -72,15 +72,25 @@ export function paginate(blocks: readonly UnbreakableBlock[]): readonly (readonl
 }
 
 /** Estimates the height of a letter's head, and of each block of its template. */
-export function heightsOf({ template, address, head, language, description = '', papers = [] }: Front): {
+export function estimateHeights({
+  template,
+  address,
+  head,
+  language,
+  description = '',
+  papers = [],
+}: Front): {
   readonly top: number
   readonly blocks: readonly number[]
 } {
-  const [lineMm, perLine, codeMm] = address ? [4.5, 95, 32] : [head ? 4.8 : 5.4, 88, 38]
+  const lineMm = address ? 4.5 : head ? 4.8 : 5.4
+  const perLine = address ? 95 : 88
+  const codeMm = address ? 32 : 38
   const widths: Partial<Record<LetterField, number>> = {
     description: widthOf(description),
     papers: widthOf(papers.join(', ')),
   }
+
   const partWidth = (part: TemplatePart): number =>
     'text' in part ? widthOf(part.text) : ('field' in part && widths[part.field]) || FIELD_LENGTH
   const lineHeight = (parts: readonly TemplatePart[]): number => {
@@ -88,6 +98,7 @@ export function heightsOf({ template, address, head, language, description = '',
     if (parts.some((part) => 'field' in part && part.field === 'code')) return parts.length > 1 ? codeMm : 0
     return lineMm * Math.ceil(sum(parts.map(partWidth)) / perLine)
   }
+
   const blocks = template.map(({ kind, lines }) =>
     kind === 'heading' ? HEADING_MM : GAP_MM + sum(lines.map(lineHeight)),
   )
@@ -96,5 +107,5 @@ export function heightsOf({ template, address, head, language, description = '',
 }
 
 function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0)
+  return numbers.reduce((total, number) => total + number, 0)
 }

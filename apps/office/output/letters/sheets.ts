@@ -50,7 +50,7 @@ export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
       name: z.string(),
       questions: z
         .array(QUESTION)
-        .refine((all) => returnLinesError(all) === undefined, 'they have no return codes'),
+        .refine((questions) => returnLinesError(questions) === undefined, 'they have no return codes'),
       translations: DESCRIBED.shape.translations,
       corrects: z.string().exactOptional(),
     }),
@@ -73,7 +73,7 @@ export function sheetsField(networkId: Uint8Array, records: readonly ElectionRec
  * Fails unless the network has certified these texts, they cover all elections of the codes in `directory`,
  * and these elections use these codes. Returns the elections.
  */
-export async function certifiedSheets(
+export async function verifySheets(
   { client, networkId }: { readonly client: Client; readonly networkId: Uint8Array },
   sheets: ReturnCodeSheets,
   directory: string,
@@ -82,26 +82,28 @@ export async function certifiedSheets(
   const reads: CertifiedElection[] = []
   for (const uuid of new Set([...sheets.papers, ...secrets].map(({ election }) => election)))
     reads.push(await client.election(uuid))
+
   const records = reads.map(({ record }) => record)
   if (!isDeepStrictEqual(SHEETS.safeParse(sheetsField(networkId, records).sheets).data, sheets))
     throw unfit(
       'the network has other questions or answers than the file of --draft, or the election has ended',
     )
+
   const live = reads.filter(({ record }) => !hasEndedWithoutResult(record))
   for (const { record } of live) {
-    const own = secrets.find(({ election }) => election === record.draft.uuid)
-    if (own !== undefined) await requireInUse(own, record)
+    const secret = secrets.find(({ election }) => election === record.draft.uuid)
+    if (secret !== undefined) await requireInUse(secret, record)
   }
   return live
 }
 
 /** Fails if an election has accepted the roll or the key of other codes. */
-async function requireInUse(own: ReturnSecret, { roll, returnKey }: ElectionRecord): Promise<void> {
-  const hasOtherKey = returnKey !== undefined && !isSharedBy(own, returnKey)
-  if (hasOtherKey || (roll !== undefined && !(await belongsTo(own, roll.hash))))
+async function requireInUse(secret: ReturnSecret, { roll, returnKey }: ElectionRecord): Promise<void> {
+  const hasOtherKey = returnKey !== undefined && !isSharedBy(secret, returnKey)
+  if (hasOtherKey || (roll !== undefined && !(await belongsTo(secret, roll.hash))))
     throw new OfficeError(
       'roll-differs',
-      `election ${own.election} has accepted the roll or the return key of other codes. ` +
+      `election ${secret.election} has accepted the roll or the return key of other codes. ` +
         'Print the letters from the directory whose roll was published',
     )
 }
@@ -127,6 +129,7 @@ export async function loadBack(
       `the election has return codes, but ${directory} lacks their secret. ` +
         'Make the codes again, with psephos credentials generate --draft FILE',
     )
+
   const networkId = fromHex(sheets?.network ?? '', 32)
   const papers: (ReturnCodeSheets['papers'][number] & {
     readonly own: ReturnSecret
@@ -143,6 +146,7 @@ export async function loadBack(
           'numbers. Check that the directory and --draft belong together, or restore it from a backup',
       )
   }
+
   if (networkId === undefined || papers.length === 0)
     throw unfit('these codes have return codes, but the file of --draft lacks the texts of their election')
   return {

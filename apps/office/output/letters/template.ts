@@ -35,8 +35,8 @@ export function readTemplate(
   let paragraph: (readonly TemplatePart[])[] = []
   for (const [i, line] of text.split(/\r?\n/).entries()) {
     const isHeading = /^#\s/.test(line)
-    const parts = partsOf((isHeading ? line.slice(2) : line).trim(), columns, yielding)
-    const fault = parts.map((part) => faultOf(part, columns)).find((one) => one !== undefined)
+    const parts = splitLine((isHeading ? line.slice(2) : line).trim(), columns, yielding)
+    const fault = parts.map((part) => findFault(part, columns)).find((detail) => detail !== undefined)
     if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
     if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
     if (isHeading || parts.length === 0) paragraph = []
@@ -45,9 +45,10 @@ export function readTemplate(
       paragraph.push(parts)
     }
   }
+
   if (!hasField(blocks, 'credential'))
     return refuse('template-invalid', 'the field {credential} is missing, and without it nobody can vote')
-  if (!hasField(withoutEmptyLines(blocks, { description: '', papers: [] }), 'credential'))
+  if (!hasField(dropEmptyLines(blocks, { description: '', papers: [] }), 'credential'))
     return refuse(
       'template-invalid',
       'the line with {credential} also has {description} or {papers}; divide the line',
@@ -68,7 +69,7 @@ export function columnsIn(blocks: readonly TemplateBlock[]): readonly string[] {
 }
 
 /** Adds the line about voting on paper, if there is any: to the paragraph with the closing, or at the end. */
-export function withPaper(
+export function addPaperLine(
   blocks: readonly TemplateBlock[],
   language: string,
   place: string | undefined,
@@ -81,19 +82,16 @@ export function withPaper(
 }
 
 /** Removes the lines whose field has no value. */
-export function withoutEmptyLines(
+export function dropEmptyLines(
   blocks: readonly TemplateBlock[],
   values: Readonly<Record<'description' | 'papers', { readonly length: number }>>,
 ): readonly TemplateBlock[] {
   const empty = (['description', 'papers'] as const).filter((field) => values[field].length === 0)
-  return empty.reduce(withoutLinesOf, blocks)
+  return empty.reduce(dropLinesOf, blocks)
 }
 
 /** Removes every line that contains this field. */
-export function withoutLinesOf(
-  blocks: readonly TemplateBlock[],
-  field: LetterField,
-): readonly TemplateBlock[] {
+export function dropLinesOf(blocks: readonly TemplateBlock[], field: LetterField): readonly TemplateBlock[] {
   return blocks
     .map(({ kind, lines }) => ({
       kind,
@@ -103,10 +101,10 @@ export function withoutLinesOf(
 }
 
 /**
- * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link faultOf}
+ * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link findFault}
  * then refuses it.
  */
-function partsOf(
+function splitLine(
   line: string,
   columns: readonly string[],
   yielding: readonly LetterField[],
@@ -118,14 +116,15 @@ function partsOf(
       if (!text.startsWith('{')) return { text }
       const name = text.slice(1, -1).trim()
       const column =
-        columns.find((one) => one === name) ?? columns.find((one) => headingKey(one) === headingKey(name))
+        columns.find((heading) => heading === name) ??
+        columns.find((heading) => headingKey(heading) === headingKey(name))
       const isColumn = column !== undefined && yielding.some((field) => field === name)
       if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as LetterField }
       return column === undefined ? { text } : { column }
     })
 }
 
-function faultOf(part: TemplatePart, columns: readonly string[]): string | undefined {
+function findFault(part: TemplatePart, columns: readonly string[]): string | undefined {
   if (!('text' in part)) return undefined
   const [wrong] = /[{｛][^}｝]*[}｝]?|[}｝]/.exec(part.text) ?? []
   const known = [...Object.keys(FIELDS), ...columns].map((name) => `{${name}}`)

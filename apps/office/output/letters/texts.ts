@@ -33,7 +33,7 @@ export interface LetterRules {
 }
 
 /** Returns the default templates by primary language subtag (BCP 47). */
-export function templatesWith({
+export function buildTemplates({
   oneBallot = false,
   returnCodes = false,
 }: LetterRules): Readonly<Record<string, LetterTexts>> {

@@ -28,10 +28,10 @@ export async function readVotersPapers(
   series: string,
   papers: readonly NamedPaper[],
 ): Promise<VotersPapers> {
-  const all = await registerIn(directory)
-  if (papers.length === 0 || !(await pathExists(all))) return new Map()
+  const seriesRegister = await registerIn(directory)
+  if (papers.length === 0 || !(await pathExists(seriesRegister))) return new Map()
 
-  const people = await readRegister('', all)
+  const people = await readRegister('', seriesRegister)
   const names = new Map(people.map((person): [string, string[]] => [personKey(person), []]))
   for (const [number, { election, name, status }] of papers.entries()) {
     if (VOID.includes(status)) continue

@@ -11,16 +11,16 @@ import {
 import { classifyReply, reasonIn } from './smtp-errors.ts'
 
 /** Returns the keys of the addresses that are to blame for their returned e-mails. */
-export function failedAddresses(text: string, quoted: string): ReadonlySet<string> {
-  const innocent = innocentAddresses(text, quoted)
-  return new Set([...recipientsIn(text, quoted)].filter((address) => !innocent.has(address)))
+export function findFailedAddresses(text: string, quoted: string): ReadonlySet<string> {
+  const innocent = findInnocentAddresses(text, quoted)
+  return new Set([...findRecipients(text, quoted)].filter((address) => !innocent.has(address)))
 }
 
 /** Returns the addresses whose e-mails came back because of the sender or a limit, with the reasons. */
-export function innocentAddresses(text: string, quoted: string): ReadonlyMap<string, string> {
-  const recipients = recipientsIn(text, quoted)
+export function findInnocentAddresses(text: string, quoted: string): ReadonlyMap<string, string> {
+  const recipients = findRecipients(text, quoted)
   return new Map(
-    [...answersIn(text)].filter(
+    [...findAnswers(text)].filter(
       ([address, answer]) => recipients.has(address) && classifyReply(answer, 'returned').cause !== 'address',
     ),
   )
@@ -33,18 +33,18 @@ export function innocentAddresses(text: string, quoted: string): ReadonlyMap<str
 const ANSWER = /(?:\b[45]\d\d[ -]#?|(?<=^Status: {0,9}))[45]\.[1-7]\.\d{1,3}\b.*/i
 
 /** Returns the answer for each address. If a delivery report has the address, only that report counts. */
-function answersIn(text: string): ReadonlyMap<string, string> {
-  const blocks = blocksOf(undoEscapes(text)).filter((block) => !NOT_FAILED.test(block))
-  const answers = nextAnswersIn(blocks.join('\n'))
+function findAnswers(text: string): ReadonlyMap<string, string> {
+  const blocks = splitBlocks(undoEscapes(text)).filter((block) => !NOT_FAILED.test(block))
+  const answers = matchAnswers(blocks.join('\n'))
   for (const report of blocks.filter((block) => FAILED.test(block))) {
-    for (const address of inFields(report, RECIPIENT)) answers.delete(address)
-    for (const [address, answer] of nextAnswersIn(report)) answers.set(address, answer)
+    for (const address of extractFromFields(report, RECIPIENT)) answers.delete(address)
+    for (const [address, answer] of matchAnswers(report)) answers.set(address, answer)
   }
   return answers
 }
 
 /** Returns for each address the first answer that stands in its line or below it. */
-function nextAnswersIn(text: string): Map<string, string> {
+function matchAnswers(text: string): Map<string, string> {
   const lines = text.replace(/(?<=\b[45]\d\d)\s+(?=[45]\.)/g, ' ').split('\n')
   const answers = new Map<string, string>()
   const unanswered = new Set<string>()
@@ -63,23 +63,24 @@ function nextAnswersIn(text: string): Map<string, string> {
  * `quoted`, which every e-mail of the mailing contains. These count only if a report says that they have
  * failed, or if the text is just one address.
  */
-function recipientsIn(text: string, quoted: string): ReadonlySet<string> {
-  const all = extractAddresses(text)
-  if (extractAddress(text) !== undefined) return all
-  const blocks = blocksOf(text)
+function findRecipients(text: string, quoted: string): ReadonlySet<string> {
+  const addresses = extractAddresses(text)
+  if (extractAddress(text) !== undefined) return addresses
+
+  const blocks = splitBlocks(text)
   const recipientsWith = (action: RegExp): readonly string[] =>
-    blocks.filter((block) => action.test(block)).flatMap((block) => inFields(block, RECIPIENT))
+    blocks.filter((block) => action.test(block)).flatMap((block) => extractFromFields(block, RECIPIENT))
   const failed = new Set(recipientsWith(FAILED))
   const others = new Set([
     ...extractAddresses(quoted),
-    ...blocks.flatMap((block) => inFields(block, SENDER)),
+    ...blocks.flatMap((block) => extractFromFields(block, SENDER)),
     ...recipientsWith(NOT_FAILED),
   ])
-  return new Set([...all].filter((address) => failed.has(address) || !others.has(address)))
+  return new Set([...addresses].filter((address) => failed.has(address) || !others.has(address)))
 }
 
 /** Splits a text at empty lines, also if it is quoted. */
-function blocksOf(text: string): readonly string[] {
+function splitBlocks(text: string): readonly string[] {
   return text
     .replace(/\r/g, '')
     .replace(/^(?:> ?)+/gm, '')
@@ -91,7 +92,7 @@ const NOT_FAILED = /^Action: *(?:delayed|delivered|relayed|expanded)/im
 const RECIPIENT = /^(?:Final|Original)-Recipient:.*/gim
 const SENDER = /^(?:From|Sender|Reply-To|Return-Path):.*/gim
 
-function inFields(block: string, field: RegExp): readonly string[] {
+function extractFromFields(block: string, field: RegExp): readonly string[] {
   const unfolded = block.replace(/\n[ \t]/g, ' ')
   return [...extractAddresses(unfolded.match(field)?.join('\n') ?? '')]
 }

@@ -33,28 +33,31 @@ export function isOtherThanMaker(
   publisher: Uint8Array,
 ): boolean {
   return records.every(
-    (one) => ![-1, currentOrFormerRegistrarSeatOf(one, publisher)].includes(registrarSeatOf(one, registrar)),
+    (record) =>
+      ![-1, currentOrFormerRegistrarSeatOf(record, publisher)].includes(registrarSeatOf(record, registrar)),
   )
 }
 
 /** Whether no reopening, strike or new code can change any more which ballots of these elections count. */
 export function areBallotsFinal(records: readonly ElectionRecord[]): boolean {
   return (
-    records.some(hasCountBegun) && records.every((one) => hasCountBegun(one) || hasEndedWithoutResult(one))
+    records.some(hasCountBegun) &&
+    records.every((record) => hasCountBegun(record) || hasEndedWithoutResult(record))
   )
 }
 
 /** Returns the voters whose ballots count, with their ballot papers. Warns of voters without an address. */
-export function withCountedBallots(
+export function selectCounted(
   recipients: readonly MailRecipient[],
   people: readonly Participant[],
   reporter: Pick<Reporter, 'warn'>,
 ): readonly MailRecipient[] {
-  const counted = new Map(people.map((one) => [one.credential, one.counted]))
-  const voted = recipients.flatMap((one) => {
-    const papers = counted.get(one.voter) ?? []
-    return papers.length === 0 ? [] : [{ ...one, papers }]
+  const counted = new Map(people.map((person) => [person.credential, person.counted]))
+  const voted = recipients.flatMap((recipient) => {
+    const papers = counted.get(recipient.voter) ?? []
+    return papers.length === 0 ? [] : [{ ...recipient, papers }]
   })
+
   const missed = voted.filter(({ address }) => address === undefined)
   if (missed.length > 0)
     warn(reporter, (t) => t.cast.unaddressed({ count: missed.length, names: someOf(t, missed, labelOf) }))
@@ -87,6 +90,7 @@ export async function writeCastList(
       'wrong-phase',
       `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,
     )
+
   const list = await readPeople(addresses, [register].flat(), addressesMapping)
   const find = finderOf(list.voters)
   const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
@@ -95,9 +99,12 @@ export async function writeCastList(
     const address = extractAddress(email)
     return { name, id, voter: person.credential, ...(address !== undefined && { address }) }
   })
-  const voted = withCountedBallots(recipients, people, reporter)
+  const voted = selectCounted(recipients, people, reporter)
+
   const listed = new Map(people.map((person) => [person.credential, find(person)]))
-  const postal = [...list.otherColumns.entries()].filter(([, one]) => headingsOf(list.address).includes(one))
+  const postal = [...list.otherColumns.entries()].filter(([, heading]) =>
+    headingsOf(list.address).includes(heading),
+  )
   const rows = voted.map(({ voter, name, id = '', address = '', papers = [] }) => [
     name,
     id,
@@ -105,8 +112,11 @@ export async function writeCastList(
     papers.join('; '),
     ...postal.map(([at]) => listed.get(voter)?.others?.[at] ?? ''),
   ])
+
   // A mail merge needs different headings, and a house number can be called "Number".
-  const more = postal.map(([, one]) => (CAST_HEADING.includes(one.toLowerCase()) ? `${one} (address)` : one))
+  const more = postal.map(([, heading]) =>
+    CAST_HEADING.includes(heading.toLowerCase()) ? `${heading} (address)` : heading,
+  )
   await writeTable(out, [...CAST_HEADING, ...more], rows, 0o600)
   return {
     counted: voted.length,

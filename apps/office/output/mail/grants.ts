@@ -61,9 +61,9 @@ const GOOGLE_FILE = z.union([
 ])
 
 /** Returns the request for a token for the mailbox `user`. Fails with `mail-key-invalid` on a wrong file. */
-export async function grantOf(oauth: OAuth, user: string, secret: string): Promise<OAuthGrant> {
+export async function buildGrant(oauth: OAuth, user: string, secret: string): Promise<OAuthGrant> {
   if (oauth.kind === 'google')
-    return googleGrant(user, secret).catch(() => {
+    return buildGoogleGrant(user, secret).catch(() => {
       // The cause is dropped, because a parser's message can quote the secret.
       throw new OfficeError(
         'mail-key-invalid',
@@ -71,6 +71,7 @@ export async function grantOf(oauth: OAuth, user: string, secret: string): Promi
           'or JSON with client_id, client_secret and refresh_token; a token_uri must begin with https',
       )
     })
+
   const { tenant, clientId } = oauth
   return {
     url: TENANT_NAME.test(tenant) ? `https://login.microsoftonline.com/${tenant}/oauth2/v2.0/token` : tenant,
@@ -83,9 +84,10 @@ export async function grantOf(oauth: OAuth, user: string, secret: string): Promi
   }
 }
 
-async function googleGrant(user: string, json: string): Promise<OAuthGrant> {
+async function buildGoogleGrant(user: string, json: string): Promise<OAuthGrant> {
   const { token_uri: url, ...file } = GOOGLE_FILE.parse(JSON.parse(json))
   if ('refresh_token' in file) return { url, fields: { grant_type: 'refresh_token', ...file } }
+
   const assertion = await new SignJWT({ scope: 'https://mail.google.com/' })
     .setProtectedHeader({ alg: 'RS256', typ: 'JWT' })
     .setIssuer(file.client_email)

@@ -95,6 +95,7 @@ export class MailLog {
     // Read from the start if the file was replaced, for example by a backup.
     if (ino !== this.#file || size < this.#length) [this.#record, this.#length] = [new MailRecord(), 0]
     this.#file = ino
+
     const bytes = Buffer.alloc(Number(size) - this.#length)
     const { bytesRead } = await file.read(bytes, 0, bytes.length, this.#length)
     const end = bytes.subarray(0, bytesRead).lastIndexOf(10) + 1

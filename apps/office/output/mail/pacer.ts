@@ -28,9 +28,11 @@ export class MailPacer {
     if (rest > CONNECTION_IDLE_MS) this.hangUp()
     if (rest > 0) await wait(rest, undefined, { signal }).catch(() => undefined)
     if (signal.aborted) return undefined
+
     const isTokenOld = this.#server.oauth !== undefined && this.#token.current === undefined
     if (this.#turns === CONNECTION_MAILS_MAX || isTokenOld || !this.#connection?.isOpen) this.hangUp()
     this.#connection ??= await MailConnection.open(this.#server, this.#password, this.#token)
+
     this.#turns++
     this.#dueAt = performance.now() + 60_000 / this.#server.pace
     return this.#connection

@@ -47,11 +47,11 @@ export async function readRecipients(
   const path = await registerIn(directory)
   // The desk writes this file if its list of voters is newer than the register.
   const newer = join(directory, 'register-for-mails.csv')
-  return recipientsIn((await pathExists(path)) && (await pathExists(newer)) ? newer : path, corrected)
+  return loadRecipients((await pathExists(path)) && (await pathExists(newer)) ? newer : path, corrected)
 }
 
 /** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
-export async function recipientsIn(
+export async function loadRecipients(
   path: string,
   corrected: ReadonlyMap<string, string>,
   added: readonly RegisterEntry[] = [],
@@ -60,12 +60,13 @@ export async function recipientsIn(
     last.forget()
     return []
   }
+
   const listed = await last.read([path], async () => (await readRegister('', path)).map(recipientOf))
   const recipients = added.length === 0 ? listed : [...listed, ...added.map(recipientOf)]
   if (corrected.size === 0) return recipients
-  return recipients.map((one) => {
-    const address = corrected.get(one.voter)
-    return address === undefined ? one : recipientAt(one, address)
+  return recipients.map((recipient) => {
+    const address = corrected.get(recipient.voter)
+    return address === undefined ? recipient : recipientAt(recipient, address)
   })
 }
 

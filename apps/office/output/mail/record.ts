@@ -144,6 +144,7 @@ export class MailRecord {
     // claimant sends the e-mail.
     if (state.what === 'sending' && this.stateOf(mailing, voter).what !== 'waiting') return
     if (state.what === 'sending') this.#tries.set(`${mailing} ${voter}`, this.triesOf(mailing, voter) + 1)
+
     const states = this.#states.get(mailing) ?? new Map<string, MailState>()
     this.#states.set(mailing, states.set(voter, state))
     if (state.what === 'refused' || state.what === 'returned')

@@ -6,7 +6,7 @@ const PIECE_LENGTH = 8
 
 /** Returns the beginning of `text` in one line, and hides each word that contains a piece of a secret. */
 export function redact(text: string, secrets: readonly string[]): string {
-  const pieces = secrets.flatMap(piecesOf)
+  const pieces = secrets.flatMap(splitPieces)
   return text
     .split(/[\s\p{C}]+/u, REASON_LENGTH_MAX)
     .map((word) => (pieces.some((piece) => word.includes(piece)) ? '[hidden]' : word))
@@ -15,7 +15,7 @@ export function redact(text: string, secrets: readonly string[]): string {
 }
 
 /** A shorter secret has no pieces, because it would match ordinary words. */
-function piecesOf(secret: string): readonly string[] {
+function splitPieces(secret: string): readonly string[] {
   const length = secret.length - PIECE_LENGTH + 1
   return Array.from({ length }, (_, start) => secret.slice(start, start + PIECE_LENGTH))
 }

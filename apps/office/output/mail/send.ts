@@ -62,10 +62,11 @@ export async function sendMailing(job: MailingJob, { pause, stop }: StopSignals)
   const record = await book.read()
   // Addresses with the most failed attempts go last, because repeated failures can end the pass early.
   const waiting = waitingAmong(recipients, mailing, record).toSorted(
-    (one, other) => record.triesOf(mailing, one.voter) - record.triesOf(mailing, other.voter),
+    (a, b) => record.triesOf(mailing, a.voter) - record.triesOf(mailing, b.voter),
   )
   if (job.isSingle !== true && waiting.length > 0)
     await book.note({ what: 'begun', mailing, voters: record.progressOf(mailing).settled + waiting.length })
+
   const signal = AbortSignal.any([pause, stop])
   const pass = new Pass(job, stop)
   const pacer = new MailPacer(server, password)
@@ -102,10 +103,12 @@ class Pass {
     const { voter, address } = recipient
     const mail = await mailTo(recipient)
     if (!(await book.claim(mailing, voter, this.#run))) return undefined
+
     const outcome = await connection.send(address!, mail, this.#stop).catch(async (error: unknown) => {
       await book.note({ what: 'waiting', mailing, voter })
       throw error
     })
+
     if (outcome.what === 'handed') await book.note({ what: 'handed', mailing, voter })
     // If the e-mail may or may not have been sent, it stays in the state `sending` until the clerk decides
     // what to do.
@@ -130,6 +133,7 @@ class Pass {
     const isLost = outcome.what === 'lost' || outcome.what === 'unknown'
     this.#refused = isRefused ? this.#refused + 1 : 0
     this.#lost = isLost ? this.#lost + 1 : 0
+
     if (isRefused && this.#refused === REFUSED_IN_A_ROW_MAX)
       throw new OfficeError(
         'mail-all-refused',

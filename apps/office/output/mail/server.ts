@@ -113,9 +113,10 @@ export class MailConnection {
   ): Promise<MailConnection> {
     const { oauth, user } = server
     if (oauth === undefined) return MailConnection.#connect(server, password)
-    const kept = token.current
+
+    const current = token.current
     try {
-      if (kept !== undefined) return await MailConnection.#connect(server, kept)
+      if (current !== undefined) return await MailConnection.#connect(server, current)
     } catch (error) {
       // A service can withdraw a token before it expires.
       if (!isFailure(error, 'mail-token-refused')) throw error
@@ -149,9 +150,10 @@ export class MailConnection {
         `${host} takes no user and password on this connection; ` +
           'leave the user empty, or choose another encryption',
       )
+
     const login = { user, pass: password, ...(oauth && { method: 'TOKEN' }) }
     await this.#wait((done) => smtp.login(login, done)).catch((refusal: SMTPError) => {
-      const error = withoutSecret(refusal, this.#server, password)
+      const error = redactError(refusal, this.#server, password)
       throw error.code === 'EAUTH' ? signInError(this.#server, error) : connectionError(this.#server, error)
     })
   }
@@ -175,6 +177,7 @@ export class MailConnection {
       disableUrlAccess: true,
     }).compile()
     const bytes = await message.build()
+
     let isUnderWay = false
     const content = Readable.from(
       (function* () {
@@ -182,6 +185,7 @@ export class MailConnection {
         yield bytes
       })(),
     )
+
     const stop = (): void => void setTimeout(() => this.#smtp.close(), STOP_TIMEOUT_MS).unref()
     signal?.addEventListener('abort', stop, { once: true })
     try {
@@ -201,6 +205,7 @@ export class MailConnection {
     const reason = reasonOf(error)
     const isAnswer = code === 'EENVELOPE' || code === 'EMESSAGE'
     if (!isAnswer) return { what: isUnderWay ? 'unknown' : 'lost', reason }
+
     const { cause, isGeneral } = classifyReply(reason, command === 'RCPT TO' ? 'recipient' : 'message')
     // The server has not seen the recipient when it answers MAIL FROM.
     if (isGeneral || (command === 'MAIL FROM' && responseCode > 0)) throw generalError(this.#server, error)
@@ -255,7 +260,7 @@ function base64(text: string): string {
 }
 
 /** Copies an error without the secret, in the forms that XOAUTH2, PLAIN and LOGIN send. */
-function withoutSecret(error: SMTPError, { user, oauth }: MailServer, secret: string): SMTPError {
+function redactError(error: SMTPError, { user, oauth }: MailServer, secret: string): SMTPError {
   const sent = oauth ? [secret, tokenProof(user, secret)] : [`\0${user}\0${secret}`, secret].map(base64)
   const message = redact(error.message, sent)
   return Object.assign(new Error(message), error, { message, response: redact(error.response ?? '', sent) })
@@ -317,6 +322,7 @@ function connectionError(server: MailServer, error: SMTPError): OfficeError {
   const { code, command, responseCode = 0, originalCode = '', timeoutType, message } = error
   // A server that refuses to greet does speak SMTP. Only a lasting refusal of STARTTLS is about encryption.
   if (responseCode >= 400 && (responseCode < 500 || command === 'CONN')) return generalError(server, error)
+
   const at = `${host}, port ${port}`
   if (CERTIFICATE.test(originalCode) || /certificate|altnames/i.test(message))
     return new OfficeError('mail-certificate', `the certificate of ${at} is not valid: ${message}`, error)

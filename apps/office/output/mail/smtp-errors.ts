@@ -58,6 +58,7 @@ export function classifyReply(answer: string, stage: Stage = 'recipient'): SmtpF
     /^(?:(\d{3})[ -]*)?#?([45]\.\d+\.\d+)?(.*)/s.exec(answer.replace(/[^\s<>:;]+@[^\s<>:;]+/g, '')) ?? []
   // A server can close any connection with 421 (RFC 5321, 3.8).
   if (reply === '421') return BUSY
+
   // A temporary reply code overrules a lasting status code.
   const text = `${reply.startsWith('4') ? `4${status.slice(1)}` : status} ${words}`
   // Amazon SES and SendGrid refuse a sender after the message, and without a status code.

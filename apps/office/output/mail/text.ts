@@ -41,13 +41,13 @@ const FIELD = /\{(voter|code|link|papers)\}/g
  * Disables the fields in untrusted text by turning their braces into parentheses. Otherwise the fields would
  * be filled in, and a malicious election name could put each voter's code into a web address.
  */
-export function withoutFields(words: string): string {
+export function disableFields(words: string): string {
   return words.replace(FIELD, '($1)')
 }
 
 /** Prepares an election's name for use in a sentence, by removing line breaks and disabling fields. */
 export function quotedName(name: string): string {
-  return withoutFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
+  return disableFields(name.replace(/[\s\p{Cc}]+/gu, ' ').trim())
 }
 
 /**
@@ -60,23 +60,25 @@ export function mailTextErrors(
   { subject, text }: MailText,
   quoted = '',
 ): Readonly<Partial<Record<keyof MailText, MailTextError>>> {
-  const faults = { subject: faultOfSubject(subject, quoted), text: faultOfBody(mailing, text, quoted) }
+  const faults = { subject: checkSubject(subject, quoted), text: checkBody(mailing, text, quoted) }
   return Object.fromEntries(Object.entries(faults).filter(([, fault]) => fault !== undefined))
 }
 
-function faultOfSubject(subject: string, quoted: string): MailTextError | undefined {
+function checkSubject(subject: string, quoted: string): MailTextError | undefined {
   if (subject.trim() === '') return 'missing'
   if (subject.length > SUBJECT_LENGTH_MAX) return 'long'
-  const fields = fieldsOf(subject, quoted)
+
+  const fields = listFields(subject, quoted)
   // A subject must not contain the voting code, because phones show subjects on the lock screen.
   if (fields.some((field) => field === 'code' || field === 'link')) return 'code-outside'
   return fields.every((field) => field === 'voter') ? undefined : 'unknown-field'
 }
 
-function faultOfBody(mailing: Mailing, text: string, quoted: string): MailTextError | undefined {
+function checkBody(mailing: Mailing, text: string, quoted: string): MailTextError | undefined {
   if (text.trim() === '') return 'missing'
   if (text.length > TEXT_LENGTH_MAX) return 'long'
-  const fields = fieldsOf(text, quoted)
+
+  const fields = listFields(text, quoted)
   const hasCode = fields.some((field) => field === 'code' || field === 'link')
   const known = ['voter', 'code', 'link', 'papers']
   if (fields.some((field) => !known.includes(field))) return 'unknown-field'
@@ -85,8 +87,8 @@ function faultOfBody(mailing: Mailing, text: string, quoted: string): MailTextEr
   return hasCode ? 'code-outside' : undefined
 }
 
-function fieldsOf(text: string, quoted: string): readonly string[] {
-  const rest = withoutFields(text).replaceAll(quotedName(quoted), '')
+function listFields(text: string, quoted: string): readonly string[] {
+  const rest = disableFields(text).replaceAll(quotedName(quoted), '')
   return [...text.matchAll(FIELD), ...rest.matchAll(/\{([^{}]*)\}/g)].map(([, name = '']) => name)
 }
 

@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
 import { fetchThroughProxy } from '../../network/proxy-fetch.ts'
-import { grantOf, type OAuth, type OAuthGrant } from './grants.ts'
+import { buildGrant, type OAuth, type OAuthGrant } from './grants.ts'
 import { CONNECT_TIMEOUT_MS, TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from './limits.ts'
 import { redact } from './redact.ts'
 
@@ -22,17 +22,18 @@ export class AccessToken {
   /** Gets a new token. Fails with `mail-busy` if the service has a temporary fault. */
   async renew(oauth: OAuth, user: string, secret: string): Promise<string> {
     this.#value = undefined
-    const grant = await grantOf(oauth, user, secret)
+    const grant = await buildGrant(oauth, user, secret)
     const { host } = new URL(grant.url)
     const { status, body } = await post(grant).catch((error: Error) => {
       throw new OfficeError(
         'mail-token-unreachable',
-        `${host} gives no token: ${causesOf(error)}; ${NETWORK_ADVICE}`,
+        `${host} gives no token: ${describeCauses(error)}; ${NETWORK_ADVICE}`,
         error,
       )
     })
+
     const issued = ISSUED.safeParse(body).data
-    if (status !== 200 || issued === undefined) throw denial(host, status, body, secretsOf(grant))
+    if (status !== 200 || issued === undefined) throw explainDenial(host, status, body, secretsOf(grant))
     this.#value = issued.access_token
     this.#renewAt = Date.now() + issued.expires_in * 1000 - TOKEN_MARGIN_MS
     return this.#value
@@ -50,6 +51,7 @@ async function post({
     redirect: 'manual',
     signal: AbortSignal.timeout(CONNECT_TIMEOUT_MS),
   })
+
   let bytes = Buffer.alloc(0)
   for await (const chunk of response.body ?? []) {
     bytes = Buffer.concat([bytes, chunk])
@@ -58,8 +60,8 @@ async function post({
   return { status: response.status, body: await new Response(bytes).json().catch(() => undefined) }
 }
 
-function causesOf({ message, cause, code }: NodeJS.ErrnoException): string {
-  return `${message || code}${cause instanceof Error ? `: ${causesOf(cause)}` : ''}`
+function describeCauses({ message, cause, code }: NodeJS.ErrnoException): string {
+  return `${message || code}${cause instanceof Error ? `: ${describeCauses(cause)}` : ''}`
 }
 
 const NETWORK_ADVICE = 'check the address, the firewall, HTTPS_PROXY and NODE_EXTRA_CA_CERTS'
@@ -83,10 +85,11 @@ function secretsOf({ fields }: OAuthGrant): readonly string[] {
   return secrets.flatMap((secret = '') => [secret, String(new URLSearchParams({ '': secret }))])
 }
 
-function denial(host: string, status: number, body: unknown, secrets: readonly string[]): OfficeError {
+function explainDenial(host: string, status: number, body: unknown, secrets: readonly string[]): OfficeError {
   const failure = `${host} gives no token`
   if (status === 429 || status >= 500)
     return new OfficeError('mail-busy', `${failure}: HTTP ${status}; try again later`)
+
   const denied = DENIED.safeParse(body).data
   if (denied === undefined)
     return new OfficeError(

@@ -16,11 +16,11 @@ import {
 } from '../../../../node/web/index.ts'
 import { isFailure, orFail } from '../../error.ts'
 import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../../limits.ts'
-import { changesIn, type ShownChange } from './checkpoints.ts'
-import { differencesOf, type FileMismatch, type ReleaseDifference } from './differences.ts'
+import { type ShownChange, verifyChanges } from './checkpoints.ts'
+import { type FileMismatch, groupMismatches, type ReleaseDifference } from './differences.ts'
 import { fetchPageFile, type PageFileResponse } from './fetch.ts'
-import { headerErrors } from './headers.ts'
-import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.ts'
+import { findHeaderErrors } from './headers.ts'
+import { loadOwnRelease, loadReleasedFiles, MANIFEST_FILE, releaseIn } from './release.ts'
 
 /** The result of checking one server's pages. */
 export interface ServerReport {
@@ -51,7 +51,7 @@ export function serverAddress(typed: string): string {
 export async function checkServer(
   address: string,
   signal: AbortSignal,
-  onFile: (done: number, all: number) => void,
+  onFile: (done: number, total: number) => void,
 ): Promise<ServerReport> {
   try {
     const { base, differences } = await findPages(address, signal)
@@ -92,16 +92,17 @@ async function compare(
   base: URL,
   before: readonly ReleaseDifference[],
   signal: AbortSignal,
-  onFile: (done: number, all: number) => void,
+  onFile: (done: number, total: number) => void,
 ): Promise<Omit<ServerReport, 'address'>> {
-  const contentOf = async (name: string, bytesMax: number): Promise<Uint8Array | undefined> => {
+  const fetchContent = async (name: string, bytesMax: number): Promise<Uint8Array | undefined> => {
     const { status, content } = await fetchPageFile(new URL(name, base), bytesMax, signal)
     return status === 200 ? content : undefined
   }
+
   const [siteJson, genesis, manifest] = await Promise.all([
-    contentOf(SITE_FILE, SITE_BYTES_MAX),
-    contentOf(GENESIS_FILE, GENESIS_BYTES_MAX),
-    contentOf(MANIFEST_FILE, SITE_BYTES_MAX),
+    fetchContent(SITE_FILE, SITE_BYTES_MAX),
+    fetchContent(GENESIS_FILE, GENESIS_BYTES_MAX),
+    fetchContent(MANIFEST_FILE, SITE_BYTES_MAX),
   ])
   const site = siteJson && parseSite(fromJson(siteJson))
   if (site === undefined || genesis === undefined) {
@@ -109,36 +110,40 @@ async function compare(
     const text = `there are no pages of psephos, or their file ${name} is missing or damaged`
     return { differences: [...before, { what: 'settings', files: [name], text }] }
   }
-  const checkpoint = site.hasCheckpoint && (await contentOf(CHECKPOINT_FILE, CHECKPOINT_BYTES_MAX))
-  const { changes, ...shown } = changesIn(genesis, checkpoint)
-  const files = await releasedFiles({ site, genesis, checkpoint, address: base.href })
+
+  const checkpoint = site.hasCheckpoint && (await fetchContent(CHECKPOINT_FILE, CHECKPOINT_BYTES_MAX))
+  const { changes, ...shown } = verifyChanges(genesis, checkpoint)
+
+  const files = await loadReleasedFiles({ site, genesis, checkpoint, address: base.href })
   const faults = await compareFiles([...files.values()], base, signal, onFile)
   const differences = [
     ...before,
-    ...settingsFaults(site, genesis),
+    ...checkSettings(site, genesis),
     ...shown.differences,
-    ...differencesOf(faults),
+    ...groupMismatches(faults),
   ]
-  const [release, own] = [releaseIn(manifest), await ownRelease()]
-  const isOther = manifest !== undefined && release !== own
+
+  const release = releaseIn(manifest)
+  const ownName = await loadOwnRelease()
+  const isOther = manifest !== undefined && release !== ownName
   return {
-    ...(faults.some((one) => one.isUnlikeBrowser) && { isUnlikeBrowser: true }),
+    ...(faults.some((fault) => fault.isUnlikeBrowser) && { isUnlikeBrowser: true }),
     ...(release !== undefined && { release }),
     site,
     ...(changes && { changes }),
-    differences: isOther ? [otherRelease(release, own), ...differences] : differences,
+    differences: isOther ? [otherRelease(release, ownName), ...differences] : differences,
   }
 }
 
-function otherRelease(release: string | undefined, own: string): ReleaseDifference {
+function otherRelease(release: string | undefined, ownName: string): ReleaseDifference {
   const text =
     release === undefined
-      ? `these are the pages of an earlier release than ${own}, which does not say its name`
-      : `these are the pages of release ${release}, and this is ${own}. Compare them with psephos ${release}`
+      ? `these are the pages of an earlier release than ${ownName}, which does not say its name`
+      : `these are the pages of release ${release}, and this is ${ownName}. Compare them with psephos ${release}`
   return { what: 'release', files: [MANIFEST_FILE], text }
 }
 
-function settingsFaults(site: SiteSettings, genesis: Uint8Array): readonly ReleaseDifference[] {
+function checkSettings(site: SiteSettings, genesis: Uint8Array): readonly ReleaseDifference[] {
   if (toHex(networkIdOf(genesis)) === site.network) return []
   const text = `${GENESIS_FILE} is of another network than ${SITE_FILE}, so the pages refuse it`
   return [{ what: 'settings', files: [SITE_FILE, GENESIS_FILE], text }]
@@ -149,7 +154,7 @@ async function compareFiles(
   files: readonly SiteFile[],
   base: URL,
   signal: AbortSignal,
-  onFile: (done: number, all: number) => void,
+  onFile: (done: number, total: number) => void,
 ): Promise<readonly FileMismatch[]> {
   const faults: FileMismatch[] = []
   const waiting = files.values()
@@ -172,14 +177,19 @@ function compareFile({ name, content, headers }: SiteFile, answer: PageFileRespo
   if (answer.status !== 200) return { name, is: 'missing', headers: [] }
   const isSame = answer.content !== undefined && equalBytes(answer.content, content)
   const unlike = answer.isUnlikeBrowser && { isUnlikeBrowser: true }
-  return { name, is: isSame ? 'same' : 'other', headers: headerErrors(headers, answer.headers), ...unlike }
+  return {
+    name,
+    is: isSame ? 'same' : 'other',
+    headers: findHeaderErrors(headers, answer.headers),
+    ...unlike,
+  }
 }
 
 /**
  * Returns a warning if the servers belong to different networks. Comparing the network ids is enough, because
  * an id is the hash of the genesis file.
  */
-export function contradictions(reports: readonly ServerReport[]): readonly string[] {
+export function findContradictions(reports: readonly ServerReport[]): readonly string[] {
   const known = reports.flatMap(({ address, site }) => (site === undefined ? [] : [{ address, site }]))
   if (new Set(known.map(({ site }) => site.network)).size < 2) return []
   const networks = known.map(({ address, site }) => `${address} has ${site.network}`)

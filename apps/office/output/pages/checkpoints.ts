@@ -22,11 +22,12 @@ interface Server {
 }
 
 /** Verifies a site's checkpoint as its pages do. Returns no changes if the pages would refuse it. */
-export function changesIn(
+export function verifyChanges(
   genesisFile: Uint8Array,
   file: Uint8Array | undefined,
 ): Pick<Server, 'changes' | 'differences'> {
   if (file === undefined) return { changes: [], differences: [] }
+
   const genesis = parseGenesis(genesisFile)
   const networkId = networkIdOf(genesisFile)
   const checkpoint = genesis.ok
@@ -34,16 +35,17 @@ export function changesIn(
     : genesis
   if (!checkpoint.ok)
     return { differences: [fault(`the pages refuse their checkpoint: ${checkpoint.error.detail}`)] }
+
   const ids = presentIds(networkId, checkpoint.value)
   const changes = checkpoint.value.changes.map(({ header }, at) => ({ height: header.height, id: ids[at]! }))
   return { changes, differences: [] }
 }
 
 /** Adds a difference to each server whose checkpoint contradicts another server's, or is older. */
-export function withCheckpointsCompared<T extends Server>(servers: readonly T[]): readonly T[] {
+export function compareCheckpoints<T extends Server>(servers: readonly T[]): readonly T[] {
   return servers.map((server) => {
     const { site, changes } = server
-    const thatIs = (relation: string): string | undefined =>
+    const findServer = (relation: string): string | undefined =>
       servers.find(
         (other) =>
           changes &&
@@ -51,7 +53,9 @@ export function withCheckpointsCompared<T extends Server>(servers: readonly T[])
           other.site?.network === site?.network &&
           classifyCheckpointRelation({ changes }, { changes: other.changes }) === relation,
       )?.address
-    const [rival, newer] = [thatIs('conflicting'), thatIs('older')]
+
+    const rival = findServer('conflicting')
+    const newer = findServer('older')
     const text = rival
       ? `its checkpoint contradicts that of ${rival}, so one is false; ask the institutions for the present id`
       : newer &&

@@ -41,13 +41,15 @@ const MEANINGS: Readonly<Record<string, string>> = {
  * Turns the mismatches of all files into differences. Files with the same mismatch are grouped into one
  * `ReleaseDifference`.
  */
-export function differencesOf(files: readonly FileMismatch[]): readonly ReleaseDifference[] {
+export function groupMismatches(files: readonly FileMismatch[]): readonly ReleaseDifference[] {
   const namesOf = (is: FileMismatch['is']): readonly string[] =>
     files.filter((file) => file.is === is).map(({ name }) => name)
-  const [missing, other] = [namesOf('missing'), namesOf('other')]
-  const found: ReleaseDifference[] = []
+  const missing = namesOf('missing')
+  const other = namesOf('other')
+
+  const differences: ReleaseDifference[] = []
   if (other.length > 0)
-    found.push({
+    differences.push({
       what: 'content',
       files: other,
       text:
@@ -55,12 +57,12 @@ export function differencesOf(files: readonly FileMismatch[]): readonly ReleaseD
         'Visitors run another program than this release',
     })
   if (missing.length > 0)
-    found.push({
+    differences.push({
       what: 'missing',
       files: missing,
       text: `${count(missing.length, 'file')} missing: ${listText(missing)}. The pages may not work`,
     })
-  return [...found, ...headerDifferences(files)]
+  return [...differences, ...headerDifferences(files)]
 }
 
 function headerDifferences(files: readonly FileMismatch[]): readonly ReleaseDifference[] {

@@ -21,8 +21,8 @@ import { OfficeError, usageError } from '../../error.ts'
 import { readInput, replaceFile, unwritable } from '../../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../limits.ts'
 import { trustOf } from '../../network/connection.ts'
-import { MANIFEST_FILE, releasedFiles } from './release.ts'
-import { MARK, serverFiles } from './server-files.ts'
+import { loadReleasedFiles, MANIFEST_FILE } from './release.ts'
+import { buildServerFiles, MARK } from './server-files.ts'
 
 /** The options that describe the site. Each option overrides the corresponding setting in the node's home. */
 export interface PagesExportOptions {
@@ -61,12 +61,13 @@ export async function planExport(
   options: PagesExportOptions,
   reporter: Pick<Reporter, 'warn'>,
 ): Promise<ExportPlan> {
-  const { site, ...network } = await siteOf(options)
-  const files = await releasedFiles({ site, ...network, address: options.address })
+  const { site, ...network } = await loadSite(options)
+  const files = await loadReleasedFiles({ site, ...network, address: options.address })
   const path = options.address === undefined ? '/' : new URL(options.address).pathname.replace(/\/*$/, '/')
-  const present = await namesIn(directory)
+
+  const present = await readNames(directory)
   const contents = new Map([...files].map(([name, { content }]) => [name, content]))
-  for (const [name, text] of serverFiles(files, path)) {
+  for (const [name, text] of buildServerFiles(files, path)) {
     const isForeign = present.has(name) && !(await isOwn(join(directory, name)))
     if (isForeign)
       reporter.warn(
@@ -76,9 +77,9 @@ export async function planExport(
   }
 
   const names = [...contents.keys()]
-  const found = names.filter((name) => present.has(name))
+  const existing = names.filter((name) => present.has(name))
   const replaced: string[] = []
-  for (const name of found)
+  for (const name of existing)
     if (!(await hasContent(join(directory, name), contents.get(name)!))) replaced.push(name)
   return {
     contents,
@@ -86,7 +87,7 @@ export async function planExport(
     site,
     created: names.filter((name) => !present.has(name)),
     replaced,
-    unchanged: found.filter((name) => !replaced.includes(name)),
+    unchanged: existing.filter((name) => !replaced.includes(name)),
     others: [...present].filter((name) => !contents.has(name)),
   }
 }
@@ -101,7 +102,7 @@ export async function exportPages(directory: string, plan: ExportPlan): Promise<
 }
 
 /** Returns the file names in a directory, or an empty set if the directory does not exist. */
-async function namesIn(directory: string): Promise<ReadonlySet<string>> {
+async function readNames(directory: string): Promise<ReadonlySet<string>> {
   const names = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return []
     throw new OfficeError('file-unreadable', `${directory} is not a directory that can be read`, error)
@@ -119,32 +120,37 @@ async function hasContent(path: string, content: Uint8Array): Promise<boolean> {
   return size === content.length && equalBytes(await readFile(path), content)
 }
 
-async function siteOf(
+async function loadSite(
   options: PagesExportOptions,
 ): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
   const { home, genesis: file, address } = options
   if ((home === undefined) === (file === undefined))
     throw usageError('name the network: --home DIR, or --genesis FILE with --host ADDRESS')
-  const own = home === undefined ? undefined : (await readHome(home)).settings.pages
+
+  const nodePages = home === undefined ? undefined : (await readHome(home)).settings.pages
   const genesis = await readInput(file ?? genesisPath(home ?? ''), GENESIS_BYTES_MAX)
   const trust = await trustOf(options)
   const { networkId } = trust
+
   const ownHosts = [
-    ...(own?.address === undefined ? [] : [own.address]),
-    ...(own ? chooseOtherNodeWebAddresses(own, { validators: checkpointOrGenesisValidators(trust) }) : []),
+    ...(nodePages?.address === undefined ? [] : [nodePages.address]),
+    ...(nodePages
+      ? chooseOtherNodeWebAddresses(nodePages, { validators: checkpointOrGenesisValidators(trust) })
+      : []),
   ]
-  const given = {
+  const settings = {
     listen: '127.0.0.1:0',
     address,
     hosts: options.host ?? ownHosts,
-    office: officeOf(options, own?.office),
-    enrolment: options.enrolment ?? own?.enrolment,
+    office: chooseOffice(options, nodePages?.office),
+    enrolment: options.enrolment ?? nodePages?.enrolment,
   }
-  const { hosts = [], office, enrolment } = checked(given)
+  const { hosts = [], office, enrolment } = checkSettings(settings)
   if (hosts.length === 0)
     throw usageError(
       'the pages need nodes to ask: name the web addresses of some with --host, best of several institutions',
     )
+
   const site = {
     network: toHex(networkId),
     hosts,
@@ -158,16 +164,16 @@ async function siteOf(
   }
 }
 
-function officeOf(
+function chooseOffice(
   { office, telephone, email }: PagesExportOptions,
-  own: PagesSettings['office'],
+  nodePages: PagesSettings['office'],
 ): PagesSettings['office'] {
-  const name = office ?? own?.name
+  const name = office ?? nodePages?.name
   if (name === undefined && (telephone ?? email) !== undefined)
     throw usageError('name the office that voters reach there: --office NAME')
   // If the options and the home's settings name different offices, ignore the telephone number and e-mail
   // address from the settings.
-  const rest = office === undefined || office === own?.name ? own : undefined
+  const rest = office === undefined || office === nodePages?.name ? nodePages : undefined
   return name === undefined
     ? undefined
     : { name, telephone: telephone ?? rest?.telephone, email: email ?? rest?.email }
@@ -184,12 +190,13 @@ const OPTIONS: Readonly<Record<string, string>> = {
 }
 
 /** Validates the options with the same rules as a node's `pages` setting. */
-function checked(settings: PagesSettings): PagesSettings {
+function checkSettings(settings: PagesSettings): PagesSettings {
   const parsed = PAGES_SETTINGS.safeParse(settings)
   const faults: readonly (readonly [readonly PropertyKey[], string])[] = parsed.success
     ? [...findPagesSettingErrors(parsed.data)]
     : parsed.error.issues.map(({ path, message }) => [path, message])
   if (parsed.success && faults.length === 0) return parsed.data
+
   const texts = faults.map(([path, reason]) => {
     const names = path.filter((step) => typeof step === 'string').join('.')
     const value = path.reduce<unknown>(

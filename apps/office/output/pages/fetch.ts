@@ -80,15 +80,18 @@ async function ask(
       .on('error', reject)
       .on('close', () => reject(new Error('the request closed without a response')))
   })
+
   const status = response.statusCode ?? 0
   const headers = new Headers()
   for (const [name, values = []] of Object.entries(response.headersDistinct))
     for (const value of values) headers.append(name, value)
+
   // Browsers do not wait for the body of a redirect, and do not decode it.
   if (isRedirect(status)) {
     response.destroy()
     return { status, headers, url }
   }
+
   const coding = headers.get('content-encoding')?.toLowerCase() ?? ''
   const decoder = DECODERS.get(coding)
   if (coding === 'zstd' && decoder === undefined && !withoutZstd) {
@@ -114,6 +117,6 @@ const REASONS: readonly (readonly [shown: RegExp, meaning: string])[] = [
 
 function reasonOf(error: unknown): string {
   const { name, code = '', errors = [] } = error as NodeJS.ErrnoException & { errors?: { code?: string }[] }
-  const shown = [name, code, ...errors.map((one) => one.code)].join(' ')
+  const shown = [name, code, ...errors.map((cause) => cause.code)].join(' ')
   return REASONS.find(([pattern]) => pattern.test(shown))![1]
 }

@@ -29,11 +29,11 @@ const SCRIPT = /^(?:text|application)\/(?:x-)?javascript$/
 const COMPARISONS: Readonly<Record<string, Comparison>> = {
   // Browsers enforce every content security policy that they get, so one correct policy is enough.
   'content-security-policy': (expected, found) =>
-    found.split(',').some((policy) => directivesOf(policy) === directivesOf(expected)),
+    found.split(',').some((policy) => normalisePolicy(policy) === normalisePolicy(expected)),
   'permissions-policy': (expected, found) => {
     // If a permission appears twice, browsers use its last value.
-    const values = new Map(listOf(found).map((item) => [item.split('=')[0], item]))
-    return listOf(expected).every((item) => values.get(item.split('=')[0]) === item)
+    const values = new Map(splitList(found).map((item) => [item.split('=')[0], item]))
+    return splitList(expected).every((item) => values.get(item.split('=')[0]) === item)
   },
   'strict-transport-security': (expected, found) => maxAgeOf(found) >= maxAgeOf(expected),
   'cache-control': (expected, found) =>
@@ -41,15 +41,15 @@ const COMPARISONS: Readonly<Record<string, Comparison>> = {
       ? maxAgeOf(found) > 0
       : /\bno-(?:cache|store)\b/i.test(found) || maxAgeOf(found) === 0,
   'content-type': (expected, found) => {
-    const [type = ''] = partsOf(expected)
-    const [foundType = '', charset = 'charset=utf-8'] = partsOf(found)
+    const [type = ''] = splitType(expected)
+    const [foundType = '', charset = 'charset=utf-8'] = splitType(found)
     const isSame = type === foundType || (SCRIPT.test(type) && SCRIPT.test(foundType))
     return isSame && charset === 'charset=utf-8'
   },
 }
 
 /** Returns what is wrong with the headers of an answer. */
-export function headerErrors(
+export function findHeaderErrors(
   expected: Readonly<Record<string, string>>,
   found: Pick<Headers, 'get'>,
 ): readonly HeaderError[] {
@@ -67,7 +67,7 @@ export function headerErrors(
 }
 
 /** Normalises a policy by sorting its directives and their values. */
-function directivesOf(policy: string): string {
+function normalisePolicy(policy: string): string {
   return policy
     .split(';')
     .map((directive) => {
@@ -79,7 +79,7 @@ function directivesOf(policy: string): string {
     .join(';')
 }
 
-function listOf(value: string): readonly string[] {
+function splitList(value: string): readonly string[] {
   return value.split(',').map((item) => item.replace(/\s/g, '').toLowerCase())
 }
 
@@ -88,6 +88,6 @@ function maxAgeOf(value: string): number {
   return Number(/\bmax-age\s*=\s*"?(\d+)/i.exec(value)?.[1] ?? -1)
 }
 
-function partsOf(type: string): readonly string[] {
+function splitType(type: string): readonly string[] {
   return type.split(';').map((part) => part.replace(/[\s"]/g, '').toLowerCase())
 }

@@ -13,7 +13,7 @@ export const MANIFEST_FILE = 'manifest.json'
  * Returns the files that make up a site, using this release's pages. Fails with `pages-missing` in a source
  * checkout that has not been built.
  */
-export async function releasedFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
+export async function loadReleasedFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
   return loadSiteFiles(options).catch((error: unknown) => {
     throw new OfficeError('pages-missing', reasonOf(error), error)
   })
@@ -28,7 +28,7 @@ export function releaseIn(manifest: Uint8Array | undefined): string | undefined 
 }
 
 /** Returns the name of this release. */
-export async function ownRelease(): Promise<string> {
-  const files = await releasedFiles({ site: { network: '', hosts: [] }, genesis: new Uint8Array() })
+export async function loadOwnRelease(): Promise<string> {
+  const files = await loadReleasedFiles({ site: { network: '', hosts: [] }, genesis: new Uint8Array() })
   return releaseIn(files.get(MANIFEST_FILE)?.content) ?? 'unknown'
 }

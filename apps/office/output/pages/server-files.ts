@@ -20,22 +20,27 @@ const COMPRESSED = 'text/css text/javascript application/javascript application/
  * Returns the configuration files for web servers, by file name. `path` is the site's base path on its host,
  * such as `/vote/`.
  */
-export function serverFiles(files: ReadonlyMap<string, SiteFile>, path: string): ReadonlyMap<string, string> {
-  const all = [...files.values()]
-  const common = Object.entries(all[0]?.headers ?? {}).filter(([name]) => !OF_FILES.includes(name))
+export function buildServerFiles(
+  files: ReadonlyMap<string, SiteFile>,
+  path: string,
+): ReadonlyMap<string, string> {
+  const siteFiles = [...files.values()]
+  const common = Object.entries(siteFiles[0]?.headers ?? {}).filter(([name]) => !OF_FILES.includes(name))
   const cachingOf = (isHashed: boolean): string =>
-    all.find(({ name }) => new RegExp(HASHED).test(name) === isHashed)?.headers['cache-control'] ?? 'no-cache'
-  const [long, short] = [cachingOf(true), cachingOf(false)]
+    siteFiles.find(({ name }) => new RegExp(HASHED).test(name) === isHashed)?.headers['cache-control'] ??
+    'no-cache'
+  const long = cachingOf(true)
+  const short = cachingOf(false)
   return new Map([
-    ['.htaccess', apache(common, long, short)],
-    ['_headers', headersFile(all, common, path)],
-    ['nginx.conf', nginx(common, long, short)],
+    ['.htaccess', configureApache(common, long, short)],
+    ['_headers', configureHeadersFile(siteFiles, common, path)],
+    ['nginx.conf', configureNginx(common, long, short)],
   ])
 }
 
 type HeaderList = readonly (readonly [name: string, value: string])[]
 
-function apache(common: HeaderList, long: string, short: string): string {
+function configureApache(common: HeaderList, long: string, short: string): string {
   return `${MARK}
 # Apache reads this file if its configuration has "AllowOverride All" for this folder. It needs mod_headers.
 ${common.map(([name, value]) => `Header always set ${name} "${value}"`).join('\n')}
@@ -54,8 +59,8 @@ AddCharset utf-8 .html .js .css .json .svg
  * Writes `_headers`. Each file gets exactly one rule for caching, because Netlify and Cloudflare join the
  * values of all matching rules.
  */
-function headersFile(all: readonly SiteFile[], common: HeaderList, path: string): string {
-  const places = all.flatMap(({ name, headers }) => {
+function configureHeadersFile(siteFiles: readonly SiteFile[], common: HeaderList, path: string): string {
+  const places = siteFiles.flatMap(({ name, headers }) => {
     const caching = `  cache-control: ${headers['cache-control']}`
     return name === 'index.html' ? [path, caching, `${path}${name}`, caching] : [`${path}${name}`, caching]
   })
@@ -71,7 +76,7 @@ ${places.join('\n')}
  * Writes `nginx.conf`. In nginx, a `location` with its own headers inherits no outer headers, so all headers
  * are repeated there.
  */
-function nginx(common: HeaderList, long: string, short: string): string {
+function configureNginx(common: HeaderList, long: string, short: string): string {
   const lines = (caching: string, indent = ''): string =>
     [...common, ['cache-control', caching] as const]
       .map(([name, value]) => `${indent}add_header ${name} "${value}" always;`)

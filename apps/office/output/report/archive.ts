@@ -29,11 +29,12 @@ export interface ArchiveFacts {
 }
 
 /** Reads the election and the trustees of an archive, and finds its last event. */
-export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
+export function loadArchiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
-  const facts = { hash: hashOf(source), bytes: source.length }
+  const facts = { hash: hashArchive(source), bytes: source.length }
   const read = readFiles(source)
   if (!read.ok) return facts
+
   const files = read.value
   let first: number | undefined
   let last: number | undefined
@@ -44,12 +45,14 @@ export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
     first ??= index
     last = index
   }
+
   const dataOf = (hash: Uint8Array | undefined): Uint8Array => {
     const index = files.dataOf(hash ?? new Uint8Array(0))
     return index === undefined ? new Uint8Array(0) : loadFile(source, files, index).content
   }
   const textOf = (hash: Uint8Array | undefined): string => fromUtf8(dataOf(hash)) ?? ''
   if (first === undefined || last === undefined) return facts
+
   const head = { height: eventCount - 1, hash: toHex(files.hash(last)) }
   const event = parseEvent(fromUtf8(loadFile(source, files, first).content) ?? '')
   const setup = parseSetup(event.ok && event.value.type === 'Setup' ? textOf(event.value.payload) : '')
@@ -66,7 +69,7 @@ export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
 
 const HASHED_BYTES: number = 1024 * 1024
 
-function hashOf(source: ByteSource): string {
+function hashArchive(source: ByteSource): string {
   const hash = createHash('sha256')
   for (let at = 0; at < source.length; at += HASHED_BYTES)
     hash.update(source.read(at, Math.min(HASHED_BYTES, source.length - at)))

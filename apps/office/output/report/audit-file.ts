@@ -58,11 +58,13 @@ export async function auditFile(
   const { html, hints } = options
   if (html !== undefined) await requireFree(html)
   const helping = hints === undefined ? undefined : await openShared(hints)
+
   const about = statSync(file, { throwIfNoEntry: false })
   const isLarge = about?.isFile() === true && about.size > READ_WHOLE_BYTES
   const size = about?.size ?? 0
   const threads = startAuditThreads(size, options.threads, true)
   const allocate = threads.count > 0 ? allocateShared : undefined
+
   const readArchive = async (): Promise<SharedArchive> => {
     const read = await (isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate))
     requireUnpacked(file, read)
@@ -77,12 +79,14 @@ export async function auditFile(
     threads.stop()
     throw error
   })
+
   // With worker threads, each worker calls `delayJit` itself once it has started.
   if (threads.count === 0) delayJit('audit')
   // If no worker threads are running, decide again whether to start some. The size of a piped archive is
   // known only now that it has been read.
   const late = threads.count === 0 ? startAuditThreads(archive.length, options.threads) : threads
   const audit = await runTimedAudit(archive, reporter, late, undefined, { hints: helping, proofs, companion })
+
   if (html !== undefined) {
     const { writeReport } = await import('./page.ts')
     await writeReport(

@@ -35,23 +35,24 @@ export interface BallotsContent extends Pick<FileRankings, 'answers' | 'ballots'
  * Yields an HTML file in chunks. The file contains the ballots from index `from` (inclusive) to `upTo`
  * (exclusive). Only the file that starts at index 0 includes the instructions.
  */
-export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {
+export function* streamBallots(content: BallotsContent, from: number, upTo: number): Generator<string> {
   const { election, ballots } = content
   const head = pageHead({ language: 'en', direction: 'ltr', title: `Ballots: ${election}`, style: STYLE })
-  yield html`${head}\n<body>\n<main>\n${from === 0 ? instructions(content) : undefined}`.text
-  for (let i = from; i < upTo; i++) yield ballotPage(content, ballots[i]!, i).text
+  yield html`${head}\n<body>\n<main>\n${from === 0 ? drawInstructions(content) : undefined}`.text
+  for (let i = from; i < upTo; i++) yield drawBallot(content, ballots[i]!, i).text
   yield '</main>\n</body>\n</html>\n'
 }
 
-function instructions(content: BallotsContent): Html {
+function drawInstructions(content: BallotsContent): Html {
   const { election, uuid, question, number, method, ballots, record } = content
   const mistakes = method && mistakesOf(method, content.mistakes)
-  const all = ENGLISH.format.number(ballots.length)
+  const total = ENGLISH.format.number(ballots.length)
   const steps = [
-    `Check that there are ${all} pages with ballots, numbered from 1.`,
+    `Check that there are ${total} pages with ballots, numbered from 1.`,
     ...(mistakes === undefined ? [] : [`${COUNT_TEXTS.mistakes[mistakes]} ${ASIDE}`]),
     ...(method === undefined ? [] : COUNT_BY_HAND[method]),
   ]
+
   return html`<header><p class="kind">Ballots to count by hand</p><h1>${userText(election)}</h1>
 <h2>${userText(question)}</h2>
 <p>These are all ${count(ballots.length, 'ballot')} that count, each on a page of its own. \
@@ -102,20 +103,22 @@ const COUNT_BY_HAND: Readonly<Record<CountingMethod, readonly string[]>> = {
  */
 const ROWS_MAX = { large: 12, column: 28 }
 
-function ballotPage(content: BallotsContent, ballot: readonly number[], place: number): Html {
+function drawBallot(content: BallotsContent, ballot: readonly number[], index: number): Html {
   const { question, election, ballots } = content
-  const { rows, rest, isByAnswer } = rowsOf(content, ballot)
+  const { rows, rest, isByAnswer } = arrangeMarks(content, ballot)
   const size = rows.length <= ROWS_MAX.large ? 'large' : rows.length <= ROWS_MAX.column ? 'small' : 'columns'
+
   const row = ([mark, names]: Rows['rows'][number]): Html => {
     const answers = html`<span>${names.map((name, i) => html`${i > 0 ? ' = ' : undefined}${userText(name)}`)}</span>`
     const marked = html`<strong>${userText(mark)}</strong>`
     return html`<li>${isByAnswer ? [answers, ' ', marked] : [marked, ' ', answers]}</li>\n`
   }
+
   const list = html`<ul class="${size}${isByAnswer ? ' answers' : undefined}">${rows.map(row)}</ul>`
   const unranked = rest.length === 0 ? undefined : html`<p class="rest">Without a place: ${listed(rest)}</p>`
   const marks =
     rows.length === 0 ? html`<p class="empty">This ballot is empty.</p>\n` : html`${list}\n${unranked}`
-  return html`<section><h2>Ballot ${ENGLISH.format.number(place + 1)} <small>of ${ENGLISH.format.number(ballots.length)}</small></h2>
+  return html`<section><h2>Ballot ${ENGLISH.format.number(index + 1)} <small>of ${ENGLISH.format.number(ballots.length)}</small></h2>
 <p class="question">${userText(question)}</p>
 ${marks}
 <footer>${userText(election)}</footer></section>
@@ -131,22 +134,24 @@ interface Rows {
   readonly isByAnswer: boolean
 }
 
-function rowsOf({ answers, method, grades = [] }: BallotsContent, ballot: readonly number[]): Rows {
+function arrangeMarks({ answers, method, grades = [] }: BallotsContent, ballot: readonly number[]): Rows {
   const named = answers.map((name, i) => ({ name, number: ballot[i] ?? 0 }))
-  const given = named.filter(({ number }) => number > 0)
+  const marked = named.filter(({ number }) => number > 0)
+
   if (method === 'approval')
-    return { rows: given.map(({ name }) => ['X', [name]]), rest: [], isByAnswer: false }
+    return { rows: marked.map(({ name }) => ['X', [name]]), rest: [], isByAnswer: false }
   if (method === undefined || method === 'score' || grades.length > 0) {
     const markOf = (number: number): string => grades[number - 1] ?? String(number)
     const rows = named.map(({ name, number }) => [number === 0 ? '–' : markOf(number), [name]] as const)
-    return { rows: given.length === 0 ? [] : rows, rest: [], isByAnswer: true }
+    return { rows: marked.length === 0 ? [] : rows, rest: [], isByAnswer: true }
   }
-  const places = [...new Set(given.map(({ number }) => number))].sort((one, other) => one - other)
+
+  const places = [...new Set(marked.map(({ number }) => number))].sort((a, b) => a - b)
   return {
     isByAnswer: false,
     rows: places.map((place) => [
       String(place),
-      given.filter(({ number }) => number === place).map(({ name }) => name),
+      marked.filter(({ number }) => number === place).map(({ name }) => name),
     ]),
     rest: named.filter(({ number }) => number === 0).map(({ name }) => name),
   }

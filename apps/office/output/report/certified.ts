@@ -33,7 +33,7 @@ import { type TemporaryFile, withTemporaryFile } from '../../reading/archives/te
 import { type AuditSummary, runTimedAudit } from '../../reading/archives/timed-audit.ts'
 import { describeFailure } from '../../reading/archives/verify.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
-import { archiveFacts } from './archive.ts'
+import { loadArchiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
 import { groupPage } from './group-page.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
@@ -172,7 +172,7 @@ function contentOf(
     )
     const source = sourceOfShared(archive.shared())
     const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
-    const facts = archiveFacts(source)
+    const facts = loadArchiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }
     return { chain, logo, board, summary: audit.summary, ...(problem === undefined ? {} : { problem }) }

@@ -26,6 +26,7 @@ export function changeStatements(
     const signed = signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${listed(signers)}`
     return html`${lineHtml(text)}${signed}`
   })
+
   const isUnrecorded = board !== undefined && !applies('changes', record)
   const canHaveRested =
     board !== undefined &&
@@ -37,6 +38,7 @@ export function changeStatements(
     ...(isUnrecorded ? [texts.changes.unrecorded] : []),
     ...(canHaveRested ? [texts.changes.rests] : []),
   ]
+
   return {
     notes: notes.map(lineHtml),
     provisions: provisionLines(record, changes).map(lineHtml),

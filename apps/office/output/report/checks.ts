@@ -19,7 +19,7 @@ export function checksSection(audit: AuditReport, locale: ReportLocale): Html {
 
 export function outcomeText({ checks, ok, result, unproven }: AuditReport, locale: ReportLocale): string {
   const t = locale.texts.checks
-  const numberOf = (some: readonly AuditCheck[]): number => new Set(some.map(({ id }) => id)).size
+  const numberOf = (subset: readonly AuditCheck[]): number => new Set(subset.map(({ id }) => id)).size
   const all = numberOf(checks)
   if (!ok) return t.someFailed({ failed: numberOf(checks.filter((check) => !check.ok)), all })
   const passed = result === undefined ? t.passedSoFar : t.allPassed({ all })
@@ -34,6 +34,7 @@ function checkRow(check: AuditCheck, locale: ReportLocale): Html {
   const { id, name, ok, detail } = check
   const t = locale.results.recount
   const sentences: Readonly<Record<string, string>> = t.words
+
   const passed = isPending(check) ? t.notYet : t.passed
   const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
   // A translated report says in its own words that steps are still to come.

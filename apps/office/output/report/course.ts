@@ -30,9 +30,10 @@ export function trusteesSection({ read, genesis }: ElectionRecords, locale: Repo
     mandatory: t.mandatory,
     member: custody.alone.length === 0 ? t.member : locale.results.wholeKey,
   }
+
   const rows = trusteeViews(read).map(({ role }, index) => {
     const exact = roleText(read, index)
-    const fault = role === 'left-out' && read.ceremony.faults.find((one) => one.place === index)
+    const fault = role === 'left-out' && read.ceremony.faults.find((candidate) => candidate.place === index)
     const why = fault && lineHtml(causeText(buildFaultCause(read.record.draft, fault), locale.changes))
     const translated = why ? html`${locale.results.parts['left-out']} (${why})` : t.making
     const inKey = isMade && role !== 'left-out' ? roles[role] : locale.texts.tag === 'en' ? exact : translated
@@ -41,6 +42,7 @@ export function trusteesSection({ read, genesis }: ElectionRecords, locale: Repo
     )
     return html`<tr><th scope="row">${userText(names[index] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
   })
+
   const story = read.record.mixing === undefined ? t.sum : t.mixed
   return html`<p>${isMade ? story : t.none}</p>
     ${custodyHtml(custody, locale.custody)}
@@ -56,9 +58,10 @@ export function courseSection({ acts, blocks, days }: ElectionRecords, locale: R
     const time = times.get(act.height)
     const transaction = act.transaction && html`<br><code>${act.transaction}</code>`
     const clock = time === undefined ? '' : clockTime(time, zoneOf(locale))
-    return html`<tr><td class="short">${clock}</td><td>${sentence(act, locale)}${transaction}</td>
+    return html`<tr><td class="short">${clock}</td><td>${drawAct(act, locale)}${transaction}</td>
       <td class="short">${t.place({ height: act.height, bound: act.bound ?? 'exact' })}</td></tr>`
   })
+
   return html`<table class="course"><caption>${t.caption}</caption>
     <thead><tr>
       <th scope="col">${t.time({ zone: zoneOf(locale) })}</th>
@@ -81,7 +84,7 @@ function daysTable(days: ElectionRecords['days'], locale: ReportLocale): Html {
   return html`<table class="pairs"><caption>${texts.course.days}</caption><tbody>${rows}</tbody></table>`
 }
 
-function sentence(act: RecordedAct, locale: ReportLocale): Html {
+function drawAct(act: RecordedAct, locale: ReportLocale): Html {
   const text = html`<bdi>${lineHtml(actSentence(act, locale.changes))}</bdi>`
   const { by } = act
   return by === undefined ? text : html`<b>${userText(by.name)}</b> (${officeText(by, locale)}) ${text}`

@@ -12,9 +12,10 @@ import { oneLine } from '../../format/text.ts'
 
 /** Describes the first place in which the text of a file differs from the proved one; undefined if none does. */
 export function describeDifference(file: string, drawn: string, timeZone: string): string | undefined {
-  const proved = evened(drawn)
-  const found = withProvedTimes(withProvedCharacters(evened(file), proved), proved, timeZone)
+  const proved = normalise(drawn)
+  const found = restoreTimes(restoreCharacters(normalise(file), proved), proved, timeZone)
   if (found === proved) return undefined
+
   const passages = (text: string): readonly string[] =>
     text
       .slice(text.indexOf('<body>'), text.lastIndexOf('<!--'))
@@ -22,7 +23,8 @@ export function describeDifference(file: string, drawn: string, timeZone: string
       .split(/<[^<>]*>/)
       .map((passage) => passage.trim())
       .filter((passage) => passage !== '')
-  const [shown, right] = [passages(found), passages(proved)]
+  const shown = passages(found)
+  const right = passages(proved)
   const at = [...right, ''].findIndex((passage, i) => passage !== (shown[i] ?? ''))
   if (at < 0) return 'its markup or style differs from that of a declaration'
   const quoted = (passage = ''): string => `"${oneLine(passage).slice(0, 200)}"`
@@ -30,7 +32,7 @@ export function describeDifference(file: string, drawn: string, timeZone: string
 }
 
 /** Line ends change in transit, and the versions of Node.js write numbers with different blanks. */
-function evened(text: string): string {
+function normalise(text: string): string {
   return text.replaceAll('\r\n', '\n').replace(/[\u00a0\u202f]/g, ' ')
 }
 
@@ -38,7 +40,7 @@ function evened(text: string): string {
 const NEW_CHARACTER = /[\p{Cn}\u20c1-\u20cf\u{1fa70}-\u{1faff}\u{323b0}-\u{3ffff}]/u
 
 /** Release 0.6 wrote U+FFFD for a character that its Node.js did not know. */
-function withProvedCharacters(found: string, proved: string): string {
+function restoreCharacters(found: string, proved: string): string {
   let shift = 0
   return found.replace(/\ufffd/g, (sign, at: number) => {
     const [character = ''] = proved.slice(at + shift, at + shift + 2)
@@ -49,13 +51,13 @@ function withProvedCharacters(found: string, proved: string): string {
 }
 
 /** A writer with outdated data about its zone wrote times by the zone's former rules. */
-function withProvedTimes(found: string, proved: string, timeZone: string): string {
+function restoreTimes(found: string, proved: string, timeZone: string): string {
   return found.replace(/\d{4}-\d\d-\d\d \d\d:\d\d/g, (shown, at: number) => {
     const right = proved.slice(at, at + shown.length)
     if (shown === right || !proved.startsWith(` (${timeZone})`, at + shown.length)) return shown
     const clock = Date.parse(`${right.replace(' ', 'T')}Z`)
     const isFormer = (ms: number): boolean =>
-      formerOffsets(ms, timeZone).some((offset) => fieldTime(ms + offset, 'UTC') === shown)
+      findFormerOffsets(ms, timeZone).some((offset) => fieldTime(ms + offset, 'UTC') === shown)
     return !Number.isNaN(clock) && findMoments(clock, timeZone).some(isFormer) ? right : shown
   })
 }
@@ -66,18 +68,19 @@ const KNOWN_YEAR = 2026
 const WEEK_MS = 7 * 86_400_000
 
 /** Returns the offsets that a zone had in the same season of earlier years, if it has changed its rules since. */
-function formerOffsets(ms: number, timeZone: string): readonly number[] {
+function findFormerOffsets(ms: number, timeZone: string): readonly number[] {
   // The usual rules for summer time change the clocks before the 15th or after the 21st of a month.
-  const offsetsIn = (year: number): readonly number[] =>
+  const listOffsets = (year: number): readonly number[] =>
     Array.from({ length: 12 }, (_, month) => Date.UTC(year, month, 18)).map(
       (day) => clockAt(day, timeZone) - day,
     )
+
   const year = new Date(ms).getUTCFullYear()
-  const present = offsetsIn(year).join()
+  const present = listOffsets(year).join()
   // The year of a change has the former rules only in part, so the year before it counts, too.
   return Array.from({ length: year - KNOWN_YEAR }, (_, i) => KNOWN_YEAR + i)
-    .filter((former) => offsetsIn(former).join() !== present)
-    .flatMap((former) => [former - 1, former].map((one) => new Date(ms).setUTCFullYear(one)))
+    .filter((former) => listOffsets(former).join() !== present)
+    .flatMap((former) => [former - 1, former].map((earlier) => new Date(ms).setUTCFullYear(earlier)))
     .flatMap((day) => [day - WEEK_MS, day + WEEK_MS])
     .map((day) => clockAt(day, timeZone) - day)
 }

@@ -44,8 +44,8 @@ export interface DeclaringNetwork {
 
 /** Returns the figures of a result. Those of a poll are the sum of its electorates. */
 export function declaredFigures({ parts }: DeclaredResult): ElectionFigures {
-  const all = parts.map(({ record }) => recordFigures(record))
-  return parts[0]!.electorate === undefined ? all[0]! : addFigures(all)!
+  const figures = parts.map(({ record }) => recordFigures(record))
+  return parts[0]!.electorate === undefined ? figures[0]! : addFigures(figures)!
 }
 
 /** Returns the decision that a result's page shows. */

@@ -81,7 +81,7 @@ const CLOSING = '-->'
  * Returns the text of the HTML file that declares the results of an election, a poll or a series. Fails with
  * `not-declared` if there is none. Warns of each member of a series that may still get a page.
  */
-export async function declarationPage(
+export async function fetchDeclarationPage(
   id: string,
   { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
   language: Language = 'en',
@@ -90,21 +90,26 @@ export async function declarationPage(
   const group = await client.group(id)
   const isPoll = group.kind === 'poll'
   requireAddable(pollDifferences(group))
+
   const records = allRecords(group).filter((record) => !isRoster(record))
   const first = records.find(isDeclared)
   if (first === undefined) throw notDeclared(id, records)
-  for (const record of records.filter((one) => !isDeclared(one) && !hasEndedWithoutResult(one)))
+  for (const record of records.filter((member) => !isDeclared(member) && !hasEndedWithoutResult(member)))
     reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
-  const needed = records.filter((one) => isPoll || isDeclared(one) || one.course?.successor !== undefined)
+
+  const needed = records.filter(
+    (member) => isPoll || isDeclared(member) || member.course?.successor !== undefined,
+  )
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
-  const own = companionOf(first).timeZone
-  const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()
+
+  const statedZone = companionOf(first).timeZone
+  const timeZone = statedZone !== undefined && canShowTimesIn(statedZone) ? statedZone : machineTimeZone()
   const proved = orFail(verifyDeclarationProof(proof, trust))
-  const needsBallots = resultsOf(id, proved.elections, trust).some(decisionByStrikes)
+  const needsBallots = findResults(id, proved.elections, trust).some(decisionByStrikes)
   const version = needsBallots ? QUORUM_BY_BALLOTS : oldestLayoutFor(needed)
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
   const stated = { version, network: trust.networkId, id, language: shown, timeZone, proof }
-  return fileOf({ psephos: 'declaration', ...stated }, trust).text
+  return drawFile({ psephos: 'declaration', ...stated }, trust).text
 }
 
 /** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
@@ -141,13 +146,14 @@ export async function verifyDeclaration(file: string, trust: TrustRoot): Promise
   const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
   if (!stated.ok)
     throw malformed(start < 0 ? 'it has no proof' : `its proof is damaged: ${stated.error.detail}`)
+
   const { network, id, timeZone } = stated.value
   if (!equalBytes(network, trust.networkId))
     throw new OfficeError(
       'wrong-network',
       `the declaration is of network ${toHex(network)}, the genesis file of another`,
     )
-  const { text, results } = fileOf(stated.value, trust)
+  const { text, results } = drawFile(stated.value, trust)
   return { id, results, difference: describeDifference(file, text, timeZone) }
 }
 
@@ -167,7 +173,7 @@ function malformed(detail: string): OfficeError {
 }
 
 /** Verifies a proof, and draws the file that follows from it. */
-function fileOf(
+function drawFile(
   stated: Stated,
   trust: TrustRoot,
 ): { readonly text: string; readonly results: readonly DeclaredResult[] } {
@@ -175,10 +181,12 @@ function fileOf(
   const layout = LAYOUTS[version - 1]!
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
     throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
+
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
   if (version < oldestLayoutFor(elections.map(({ record }) => record)))
     throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
-  const results = resultsOf(id, elections, trust).map((result) =>
+
+  const results = findResults(id, elections, trust).map((result) =>
     version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,
   )
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
@@ -187,19 +195,21 @@ function fileOf(
 }
 
 /** Returns the declared results that these elections prove for an id. */
-function resultsOf(
+function findResults(
   id: string,
   elections: readonly ProvedElection[],
   trust: TrustRoot,
 ): readonly DeclaredResult[] {
-  const byUuid = new Map(elections.map((one) => [one.record.draft.uuid, one]))
+  const byUuid = new Map(elections.map((election) => [election.record.draft.uuid, election]))
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
-  if (!byUuid.has(id) && !isSeriesId(id)) return pollResults(id, byUuid, trust)
+  if (!byUuid.has(id) && !isSeriesId(id)) return findPollResults(id, byUuid, trust)
+
   const declared = [...byUuid.values()]
     .map((one) => ({ one, member: membershipOf(findFirstOriginalElection(one.record, find)) }))
     .filter(
       ({ one, member }) => isDeclared(one.record) && (one.record.draft.uuid === id || member?.id === id),
     )
+
   const series = declared[0]?.member?.series
   const papers = series?.kind === 'papers' ? series.papers : []
   const absent = papers.filter((_, number) => !declared.some(({ member }) => member?.number === number))
@@ -210,7 +220,7 @@ function resultsOf(
 }
 
 /** Returns a poll's result only if each electorate is there, with its last copy, and has ended for good. */
-function pollResults(
+function findPollResults(
   id: string,
   byUuid: ReadonlyMap<string, ProvedElection>,
   { networkId }: TrustRoot,
@@ -221,6 +231,7 @@ function pollResults(
     originals.push(find(electorateUuid(id, originals.length))!)
   const names = verifyPoll(networkId, id, originals)
   if (!names.ok) return []
+
   const parts = names.value.electorates.map((electorate, number) => ({
     electorate,
     ...byUuid.get(findLatestElectionCopy(originals[number]!, find).draft.uuid)!,
@@ -228,7 +239,7 @@ function pollResults(
   const records = parts.map(({ record }) => record)
   requireSameQuestions(records)
   const isFinal = records.every(
-    (one) => isDeclared(one) || (hasEndedWithoutResult(one) && !one.course?.successor),
+    (record) => isDeclared(record) || (hasEndedWithoutResult(record) && !record.course?.successor),
   )
   return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
 }

@@ -7,7 +7,7 @@ import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/i
 import { OfficeError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { withArchiveFile } from '../../reading/archives/file-source.ts'
-import { archiveFacts } from './archive.ts'
+import { loadArchiveFacts } from './archive.ts'
 
 export interface DeclaredArchive {
   readonly election: string
@@ -24,28 +24,30 @@ export async function checkArchives(
 ): Promise<readonly DeclaredArchive[]> {
   const isDirectory = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
   const names = isDirectory ? readdirSync(path).filter((name) => name.endsWith('.bel')) : []
-  const found: DeclaredArchive[] = []
+
+  const matched: DeclaredArchive[] = []
   for (const archive of isDirectory ? names.sort().map((name) => join(path, name)) : [path]) {
-    const uuid = withArchiveFile(archive, archiveFacts).election?.uuid
+    const uuid = withArchiveFile(archive, loadArchiveFacts).election?.uuid
     const record = records.find(({ draft }) => draft.uuid === uuid)
     if (record === undefined) continue
-    const fault = await faultOf(archive, record)
+    const fault = await findBoardFault(archive, record)
     if (fault !== undefined) throw otherBoard(`${archive} is not the archive of this declaration: ${fault}`)
-    found.push({ election: record.draft.uuid, archive })
+    matched.push({ election: record.draft.uuid, archive })
   }
-  if (!isDirectory && found.length === 0)
+
+  if (!isDirectory && matched.length === 0)
     throw otherBoard(`${path} is not the archive of an election in this declaration`)
-  const missing = records.find(({ draft }) => !found.some(({ election }) => election === draft.uuid))
+  const missing = records.find(({ draft }) => !matched.some(({ election }) => election === draft.uuid))
   if (isDirectory && missing !== undefined)
     throw otherBoard(`${path} has no archive of ${oneLine(missing.draft.name)} (${missing.draft.uuid})`)
-  return found
+  return matched
 }
 
 function otherBoard(message: string): OfficeError {
   return new OfficeError('other-board', message)
 }
 
-async function faultOf(archive: string, record: ElectionRecord): Promise<string | undefined> {
+async function findBoardFault(archive: string, record: ElectionRecord): Promise<string | undefined> {
   const check = createBoardCheck(record.board!, archiveTimestamp(record))
   for await (const part of arrivingParts(createReadStream(archive))) {
     const taken = part.ok ? check.take(part.value) : part

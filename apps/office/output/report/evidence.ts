@@ -17,18 +17,18 @@ type Texts = ReportLocale['texts']['evidence']
 export function evidenceSection(content: ReportContent, locale: ReportLocale): Html {
   const { chain } = content
   const t = locale.texts.evidence
-  return html`${fingerprints(content, t)}<h3>${t.how}</h3>
+  return html`${drawFingerprints(content, t)}<h3>${t.how}</h3>
     <p>${t.story({ hasNetwork: chain !== undefined })}</p>
-    <ol>${chain === undefined ? stepsOfFile(t) : stepsOfNetwork(content, chain.records, t)}</ol>
-    ${chain && signatures(chain.records, locale)}`
+    <ol>${chain === undefined ? drawFileSteps(t) : drawNetworkSteps(content, chain.records, t)}</ol>
+    ${chain && drawSignatures(chain.records, locale)}`
 }
 
-function signatures(records: ElectionRecords, locale: ReportLocale): Html {
+function drawSignatures(records: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.evidence
-  return html`<h3>${t.whoSigned}</h3>${keys(records, locale)}${blocks(records, locale)}${lastCertificate(records, locale)}`
+  return html`<h3>${t.whoSigned}</h3>${drawKeys(records, locale)}${drawBlocks(records, locale)}${drawLastCertificate(records, locale)}`
 }
 
-function fingerprints({ chain, board }: ReportContent, t: Texts): Html {
+function drawFingerprints({ chain, board }: ReportContent, t: Texts): Html {
   const row = (name: string, hash: string | undefined): Html | undefined =>
     hash === undefined ? undefined : pair(name, html`<code>${hash}</code>`)
   const facts = board?.facts
@@ -49,14 +49,14 @@ const command = (text: string): Html => html`<pre><code>${text}</code></pre>`
  * Lists the steps for verifying a report that was made from an archive alone. The steps also say what an
  * archive cannot prove.
  */
-function stepsOfFile(t: Texts): Html {
+function drawFileSteps(t: Texts): Html {
   return html`<li>${t.sameFile} ${command('sha256sum FILE.bel')}</li>
     <li>${t.repeat} ${command('psephos audit FILE.bel')}</li>
     <li>${t.fileAlone}
       ${command('psephos verify IDENTIFIER --genesis genesis.json --peer ADDRESS')}</li>`
 }
 
-function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: Texts): Html {
+function drawNetworkSteps({ board }: ReportContent, { read }: ElectionRecords, t: Texts): Html {
   const { draft, result } = read.record
   const network = ['--genesis', 'genesis.json', '--peer', 'ADDRESS']
   const recount = html`<li>${t.fetch} ${command(shell`psephos export ${draft.uuid} --out election.bel ${network}`)}</li>
@@ -66,12 +66,13 @@ function stepsOfNetwork({ board }: ReportContent, { read }: ElectionRecords, t: 
   const paper = hasPaperBallots(recordFigures(read.record))
     ? html`<li>${t.withPaper} ${verify}</li>`
     : undefined
+
   return html`<li>${t.genesis} ${command('sha256sum genesis.json')}</li>
     ${board && recount}${board && paper}
     <li>${t.course} ${command(shell`psephos records ${draft.uuid} --json ${network}`)}</li>`
 }
 
-function keys({ acts }: ElectionRecords, locale: ReportLocale): Html {
+function drawKeys({ acts }: ElectionRecords, locale: ReportLocale): Html {
   const t = locale.texts.evidence
   const people = new Map(acts.flatMap(({ by }) => (by === undefined ? [] : [[by.publicKey, by] as const])))
   const rows = [...people].map(
@@ -83,9 +84,9 @@ function keys({ acts }: ElectionRecords, locale: ReportLocale): Html {
     <tbody>${rows}</tbody></table>`
 }
 
-function blocks({ blocks: all }: ElectionRecords, locale: ReportLocale): Html {
+function drawBlocks({ blocks }: ElectionRecords, locale: ReportLocale): Html {
   const { texts } = locale
-  const rows = all.map(
+  const rows = blocks.map(
     ({ height, time, blockId, signers }) =>
       html`<tr><th scope="row">${height}</th><td class="short">${clockTime(time, zoneOf(locale))}</td>
         <td><code>${blockId}</code><br>${listed(signers)}</td></tr>`,
@@ -103,14 +104,15 @@ function blocks({ blocks: all }: ElectionRecords, locale: ReportLocale): Html {
  * Shows the complete certificate of the last block. That block proves the state of the election after all the
  * acts in the report.
  */
-function lastCertificate(
-  { blocks: all }: ElectionRecords,
+function drawLastCertificate(
+  { blocks }: ElectionRecords,
   { texts, results }: ReportLocale,
 ): Html | undefined {
   const t = texts.evidence
-  const last = all.at(-1)
+  const last = blocks.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)
   if (last === undefined || !certificate?.ok) return undefined
+
   const { round, signatures } = certificate.value
   const rows = signatures.map(
     ({ signature }, i) =>

@@ -15,10 +15,10 @@ import { proseHtml } from './drawing.ts'
 import { callsHtml, exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
 import { overviewHtml, overviewPaper } from './overview.ts'
-import { reportFile } from './page.ts'
+import { drawReportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { finalityHtml } from './rules.ts'
-import { type ReportStatements, sharedStatements, statementsOf, withoutStatements } from './statements.ts'
+import { dropStatements, listStatements, type ReportStatements, sharedStatements } from './statements.ts'
 
 type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
 type ReportedGroup = Pick<GroupResult, 'id' | 'kind' | 'name' | 'missing' | 'otherDescriptions'> & {
@@ -44,12 +44,17 @@ export function groupPage(
   const { texts } = locale
   const [first] = contents
   const isPoll = group.kind === 'poll'
-  const { kind, description, verdict, sections } = (isPoll ? pollParts : seriesParts)(group, contents, locale)
+  const { kind, description, verdict, sections } = (isPoll ? drawPollParts : drawSeriesParts)(
+    group,
+    contents,
+    locale,
+  )
   const title = (isPoll ? texts.poll : texts).title({ name })
   const called = callsHtml(calls, locale)
   const check = isPoll ? shell`psephos election result ${id}` : shell`psephos verify ${id}`
   const chain = isPoll ? first?.chain : undefined
-  return reportFile(
+
+  return drawReportFile(
     { kind, title, id, figures: { name, description }, first, chain, verdict },
     [
       ...sections,
@@ -65,7 +70,7 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
 }
 
 /** Renders a sentence about some members; undefined if there are none. */
-function naming(
+function drawNaming(
   message: ReportLocale['texts']['poll']['without'],
   names: readonly string[],
   { format }: ReportLocale,
@@ -74,34 +79,35 @@ function naming(
 }
 
 /** If descriptions differ, each electorate is shown with its own. */
-function pollParts(
+function drawPollParts(
   { members, otherDescriptions = [] }: ReportedGroup,
   contents: readonly Member[],
   locale: ReportLocale,
 ): GroupParts {
   const t = locale.texts.poll
   const names = members.map(({ name }) => name)
-  const all = contents.map((content) => figuresOf(content, locale))
-  const [first] = all
-  assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
+  const figures = contents.map((content) => figuresOf(content, locale))
+  const [first] = figures
+  assert(first !== undefined && names.length === figures.length, 'a poll has electorates, each with a name')
 
-  const sum = addFigures(all)
-  const isLeftOut = (one: ElectionFigures): boolean => one.gap === 'voided' && sum?.gap !== 'voided'
-  const missing = names.filter((_, i) => gapInSum(all[i]!) === 'result' || isLeftOut(all[i]!))
-  const unfinished = names.filter((_, i) => gapInSum(all[i]!) === 'paper')
+  const sum = addFigures(figures)
+  const isLeftOut = (electorate: ElectionFigures): boolean =>
+    electorate.gap === 'voided' && sum?.gap !== 'voided'
+  const missing = names.filter((_, i) => gapInSum(figures[i]!) === 'result' || isLeftOut(figures[i]!))
+  const unfinished = names.filter((_, i) => gapInSum(figures[i]!) === 'paper')
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const counted = names.length - missing.length
   const partial = counted === 0 ? locale.texts.noResult : t.partial({ counted, all: names.length })
   const state = html`${missing.length === 0 ? t.complete : partial}${sum && finalityHtml(sum, locale)}`
-  const without = sum && naming(t.without, missing, locale)
-  const unsound = naming(t.notSound, problems, locale)
+  const without = sum && drawNaming(t.without, missing, locale)
+  const unsound = drawNaming(t.notSound, problems, locale)
 
-  const unlike = naming(t.otherDescriptions, otherDescriptions, locale)
-  const lacking = naming(t.lacksPaper, unfinished, locale)
+  const unlike = drawNaming(t.otherDescriptions, otherDescriptions, locale)
+  const lacking = drawNaming(t.lacksPaper, unfinished, locale)
   const heading = missing.length + unfinished.length === 0 ? t.result : t.sum
   const electorates = contents.map(
     (content, i) => html`<section><h2>${userText(names[i]!)}</h2>
-${unlike && proseHtml(all[i]!.description)}${partSection(content, all[i]!, locale)}</section>`,
+${unlike && proseHtml(figures[i]!.description)}${partSection(content, figures[i]!, locale)}</section>`,
   )
   return {
     kind: t.kind({ count: names.length }),
@@ -118,7 +124,7 @@ ${unlike && proseHtml(all[i]!.description)}${partSection(content, all[i]!, local
   }
 }
 
-function seriesParts(group: ReportedGroup, members: readonly Member[], locale: ReportLocale): GroupParts {
+function drawSeriesParts(group: ReportedGroup, members: readonly Member[], locale: ReportLocale): GroupParts {
   const { missing } = group
   const { poll, series: t } = locale.texts
   const kind = group.kind === 'meeting' ? 'meeting' : 'papers'
@@ -126,24 +132,25 @@ function seriesParts(group: ReportedGroup, members: readonly Member[], locale: R
   const votes = records.filter((record) => !isRoster(record) && record.course?.successor === undefined)
   const open = [...votes.flatMap(({ result, draft }) => (result === undefined ? draft.name : [])), ...missing]
   const unsound = records.flatMap(({ draft }, i) => (members[i]!.problem === undefined ? [] : draft.name))
-  const all = votes.length + missing.length
-  const standing = naming(poll.notSound, unsound, locale) ?? t.standing({ counted: all - open.length, all })
+  const total = votes.length + missing.length
+  const standing =
+    drawNaming(poll.notSound, unsound, locale) ?? t.standing({ counted: total - open.length, all: total })
 
   const current = members.filter((_, i) => votes.includes(records[i]!))
-  const others = members.filter((one) => !current.includes(one))
+  const others = members.filter((member) => !current.includes(member))
   const papers = [
     ...current.map((member, i) => overviewPaper(votes[i]!, locale, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
   const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))
   const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
-  const statements = sharedStatements(current.map((member) => statementsOf(member, locale)))
+  const statements = sharedStatements(current.map((member) => listStatements(member, locale)))
   const sectionOf = (member: Member): Html => memberSection(member, { description, statements }, locale)
   const changes = current[0] && changesHtml(current[0].chain.records, locale, statements)
   return {
     kind: t[kind],
     description,
-    verdict: html`<strong>${standing}</strong> ${naming(poll.without, open, locale)}`,
+    verdict: html`<strong>${standing}</strong> ${drawNaming(poll.without, open, locale)}`,
     sections: [
       papers.length === 0 ? undefined : overviewHtml(papers, locale),
       html`${statements.period}${statements.status.map((line) => html`<p>${line}</p>`)}${statements.holders}`,
@@ -166,10 +173,10 @@ function memberSection(member: Member, shared: SharedParts, locale: ReportLocale
   const figures = figuresOf(member, locale)
   const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
   const { record } = chain.records.read
-  const own = withoutStatements(statementsOf(member, locale), shared.statements)
+  const statements = dropStatements(listStatements(member, locale), shared.statements)
   const content = isRoster(record)
     ? changesHtml(chain.records, locale)
-    : html`${own.period}${partSection(member, figures, locale, own)}`
+    : html`${statements.period}${partSection(member, figures, locale, statements)}`
   const title =
     record.course?.successor === undefined
       ? userText(figures.name)
@@ -192,7 +199,7 @@ function partSection(
   content: ReportContent,
   figures: ElectionFigures,
   locale: ReportLocale,
-  statements: ReportStatements = statementsOf(content, locale),
+  statements: ReportStatements = listStatements(content, locale),
 ): Html {
   const { status, holders } = statements
   const { chain, board, problem } = content
@@ -201,6 +208,7 @@ function partSection(
   const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
   const outcome =
     problem === undefined ? board && outcomeText(board.audit, locale) : auditErrorHtml(problem, locale)
+
   return html`${status.length > 0 || outcome ? html`<p>${status} ${outcome}</p>` : undefined}
     ${isUnused ? undefined : figuresHtml(figures, [content], locale)}
     ${holders}

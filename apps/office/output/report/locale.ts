@@ -39,7 +39,7 @@ export const ENGLISH: ReportLocale = {
 
 /** Loads the texts and formats of a language. `timeZone` is the election's, if it has one. */
 export async function loadReportLocale(language: Language = 'en', timeZone?: string): Promise<ReportLocale> {
-  const locale = await wordsIn(language)
+  const locale = await loadWords(language)
   if (timeZone === undefined || !canShowTimesIn(timeZone)) return locale
   return { ...locale, changes: { ...locale.changes, timeZone }, verdicts: { ...locale.verdicts, timeZone } }
 }
@@ -49,7 +49,7 @@ export function zoneOf({ changes }: ReportLocale): string {
   return changes.timeZone ?? machineTimeZone()
 }
 
-async function wordsIn(language: Language): Promise<ReportLocale> {
+async function loadWords(language: Language): Promise<ReportLocale> {
   if (language === 'en') return ENGLISH
   const format = localFormat(language)
   return {

@@ -14,7 +14,7 @@ import type { Companion, ElectionOrganiser } from '../../../../core/election/rul
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { writeNewFile } from '../../files/read-write.ts'
 import { type Html, html, pageHead, userText } from '../../format/html.ts'
-import { archiveFacts } from './archive.ts'
+import { loadArchiveFacts } from './archive.ts'
 import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
@@ -24,7 +24,7 @@ import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
-import { styleOf } from './style.ts'
+import { buildStyle } from './style.ts'
 
 export function reportPage(content: ReportContent, locale: ReportLocale = ENGLISH): string {
   const { texts } = locale
@@ -32,6 +32,7 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
   const figures = figuresOf(content, locale)
   const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
+
   const sections: readonly (readonly [string, Html | undefined])[] = [
     [questionTitle(figures, locale), isReadable ? questions : undefined],
     [locale.results.turnout, isReadable ? turnout : undefined],
@@ -42,8 +43,9 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
     [texts.course.title, chain && courseSection(chain.records, locale)],
     [texts.evidence.title, evidenceSection(content, locale)],
   ]
+
   const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
-  return reportFile(
+  return drawReportFile(
     {
       kind: texts.kind,
       title: texts.title({ name: figures.name }),
@@ -51,7 +53,7 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
       figures,
       first: content,
       chain,
-      verdict: verdict(content, figures, locale),
+      verdict: drawVerdict(content, figures, locale),
     },
     // An archive alone cannot show the outcome, because it lacks any paper ballots.
     [chain && figures.result && overviewHtml([{ decision: decide(figures) }], locale), ...body],
@@ -72,7 +74,7 @@ interface Cover {
   readonly verdict: Html
 }
 
-export function reportFile(
+export function drawReportFile(
   cover: Cover,
   sections: readonly (Html | undefined)[],
   locale: ReportLocale,
@@ -82,9 +84,10 @@ export function reportFile(
   const { kind, title, id, figures, first = {}, chain, verdict } = cover
   const { name, description } = figures
   const organiser = organiserIn(first)
-  const style = styleOf(id, texts) + (organiser ? letterheadStyle(organiser) : '')
+  const style = buildStyle(id, texts) + (organiser ? letterheadStyle(organiser) : '')
   const hasPictures = first.logo !== undefined
   const practice = chain?.trust.genesis.practice && html`<p><strong>${texts.practice}</strong></p>`
+
   const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
 <body>
 <main>
@@ -110,7 +113,7 @@ function questionTitle({ result, gap }: ElectionFigures, { texts, results }: Rep
  * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
  * problem.
  */
-function verdict(
+function drawVerdict(
   { chain, board, problem }: ReportContent,
   { result }: ElectionFigures,
   locale: ReportLocale,
@@ -133,7 +136,7 @@ export async function writeReport(
   const locale = await loadReportLocale(language)
   await writeNewFile(
     file,
-    reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, locale),
+    reportPage({ board: { facts: loadArchiveFacts(archive), audit }, companion }, locale),
     0o644,
   )
 }

@@ -12,9 +12,9 @@ import { companionNote } from '../../reading/archives/companion.ts'
 import { requireUnpacked } from '../../reading/archives/file-source.ts'
 import { requireSound } from '../../reading/archives/require-sound.ts'
 import { readArchivedRankings } from '../../reading/ballots/archive.ts'
-import { archiveFacts } from './archive.ts'
+import { loadArchiveFacts } from './archive.ts'
 import { auditFile } from './audit-file.ts'
-import { type BallotsContent, ballotsFile } from './ballots-page.ts'
+import { type BallotsContent, streamBallots } from './ballots-page.ts'
 
 export interface PrintOptions {
   readonly out: string
@@ -33,17 +33,20 @@ export async function printBallots(
   reporter: Reporter,
 ): Promise<PrintedBallots> {
   await requireFree(out)
+
   // Read first, because the audit of an archive that is too large takes minutes.
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
   requireUnpacked(file, bytes)
   const { report, companion: checked } = await auditFile(file, {}, reporter)
   requireSound(file, report)
+
   const read = ofFile(file, readArchivedRankings(bytes, question))
   const { title = '', answers, ballots, grades, method, archived } = read
   const note = companionNote(checked.status)
   if (note !== undefined && method !== undefined && mistakesOf(method) !== undefined)
     throw new OfficeError('rankings-invalid', `${file}: ${note}`)
   const rule = archived && checked.companion?.rules?.questions[archived.index]
+
   const content: BallotsContent = {
     election: report.name,
     uuid: report.election,
@@ -54,11 +57,12 @@ export async function printBallots(
     ...(grades !== undefined && { grades }),
     ...(method !== undefined && { method }),
     ...(rule?.kind === 'ranked' && { mistakes: rule.mistakes }),
-    record: archiveFacts(bytes).hash,
+    record: loadArchiveFacts(bytes).hash,
   }
+
   const size = { pages: ballots.length, most: BALLOTS_IN_FILE_MAX }
   return {
     ...content,
-    files: await writeStacks(out, size, (from, upTo) => ballotsFile(content, from, upTo), 0o644),
+    files: await writeStacks(out, size, (from, upTo) => streamBallots(content, from, upTo), 0o644),
   }
 }

@@ -30,23 +30,26 @@ export function resultSections(
 ): { readonly questions: Html; readonly turnout: Html } {
   const decision = decide(figures)
   const view = resultView(decision, locale.verdicts)
-  const questions = decision.questions.map((one, i) => {
+  const questions = decision.questions.map((decided, i) => {
     const shown = view.questions[i]!
-    const content = decision.isTallied ? drawingHtml(drawQuestion(shown)) : answersHtml(one, shown, locale)
-    return html`<h3>${userText(shown.question)} <small>(${ruleOf(one.question, locale)})</small></h3>${content}`
+    const content = decision.isTallied
+      ? drawingHtml(drawQuestion(shown))
+      : answersHtml(decided, shown, locale)
+    return html`<h3>${userText(shown.question)} <small>(${describeRule(decided.question, locale)})</small></h3>${content}`
   })
+
   const note = figures.paper?.totals && html`<p class="note">${locale.results.paperUnchecked}</p>`
   const lines = figures.roll === undefined ? quorumLines(figures.rules, locale.verdicts) : view.turnout
   const numbers = turnoutTable(decision, figures.mayLackPaper ? 'unknown' : figures.paper, exceptions, locale)
   return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
 }
 
-function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): Html {
-  const { question, rule } = one
+function answersHtml(decided: DecidedQuestion, view: QuestionView, { verdicts }: ReportLocale): Html {
+  const { question, rule } = decided
   const labels =
-    one.kind === 'numbers'
-      ? one.question.answers.map(userText)
-      : one.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
+    decided.kind === 'numbers'
+      ? decided.question.answers.map(userText)
+      : decided.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
   const items = labels.map((label, i) => {
     const cost = costText(i, rule, verdicts)
     return html`<li>${label}${cost && ` (${cost})`}</li>`
@@ -56,7 +59,7 @@ function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Rep
 }
 
 /** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
-function ruleOf(question: AnyQuestion, locale: ReportLocale): string {
+function describeRule(question: AnyQuestion, locale: ReportLocale): string {
   const { texts, results, format } = locale
   const counting = countLocaleOf(locale.verdicts)
   if (locale.texts.tag === 'en') return ruleText(question)
@@ -66,6 +69,7 @@ function ruleOf(question: AnyQuestion, locale: ReportLocale): string {
       ...rangeValues(question.min, question.max),
       isBlankAllowed: question.blank === true,
     })
+
   const parts = [methodText(question, counting) ?? texts.result.noMethod]
   const stated = statedMethod(question)
   if (stated?.grades.length) parts.push(counting.texts.grades({ grades: format.names(stated.grades) }))
@@ -92,6 +96,7 @@ function turnoutTable(
   const { roll, voters, cast, replaced, weights } = turnout
   const { number } = locale.format
   const t = locale.texts.turnout
+
   const rows: Html[] = []
   if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
   if (paper !== 'unknown') rows.push(pair(locale.results.voted, number(voters.sum)))
@@ -105,6 +110,7 @@ function turnoutTable(
   const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, locale.format)
   if (weights !== undefined)
     rows.push(pair(t.weightOfAll, votes(weights.roll)), pair(t.weightOfVoted, votes(weights.voted)))
+
   const rule = isOneBallot ? locale.changes.changes.provisions.oneBallot : t.note({ hasPaper })
   const note = isCancelled ? locale.results.recount.cancelled : rule
   return html`<table class="pairs"><tbody>${rows}</tbody></table>

@@ -52,6 +52,7 @@ function chainRows(
   const { draft, administrator, roll } = read.record
   const period = periodOf(read.record, locale)
   const named = (office: Office, keys: readonly Uint8Array[]): Html => listed(namesOf(genesis, office, keys))
+
   return [
     pair(t.network, userText(trust.genesis.network)),
     pair(t.draftedBy, named('administrator', [administrator])),
@@ -77,6 +78,7 @@ function signersTable({ read, genesis }: ElectionRecords, locale: ReportLocale):
 /** Says which trustees are needed to decrypt. English reports use the same sentence as the commands. */
 function neededText({ read, genesis }: ElectionRecords, locale: ReportLocale): string {
   if (locale.texts.tag === 'en') return thresholdText(read, genesis)
+
   const t = locale.texts.rules
   const { mandatoryTrustees, trustees, trusteeThreshold } = read.record.draft
   const plain = { ...locale.custody, name: (name: string) => name }
@@ -143,6 +145,7 @@ export function statusHtml(record: ElectionRecord, locale: ReportLocale): HtmlPa
   if (!isStopped && isRoster(record)) return lineHtml(originLines(record, locale.changes).join(' '))
   if (isStopped || (status === 'frozen' && course.awaitsOpening))
     return courseLines(record, locale.changes).map((line) => html`${lineHtml(line)}<br>`)
+
   if (status === 'sorting' && madeChanges(record).some(({ hadBallot }) => hadBallot))
     return locale.texts.changes.sorting
   if (status === 'frozen') return t.frozen({ time: timeText(locale, draft.opensAt) })

@@ -11,7 +11,7 @@ export type ReportStatements = ChangeStatements &
   Readonly<Record<'period' | 'status' | 'holders', readonly Html[]>>
 
 /** Returns no statements for an archive that comes without the network's records. */
-export function statementsOf({ chain }: ReportContent, locale: ReportLocale): ReportStatements {
+export function listStatements({ chain }: ReportContent, locale: ReportLocale): ReportStatements {
   if (chain === undefined) return byKind(() => [])
   const { read, genesis } = chain.records
   const period = networkAndTime(chain, locale)
@@ -26,15 +26,15 @@ export function statementsOf({ chain }: ReportContent, locale: ReportLocale): Re
 /** Returns the statements that hold for each of two or more elections. */
 export function sharedStatements([first, ...others]: readonly ReportStatements[]): ReportStatements {
   if (first === undefined || others.length === 0) return byKind(() => [])
-  return others.reduce((shared, other) => withoutStatements(shared, withoutStatements(shared, other)), first)
+  return others.reduce((shared, other) => dropStatements(shared, dropStatements(shared, other)), first)
 }
 
 /** Leaves out one equal statement for each stated one, because two acts of the same minute can read alike. */
-export function withoutStatements(all: ReportStatements, stated: ReportStatements): ReportStatements {
+export function dropStatements(statements: ReportStatements, stated: ReportStatements): ReportStatements {
   return byKind((kind) => {
     const counts = new Map<string, number>()
     for (const { text } of stated[kind]) counts.set(text, (counts.get(text) ?? 0) + 1)
-    return all[kind].filter(({ text }) => {
+    return statements[kind].filter(({ text }) => {
       const count = counts.get(text) ?? 0
       counts.set(text, count - 1)
       return count <= 0

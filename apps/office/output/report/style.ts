@@ -17,13 +17,13 @@ body { margin: 0 }
  * in the middle of a word, so that tables fit on a phone. On paper and on wider screens, a column of names is
  * as wide as its longest word, up to a limit.
  */
-export function styleOf(uuid: string, texts: Texts): string {
-  const pages = quoted(texts.page({ page: '{page}', pages: '{pages}' })).replace(
+export function buildStyle(uuid: string, texts: Texts): string {
+  const pages = quoteCss(texts.page({ page: '{page}', pages: '{pages}' })).replace(
     /\{(\w+)\}/g,
     '" counter($1) "',
   )
   return `
-@page { margin: 18mm 16mm 20mm; @bottom-left { content: ${quoted(texts.foot({ id: uuid }))}; font: 8pt sans-serif; color: #333 }
+@page { margin: 18mm 16mm 20mm; @bottom-left { content: ${quoteCss(texts.foot({ id: uuid }))}; font: 8pt sans-serif; color: #333 }
   @bottom-right { content: ${pages}; font: 8pt sans-serif; color: #333 } }
 ${BASE_STYLE}main { max-width: 46rem; margin: 0 auto; padding: 2rem 1.25rem 4rem; counter-reset: section }
 h1 { font-size: 20pt; line-height: 1.2; margin: .1em 0 .4em }
@@ -64,6 +64,6 @@ ${RESULT_STYLE}${PROSE_STYLE}`
 }
 
 /** Quotes a text as a CSS string. Characters that could end the string or the style sheet become spaces. */
-function quoted(text: string): string {
+function quoteCss(text: string): string {
   return `"${text.replace(/["\\<\n]/g, ' ')}"`
 }

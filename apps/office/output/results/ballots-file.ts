@@ -14,14 +14,18 @@ export interface BallotWriters {
  * Returns the writers for one of the questions of `figures`. A CSV file leaves out withdrawn answers, so that no
  * program elects them. Rankings would then have empty places, so they get no CSV file.
  */
-export function ballotWriters(one: DecidedNumbers, figures: ElectionFigures, title: string): BallotWriters {
-  const { question, ballots } = one
+export function createBallotWriters(
+  decided: DecidedNumbers,
+  figures: ElectionFigures,
+  title: string,
+): BallotWriters {
+  const { question, ballots } = decided
   const standing = [...question.answers.keys()].filter(
-    (i) => !one.withdrawn.some(({ answer }) => answer === i),
+    (i) => !decided.withdrawn.some(({ answer }) => answer === i),
   )
-  const keepStanding = <T>(all: readonly T[]): readonly T[] => all.filter((_, i) => standing.includes(i))
+  const keepStanding = <T>(items: readonly T[]): readonly T[] => items.filter((_, i) => standing.includes(i))
   const columns = () => ({ answers: keepStanding(question.answers), ballots: ballots.map(keepStanding) })
-  const counted = publishedCount(one)
+  const counted = publishedCount(decided)
   if (counted === undefined) return { csv: () => formatBallotsCsv(columns()) }
 
   const content: BallotsToWrite = {
@@ -39,6 +43,7 @@ export function ballotWriters(one: DecidedNumbers, figures: ElectionFigures, tit
     seats: Math.min(seats, standing.length),
     ...(tieOrder && { tieOrder: tieOrder.map((answer) => standing.indexOf(answer)).filter((at) => at >= 0) }),
   }
+
   const csv = (): string => formatBallotsCsv({ ...content, ...columns(), settings })
   if (KINDS[counted.method] !== 'places') return { csv }
   return { blt: () => formatBallotsBlt(content)!, ...(withdrawn.length === 0 && { csv }) }

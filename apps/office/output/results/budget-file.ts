@@ -6,12 +6,12 @@ import { formatElectionBudget } from '../../reading/budgets/write.ts'
 
 type DecidedBudget = DecidedVotes & { readonly rule: BudgetRule }
 
-export function isBudget(one: DecidedQuestion): one is DecidedBudget {
-  return one.kind === 'votes' && one.rule.kind === 'budget'
+export function isBudget(decided: DecidedQuestion): decided is DecidedBudget {
+  return decided.kind === 'votes' && decided.rule.kind === 'budget'
 }
 
 /** Returns the text of the file. `budget` is one of the questions of `figures`. */
-export function budgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
+export function formatBudgetFile(budget: DecidedBudget, figures: ElectionFigures): string {
   const { question, rule, verdict } = budget
   const { ballots, weights } = turnoutOf(figures)
   return formatElectionBudget({

@@ -15,8 +15,8 @@ import { requireFree, writeNewFile } from '../../files/read-write.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { count } from '../../format/text.ts'
-import { ballotWriters } from './ballots-file.ts'
-import { budgetFile, isBudget } from './budget-file.ts'
+import { createBallotWriters } from './ballots-file.ts'
+import { formatBudgetFile, isBudget } from './budget-file.ts'
 import { resultSheet } from './result-sheet.ts'
 
 export interface SaveOptions {
@@ -43,14 +43,15 @@ export async function resultFileOf(options: SaveOptions): Promise<ResultFile | u
     if (ballots || question !== undefined) throw usageError('--ballots and --question need --save FILE')
     return undefined
   }
-  const format = formatOf(path, ballots)
+
+  const format = chooseFormat(path, ballots)
   if (format === 'table' && question !== undefined)
     throw usageError('the table has all questions; use --question only with --ballots, .blt or .pb')
   await requireFree(path)
   return { path, format, question }
 }
 
-function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
+function chooseFormat(path: string, hasBallots: boolean): ResultFile['format'] {
   const extension = extname(path).toLowerCase()
   if (extension === '.blt') return 'blt'
   if (extension === '.csv') return hasBallots ? 'ballots' : 'table'
@@ -64,6 +65,7 @@ function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
 export async function saveResult(file: ResultFile, figures: ElectionFigures, table: Rows): Promise<string> {
   if (file.format === 'pb') return saveBudget(file, figures, decide(figures))
   if (file.format !== 'table') return saveBallots(file, figures, decide(asStandalone(figures)))
+
   const [heading = [], ...rows] = table
   const cover = resultSheet('Result', figures, resultView(decide(figures), ENGLISH_VERDICTS))
   await writeTable(file.path, heading, rows, 0o644, cover)
@@ -75,18 +77,18 @@ async function saveBallots(
   figures: ElectionFigures,
   decision: DecidedElection,
 ): Promise<string> {
-  const ranked = decision.questions.map((one) =>
-    one.kind === 'numbers' && exchangeIn([one.question]) === undefined ? one : undefined,
+  const ranked = decision.questions.map((decided) =>
+    decided.kind === 'numbers' && exchangeIn([decided.question]) === undefined ? decided : undefined,
   )
-  const one = chosenAmong(ranked, file, 'rankings or grades')
-  requireComplete(one, file)
-  if (one.verdict.kind === 'no-quorum')
+  const decided = chooseQuestion(ranked, file, 'rankings or grades')
+  requireComplete(decided, file)
+  if (decided.verdict.kind === 'no-quorum')
     throw usageError(
       `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
         'A table in .csv or .xlsx has the figures, and psephos export writes all ballots',
     )
 
-  const write = ballotWriters(one, figures, figures.name)[file.format === 'blt' ? 'blt' : 'csv']
+  const write = createBallotWriters(decided, figures, figures.name)[file.format === 'blt' ? 'blt' : 'csv']
   if (write === undefined)
     throw usageError(
       file.format === 'blt'
@@ -96,7 +98,7 @@ async function saveBallots(
   await writeNewFile(file.path, write(), 0o644)
   return file.format === 'blt'
     ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
-    : `${file.path} has the rankings or grades of ${count(one.ballots.length, 'ballot')}.`
+    : `${file.path} has the rankings or grades of ${count(decided.ballots.length, 'ballot')}.`
 }
 
 async function saveBudget(
@@ -104,16 +106,16 @@ async function saveBudget(
   figures: ElectionFigures,
   decision: DecidedElection,
 ): Promise<string> {
-  const budgets = decision.questions.map((one) => (isBudget(one) ? one : undefined))
-  const one = chosenAmong(budgets, file, 'a budget')
-  requireComplete(one, file)
-  await writeNewFile(file.path, budgetFile(one, figures), 0o644)
+  const budgets = decision.questions.map((decided) => (isBudget(decided) ? decided : undefined))
+  const decided = chooseQuestion(budgets, file, 'a budget')
+  requireComplete(decided, file)
+  await writeNewFile(file.path, formatBudgetFile(decided, figures), 0o644)
   return `${file.path} has the cost and the votes of each project, but no single ballots.`
 }
 
 /** Picks the question to write. `questions` has undefined for each question that lacks the `content`. */
-function chosenAmong<T>(questions: readonly (T | undefined)[], file: ResultFile, content: string): T {
-  const numbers = questions.flatMap((one, i) => (one === undefined ? [] : [i + 1]))
+function chooseQuestion<T>(questions: readonly (T | undefined)[], file: ResultFile, content: string): T {
+  const numbers = questions.flatMap((question, i) => (question === undefined ? [] : [i + 1]))
   if (numbers.length === 0)
     throw usageError(`no question has ${content}; save the result as a table, in .csv or .xlsx`)
   const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)

@@ -37,12 +37,13 @@ export function budgetView(counted: BudgetCount): object {
   const { budget, funding, rule, verdict, shares, comparison } = counted
   const idsOf = (projects: readonly number[] | undefined): readonly string[] | undefined =>
     projects?.map((project) => budget.ids[project]!)
+
   return {
     title: budget.meta.get('description')?.text,
     funding,
     minimumVotes: rule.minimumVotes,
     ballots: budget.voters,
-    blankLines: blankLines(counted),
+    blankLines: findBlankLines(counted),
     hasOnlyTotals: budget.ballots === undefined,
     currency: rule.currency,
     amount: rule.amount / CENTS,
@@ -53,14 +54,14 @@ export function budgetView(counted: BudgetCount): object {
     ties: (shares ?? verdict).ties.map((tie) => ({ answers: idsOf(tie.answers), chosen: idsOf(tie.chosen) })),
     share: shares?.share && Number(decimalText(shares.share, 0)) / CENTS,
     comparison,
-    projects: byVotes(counted).map((project) => ({
+    projects: sortByVotes(counted).map((project) => ({
       id: budget.ids[project],
       name: budget.names[project],
       cost: budget.costs[project]! / CENTS,
       votes: budget.totals[project],
-      result: resultOf(counted, project),
+      result: describeResult(counted, project),
     })),
-    differsFromFile: idsOf(differences(counted)),
+    differsFromFile: idsOf(compareWithFile(counted)),
     comment: budget.meta.get('comment')?.text,
     leftOut: budget.leftOut,
   }
@@ -94,10 +95,10 @@ function tieLines(counted: BudgetCount): readonly string[] {
 function projectsTable(counted: BudgetCount): string {
   const { ids, names, totals, costs, type } = counted.budget
   const short = shortenNames(names)
-  const rows = byVotes(counted).map((project) => [
+  const rows = sortByVotes(counted).map((project) => [
     ids[project]!,
     short[project]!,
-    resultOf(counted, project),
+    describeResult(counted, project),
     String(totals[project]),
     moneyText(costs[project]!),
   ])
@@ -121,10 +122,11 @@ function methodLines({ budget, funding, rule, shares, comparison }: BudgetCount)
 
 function fileLines(counted: BudgetCount): readonly string[] {
   const { voters, ballots, meta } = counted.budget
-  const differing = differences(counted)
+  const differing = compareWithFile(counted)
   const comment = meta.get('comment')
+
   const lines = voters === undefined ? [] : [`${count(voters, 'ballot')}.`]
-  const blank = blankLines(counted)
+  const blank = findBlankLines(counted)
   if (blank.length > 0) lines.push(`Blank ballots among them: ${blank.length} (line ${listSome(blank)}).`)
   if (ballots === undefined) lines.push('The file has no single ballots, so its totals could not be checked.')
   if (differing?.length === 0) lines.push('The column "selected" of the file names the same projects.')
@@ -138,11 +140,11 @@ function fileLines(counted: BudgetCount): readonly string[] {
 }
 
 /** Returns the lines that count as blank ballots. A note in a spreadsheet looks the same. */
-function blankLines({ budget: { ballots = [], sections } }: BudgetCount): readonly number[] {
+function findBlankLines({ budget: { ballots = [], sections } }: BudgetCount): readonly number[] {
   return ballots.flatMap(({ projects }, i) => (projects.length === 0 ? [sections.VOTES.rows[i]!.number] : []))
 }
 
-function resultOf({ budget, rule, withdrawn, verdict }: BudgetCount, project: number): string {
+function describeResult({ budget, rule, withdrawn, verdict }: BudgetCount, project: number): string {
   if (verdict.funded.includes(project)) return 'funded'
   if (withdrawn.includes(project)) return 'withdrawn'
   if (verdict.ties.some(({ answers, chosen }) => chosen === undefined && answers.includes(project)))
@@ -152,12 +154,15 @@ function resultOf({ budget, rule, withdrawn, verdict }: BudgetCount, project: nu
 }
 
 /** Lists the projects that only the count funds, or only the file. Undefined if the file names no result. */
-function differences({ budget: { ids, selected }, verdict }: BudgetCount): readonly number[] | undefined {
-  return selected && [...ids.keys()].filter((one) => selected.includes(one) !== verdict.funded.includes(one))
+function compareWithFile({ budget: { ids, selected }, verdict }: BudgetCount): readonly number[] | undefined {
+  return (
+    selected &&
+    [...ids.keys()].filter((project) => selected.includes(project) !== verdict.funded.includes(project))
+  )
 }
 
-function byVotes({ budget: { totals } }: BudgetCount): readonly number[] {
-  return [...totals.keys()].sort((one, other) => totals[other]! - totals[one]!)
+function sortByVotes({ budget: { totals } }: BudgetCount): readonly number[] {
+  return [...totals.keys()].sort((a, b) => totals[b]! - totals[a]!)
 }
 
 function idsText({ budget }: BudgetCount, projects: readonly number[]): string {

@@ -67,12 +67,12 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
 export function consequenceLines(signings: readonly AnyRequested[], id: string): readonly string[] {
   const whole = signings.length === 1 ? (seriesIdIn(id) ?? pollIdIn(id)) : undefined
   return [
-    ...new Set(signings.flatMap(consequencesOf)),
+    ...new Set(signings.flatMap(listConsequences)),
     ...(whole === undefined ? [] : [`This changes no other election of ${whole}. For all, give that id.`]),
   ]
 }
 
-function consequencesOf(signing: AnyRequested): readonly string[] {
+function listConsequences(signing: AnyRequested): readonly string[] {
   const { record } = signing
   const { change } = signing.request
   const isOnHold = awaitsCount(record)
@@ -123,6 +123,7 @@ export function outcomeLines(outcome: AnyStatus, genesis: Names, { stress }: Wor
   const what = isPlanChange(request.change) ? 'change' : 'request'
   if (state === 'made') return [`The ${what} is made. Signed by ${signers || 'the administrator'}.`]
   if (state === 'lapsed') return [lapseLine(outcome)]
+
   const awaited = registrarNames(record, awaitedBy(outcome), genesis)
   const by = signers || 'registrars of its other elections'
   const first = `${stress('Not made yet')}. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
@@ -161,6 +162,6 @@ function changeJson(change: WholeAct): RequestStatus['change'] {
   if (change.kind === 'unstrike')
     return { kind: change.kind, voters: change.voters.map(toHex), tickets: change.tickets.map(toHex) }
   const fields = Object.entries(change)
-  const plain = fields.map(([key, one]) => [key, one instanceof Uint8Array ? toHex(one) : one])
+  const plain = fields.map(([key, value]) => [key, value instanceof Uint8Array ? toHex(value) : value])
   return { kind: change.kind, ...Object.fromEntries(plain) }
 }

@@ -19,7 +19,8 @@ export function openingText(record: ElectionRecord): string {
 
 /** Says what has changed by `time`. Empty if the election goes as drafted. */
 export function changedLines(record: ElectionRecord, time: number): readonly string[] {
-  const [made, waiting] = [madeChanges(record).length, openRequests(record, time).length]
+  const made = madeChanges(record).length
+  const waiting = openRequests(record, time).length
   const successor = record.course?.successor
   return [
     ...courseLines(record, ENGLISH_CHANGES),

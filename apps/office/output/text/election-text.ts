@@ -78,13 +78,16 @@ import { requestsJson, requestsText } from './requests.ts'
 import { resultFields, verdictLines } from './result-text.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
-function turnout(record: ElectionRecord, decision: DecidedElection, wording: Wording): string {
+function describeTurnout(record: ElectionRecord, decision: DecidedElection, wording: Wording): string {
   if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
   const { eligible = 0, voters } = decision.turnout
   const { offRoll } = turnoutShare(decision, ENGLISH_VERDICTS.format)
   // The turnout of a result already includes the voters of sealed ballots.
   const sealed = decision.uncertain ? 0n : BigInt(record.reconciliation?.sealed?.ballots ?? 0)
-  const [electronic, paper, sum] = [voters.electronic + sealed, voters.paper ?? 0n, voters.sum + sealed]
+  const electronic = voters.electronic + sealed
+  const paper = voters.paper ?? 0n
+  const sum = voters.sum + sealed
+
   const ways = paper > offRoll ? `: ${paper - offRoll} on paper, and ${electronic} electronically` : ''
   const further = offRoll > 0n ? [ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) })] : []
   return [
@@ -103,10 +106,12 @@ export function ballotsText(record: ElectionRecord, { isForPerson }: Wording = F
     return `Electronic ballots: ${ballots} cast, ${voted} in the voided result.`
   if (['cancelled', 'failed'].includes(statusOf(record)))
     return `Electronic ballots: ${ballots} cast, none counting.`
+
   const { sealed } = record.reconciliation ?? {}
   if (sealed)
     return `Electronic ballots: ${ballots} cast, none counting, ${sealed.ballots} sealed because they are too few.`
   if (ballots === voted) return `Electronic ballots: ${ballots}.`
+
   const { leftOut = 0 } = recordFigures(record).paper ?? {}
   const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
   const why = madeChanges(record).some(({ hadBallot }) => hadBallot)
@@ -127,6 +132,7 @@ export function electionJson(
   const waiting = waitingText(read)
   const exchange = exchangeIn(draft.questions)
   const registrars = (keys: readonly Uint8Array[]): readonly string[] => namesOf(genesis, 'registrar', keys)
+
   return {
     ...(genesis.next.practice && { practice: true }),
     election: draft.uuid,
@@ -205,6 +211,7 @@ export function electionText(
   const custody = custodyOf(read, genesis)
   const { dangers, facts } = custodyLines(custody)
   const decision = decide(recordFigures(record))
+
   const rows: readonly (readonly [string, string | undefined])[] = [
     ['uuid', draft.uuid],
     ['name', draft.name],
@@ -223,14 +230,15 @@ export function electionText(
       roll
         ? `${wording.count(roll.voters, 'voter')}, total weight ${votesText(roll.totalWeight, statedScale(record))}`
         : isDraft(record)
-          ? pendingRolls(record)
+          ? describePendingRolls(record)
           : 'none was accepted',
     ],
-    ['ballots', turnout(record, decision, wording)],
+    ['ballots', describeTurnout(record, decision, wording)],
     ['paper', paperText(record, wording, time)],
     ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]
+
   const trustees = allTrustees(draft).map((party, i) => [
     holderText(keyHolder(party, genesis)),
     roleText(read, i),
@@ -239,6 +247,7 @@ export function electionText(
   const questions = questionsText(draft.uuid, decision)
   const people = table([['trustee', 'role', 'what it has published'], ...trustees])
   const known = rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]))
+
   const before =
     exchanges.length === 0
       ? []
@@ -250,6 +259,7 @@ export function electionText(
           ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
   const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
+
   if (wording.isForPerson) {
     const timeZone = machineTimeZone()
     const isMoved = record.course?.awaitsOpening || openingOf(record) !== draft.opensAt
@@ -259,6 +269,7 @@ export function electionText(
       timeZone,
       rows: [closes, ...state],
     })
+
     // The trustees' steps matter only while one of them is awaited, or has failed.
     const isAboutTrustees =
       waitingText(read) !== undefined || ['abandoned', 'failed'].includes(statusOf(record))
@@ -319,7 +330,7 @@ function filesText(record: ElectionRecord): string | undefined {
   return `${count(missing, 'piece')} missing${advice}`
 }
 
-function pendingRolls({ rolls }: ElectionRecord): string {
+function describePendingRolls({ rolls }: ElectionRecord): string {
   const progress = rolls.map(
     ({ received, chunks, signers }) => `${received} of ${chunks} chunks, ${signers.length} signatures`,
   )
@@ -337,6 +348,7 @@ export function whyNoResult(read: CertifiedElection): string {
   const when = course.awaitsOpening ? 'by hand' : `on ${localTime(draft.opensAt)}`
   const waiting = waitingText(read)
   const opening = `opens ${when}${waiting === undefined ? '' : `; ${waiting}`}`
+
   const reasons: Readonly<Record<ElectionStatus, string>> = {
     draft: opening,
     frozen: opening,

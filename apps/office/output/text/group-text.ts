@@ -65,6 +65,7 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
   const provisions = new Set(
     isForPerson ? byElectorate(poll, termsOf) : poll.members.flatMap(({ read }) => termsOf(read)),
   )
+
   const rows = poll.members.map(({ name, read: { record } }) => {
     const { electronic, paper, voters } = summariseTurnout(record)
     return [name, record.draft.uuid, statusText(record), voters, electronic + paper]
@@ -76,6 +77,7 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPe
       (line) => `${oneLine(name)}: ${line}`,
     )
   })
+
   return [
     pairs([
       ['poll', poll.id],
@@ -135,10 +137,10 @@ function byElectorate(
   { members }: ElectionGroup,
   linesOf: (read: CertifiedElection) => readonly string[],
 ): readonly string[] {
-  const all = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
-  return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
-    const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
-    return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
+  const electorates = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
+  return [...new Set(electorates.flatMap(({ lines }) => lines))].map((line) => {
+    const names = electorates.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
+    return names.length === electorates.length ? line : `${oneLine(names.join(', '))}: ${line}`
   })
 }
 
@@ -174,7 +176,9 @@ export function pollResultText(poll: GroupResult, genesis: CertifiedGenesis, wor
     [oneLine(name), ...warnings, sumText(poll), resultText(decide(talliedFigures(poll)), wording)].join(
       '\n\n',
     ),
-    ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one, wording)}`),
+    ...electorates.map(
+      (electorate) => `${oneLine(electorate.name)}\n\n${electorateText(electorate, wording)}`,
+    ),
   ].join('\n\n\n')
 }
 
@@ -233,14 +237,14 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 
 /** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
 function sumText({ members: electorates }: GroupResult): string {
-  const silent = electorates.filter((one) => gapOf(one) === 'result')
+  const silent = electorates.filter((electorate) => gapOf(electorate) === 'result')
   const missing = [
     ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
     ...electorates
-      .filter((one) => gapOf(one) === 'paper')
+      .filter((electorate) => gapOf(electorate) === 'paper')
       .map(({ name }) => `the paper ballots of ${oneLine(name)} (not counted yet)`),
   ]
-  const all = electorates.length
-  const counted = silent.length === 0 ? `All ${all}` : `${all - silent.length} of ${all}`
+  const total = electorates.length
+  const counted = silent.length === 0 ? `All ${total}` : `${total - silent.length} of ${total}`
   return `${counted} electorates together${missing.length === 0 ? '' : `, without ${missing.join(', ')}`}:`
 }

@@ -37,10 +37,12 @@ export function valueText(sheet: CountingSheet, row: TotalsRow, value: bigint | 
 /** Writes totals with a line for each figure. */
 export function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
   const figures = listPaperFigures(sheet, totals)
-  const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
+  const weight = figures
+    .filter(({ kind }) => kind === 'weight')
+    .map((figure) => `  ${figureText(sheet, figure)}`)
   const questions = sheet.questions.flatMap((question, i) => [
     `  ${oneLine(question.question)}`,
-    ...figures.filter((one) => one.question === i).map((one) => `    ${figureText(sheet, one)}`),
+    ...figures.filter((figure) => figure.question === i).map((figure) => `    ${figureText(sheet, figure)}`),
     ...(isNumbers(question) && totals.details === undefined ? ['    not part of this count'] : []),
   ])
   return [...weight, ...questions]

@@ -38,6 +38,7 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
   const stated = statedTotals(record, time)
   if (!usesPaper(record, time) || (paper === undefined && stated.length === 0))
     return opening && { tickets: opening }
+
   const totals = agreedTotals(record)
   const registrars = namesOf(genesis, 'registrar', registrarsOf(record))
   return {
@@ -47,11 +48,11 @@ export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, tim
     leftOut: (paper?.leftOut ?? 0) - (record.changes?.leftOut ?? 0),
     ...(opening && { tickets: opening }),
     ...(totals && totalsView(totals)),
-    stated: stated.map((one) => ({
-      registrar: registrars[one.registrar],
-      number: one.number,
-      ...totalsView(one.totals),
-      fate: totalsOutcome(record, one),
+    stated: stated.map((statement) => ({
+      registrar: registrars[statement.registrar],
+      number: statement.number,
+      ...totalsView(statement.totals),
+      fate: totalsOutcome(record, statement),
     })),
   }
 }
@@ -101,6 +102,7 @@ export function votersAre(voters: number): string {
 export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
   const { paper, draft } = record
   if (!usesPaper(record, time) && provisionsOf(record).paper !== true) return undefined
+
   const { struck = 0 } = paper ?? {}
   const undecided = undecidedStrikes(record)
   const struckOff =
@@ -112,12 +114,13 @@ export function paperText(record: ElectionRecord, wording: Wording, time = 0): s
       ? ` ${undecided} more ${subject} not struck off, ` +
         `because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
-  const said = struckOff + ticketsText(record) + waiting
+  const strikes = struckOff + ticketsText(record) + waiting
+
   const takesTotals =
     isDecryptingOrTallied(record) ||
     isCancelledAfterCount(record) ||
     (applies('requests', record) && awaitsCount(record))
-  return takesTotals ? `${said} ${countText(record, wording, time)}` : said
+  return takesTotals ? `${strikes} ${countText(record, wording, time)}` : strikes
 }
 
 /**
@@ -139,6 +142,7 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
   const count = (wanted: TotalsOutcome): number => fates.filter((fate) => fate === wanted).length
   const { registrarThreshold } = record.draft
   if (fates.length === 0) return 'The paper ballots are not counted yet.'
+
   if (totals === undefined) {
     const alone = applies('standingTotals', record) ? '' : ', and no other totals have as many'
     const excess =
@@ -150,6 +154,7 @@ function countText(record: ElectionRecord, wording: Wording, time: number): stri
       `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
     )
   }
+
   const difference = totals.ballots - votersOnPaper(record)
   const causes =
     (record.tickets?.opened ?? 0) === 0

@@ -25,9 +25,11 @@ export function planLines(
   const texts = custodies.map(custodyText)
   const isShared = new Set(texts.map((lines) => lines.join('\n'))).size === 1
   const hasCards =
-    isForPerson && custody !== undefined && custodies.every((one) => isDeepStrictEqual(one, custody))
-  const preview = (one: AccompaniedDraft): readonly string[] =>
-    hasCards ? electionCard(one, custody, { timeZone }) : draftPreview(one, timeZone)
+    isForPerson &&
+    custody !== undefined &&
+    custodies.every((custodyOfPaper) => isDeepStrictEqual(custodyOfPaper, custody))
+  const preview = (paper: AccompaniedDraft): readonly string[] =>
+    hasCards ? electionCard(paper, custody, { timeZone }) : draftPreview(paper, timeZone)
 
   const ballots = papers?.drafts.flatMap((paper, i) => [
     '',
@@ -48,6 +50,6 @@ export function planLines(
 }
 
 function sizeLines({ poll, schedules = [] }: PublicationPlan): readonly string[] {
-  const all = schedules.map((one) => sizesPreview(one).map((line) => line.trim()))
-  return byElectorate(poll?.names, all, String, (line, name) => `${name}: ${line}`)
+  const lines = schedules.map((schedule) => sizesPreview(schedule).map((line) => line.trim()))
+  return byElectorate(poll?.names, lines, String, (line, name) => `${name}: ${line}`)
 }

@@ -43,6 +43,7 @@ function decidedLines(figures: ElectionFigures): readonly string[] {
 export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, problem?: string): object {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, isoTime(block.time)]))
+
   return {
     ok: true,
     election: record.draft.uuid,
@@ -91,6 +92,7 @@ export function recordsText(
   })
   const paper = record.paper && paperText(record, wording, time)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
+
   return [
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,
     ...[...originLines(record, ENGLISH_CHANGES), ...provisionLines(record, ENGLISH_CHANGES)].map(oneLine),

@@ -30,13 +30,14 @@ export function previewLines(
   { genesis, key }: SigningSession,
   wording: Wording = FOR_SCRIPTS,
 ): readonly string[] {
-  const preview = byElection(plan.requests, (one) => [
-    ...requestLines(one, genesis),
+  const preview = byElection(plan.requests, (signing) => [
+    ...requestLines(signing, genesis),
     plan.office === 'administrator'
       ? 'No registrar remains, so your signature makes this change.'
-      : effectLine(one, plan.requests, key),
-    ...rivalLines(one),
+      : effectLine(signing, plan.requests, key),
+    ...rivalLines(signing),
   ])
+
   const hasReason = plan.requests.some(({ request }) => request.reason !== '')
   const turnout = plan.requests.filter(hastensCount).map(({ record }) => turnoutLine(record))
   // A person has read the elections that are left out among the warnings.
@@ -65,22 +66,23 @@ export function leftOutLines({ leftOut }: AnyPlan, { stress }: Wording): readonl
 
 /** Writes lines below the name of their election. Elections with the same lines share them. */
 export function byElection<T extends AnyRequested>(
-  all: readonly T[],
-  linesOf: (one: T) => readonly string[],
+  signings: readonly T[],
+  linesOf: (signing: T) => readonly string[],
 ): string {
-  return [...groupBy(all, (one) => indent(linesOf(one).join('\n')))]
+  return [...groupBy(signings, (signing) => indent(linesOf(signing).join('\n')))]
     .flatMap(([text, group]) => [...group.map(({ record }) => `Election ${electionName(record)}`), text])
     .join('\n')
 }
 
-function effectLine(signing: AnyRequested, all: readonly AnyRequested[], key: SigningKey): string {
+function effectLine(signing: AnyRequested, signings: readonly AnyRequested[], key: SigningKey): string {
   const seat = registrarIndex(signing.record, key)
   if (seat < 0) return 'Its own registrars must sign, too.'
   if (outcomeOf(signing).signers.includes(seat)) return 'You have signed this request already.'
-  const lacked = (one: AnyRequested): number =>
-    outcomeOf(one).missing - Number(registrarIndex(one.record, key) >= 0)
+
+  const lacked = (part: AnyRequested): number =>
+    outcomeOf(part).missing - Number(registrarIndex(part.record, key) >= 0)
   if (lacked(signing) > 0) return `After yours, it needs ${count(lacked(signing), 'more signature')}.`
-  return signing.whole && all.some((one) => one.whole && lacked(one) > 0)
+  return signing.whole && signings.some((part) => part.whole && lacked(part) > 0)
     ? 'After yours, it waits for the registrars of its other elections.'
     : 'Your signature makes this change.'
 }
@@ -88,9 +90,10 @@ function effectLine(signing: AnyRequested, all: readonly AnyRequested[], key: Si
 function rivalLines(signing: AnyRequested): readonly string[] {
   return waitingActs([signing.record])
     .filter(
-      (one) => isSameRegistrarAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing),
+      (rival) =>
+        isSameRegistrarAct(rival.request.change, signing.request.change) && idOf(rival) !== idOf(signing),
     )
-    .map((one) => `Request ${idOf(one)} asks for the same, but its signatures count separately.`)
+    .map((rival) => `Request ${idOf(rival)} asks for the same, but its signatures count separately.`)
 }
 
 function turnoutLine(record: ElectionRecord): string {

@@ -26,13 +26,14 @@ export function requestsText(
   { record, time }: CertifiedElection,
   genesis: CertifiedGenesis,
 ): readonly string[] {
-  return [...new Set(requestsOf([record], time).map((one) => requestText(one, genesis)))]
+  return [...new Set(requestsOf([record], time).map((request) => requestText(request, genesis)))]
 }
 
 export function requestText(request: SignatureRequest, genesis: CertifiedGenesis): string {
   const { kind, record, asked, awaited, missing, deadline, follows } = request
   const act = asked ? changeText(asked.change, record.draft, ENGLISH_CHANGES) : ACTS[kind]
   if (missing === 0) return oneLine(`${act} is signed; ${FOLLOW_UPS[follows!]}, unless that is done.`)
+
   const names = namesOf(genesis, 'registrar', awaited).join(', ') || 'no registrar'
   const until = deadline === undefined ? '' : ` before ${localTime(deadline)}`
   return oneLine(`${act} needs ${count(missing, 'more signature')}${until}. Can sign: ${names}.`)
@@ -42,7 +43,7 @@ export function requestsJson(
   { record, time }: CertifiedElection,
   genesis: CertifiedGenesis,
 ): readonly object[] {
-  return requestsOf([record], time).map((one) => requestJson(one, genesis))
+  return requestsOf([record], time).map((request) => requestJson(request, genesis))
 }
 
 export function requestJson(request: SignatureRequest, genesis: CertifiedGenesis): object {

@@ -27,7 +27,7 @@ export function verdictLines(decision: DecidedElection): readonly (readonly stri
 export function resultFields(decision: DecidedElection): object {
   if (!decision.isTallied) return {}
   const counts = decision.questions
-    .filter((one) => one.kind === 'numbers')
-    .map((one) => ({ question: one.question.question, ...countJson(one) }))
+    .filter((decided) => decided.kind === 'numbers')
+    .map((decided) => ({ question: decided.question.question, ...countJson(decided) }))
   return { ...(counts.length > 0 && { counts }), ...decisionField(decision) }
 }

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { useAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
-import { addressOfCodes } from '../../../../apps/office/output/letters/address-file.ts'
+import { loadAddressColumns } from '../../../../apps/office/output/letters/address-file.ts'
 import { formatAddressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import type { MappingOptions } from '../../../../apps/office/reading/voters/mapping.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
@@ -38,7 +38,7 @@ describe('the addresses of a newer list', () => {
         for (const time of ['first', 'repeated']) {
           await useAddresses(credentials, aTable(list, options))
           const voters = unwrap(readCredentials(await readFile(join(credentials, 'credentials.csv'))))
-          const address = await addressOfCodes(credentials, Object.keys(voters[0]!.columns))
+          const address = await loadAddressColumns(credentials, Object.keys(voters[0]!.columns))
           const printed = voters.map(({ name, columns }) =>
             formatAddressLines(name, address, columns, 'en').join(' / '),
           )

@@ -1,8 +1,10 @@
 /** Which addresses a returned e-mail names as failed. */
 import { strict as assert } from 'node:assert'
-import { failedAddresses, innocentAddresses } from '../../../../apps/office/output/mail/bounces.ts'
+import { findFailedAddresses, findInnocentAddresses } from '../../../../apps/office/output/mail/bounces.ts'
 
-const failedIn = (text: string): readonly string[] => [...failedAddresses(text, 'Ask clerk@club.example.')]
+const failedIn = (text: string): readonly string[] => [
+  ...findFailedAddresses(text, 'Ask clerk@club.example.'),
+]
 const report = (name: string, action: string): string =>
   `Final-Recipient: rfc822;\r\n ${name}@club.example\r\nAction: ${action}\r\n\r\nTo: ${name}@club.example\r\n\r\n`
 
@@ -26,7 +28,10 @@ describe('a returned e-mail', () => {
     assert.deepEqual(failedIn(' clerk@club.example\n'), ['clerk@club.example'])
   })
 
-  const sorted = (text: string): unknown => [failedIn(text), Object.fromEntries(innocentAddresses(text, ''))]
+  const sorted = (text: string): unknown => [
+    failedIn(text),
+    Object.fromEntries(findInnocentAddresses(text, '')),
+  ]
 
   it('blames an address only if its own status code does', () => {
     const statuses = { ada: '5.7.233', bo: '5.1.1', cy: '5.7.26', di: '4.7.28', ed: '5.0.0' }

@@ -1,7 +1,7 @@
 /** Signing in to a mail server by XOAUTH2, at stand-ins for Microsoft 365 and Google Workspace. */
 import { strict as assert } from 'node:assert'
 import { inspect } from 'node:util'
-import { grantOf, isTenant } from '../../../../apps/office/output/mail/grants.ts'
+import { buildGrant, isTenant } from '../../../../apps/office/output/mail/grants.ts'
 import { TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from '../../../../apps/office/output/mail/limits.ts'
 import { MailConnection, type MailServer } from '../../../../apps/office/output/mail/server.ts'
 import { AccessToken } from '../../../../apps/office/output/mail/token.ts'
@@ -138,7 +138,7 @@ describe('signing in to a mail server by OAuth', () => {
     ))
 
   it('writes requests to the usual endpoints, and refuses a wrong file without quoting it', async () => {
-    const microsoft = await grantOf(
+    const microsoft = await buildGrant(
       { kind: 'microsoft', tenant: 'athens.example', clientId: 'a' },
       MAILBOX,
       'b',
@@ -147,7 +147,7 @@ describe('signing in to a mail server by OAuth', () => {
     assert.deepEqual(['', '..', 'a/b', 'http://athens.example/'].filter(isTenant), [])
     const file = { client_id: 'a', client_secret: 'pears', refresh_token: 'c' }
     assert.equal(
-      (await grantOf({ kind: 'google' }, MAILBOX, JSON.stringify(file))).url,
+      (await buildGrant({ kind: 'google' }, MAILBOX, JSON.stringify(file))).url,
       'https://oauth2.googleapis.com/token',
     )
     const wrong = [
@@ -156,7 +156,7 @@ describe('signing in to a mail server by OAuth', () => {
       { client_email: 'a', private_key: 'pears' },
     ]
     for (const secret of ['pears', ...wrong.map((one) => JSON.stringify(one))]) {
-      const error = await grantOf({ kind: 'google' }, MAILBOX, secret).catch(inspect)
+      const error = await buildGrant({ kind: 'google' }, MAILBOX, secret).catch(inspect)
       assert.match(String(error), /mail-key-invalid/)
       assert.doesNotMatch(String(error), /pears/)
     }

@@ -1,7 +1,7 @@
 /** What an audit says about the votes for lists, rankings and grades. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
+import { loadArchiveFacts } from '../../../../apps/office/output/report/archive.ts'
 import { reportPage } from '../../../../apps/office/output/report/page.ts'
 import { decideAudited } from '../../../../apps/office/reading/archives/results.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
@@ -51,7 +51,7 @@ describe('the results in an audit', () => {
         ? { ...outcome, question: { ...outcome.question, answers: [name, 'Y', 'Z'] } }
         : outcome,
     )
-    const page = reportPage({ board: { facts: archiveFacts(archive), audit: { ...audit, outcomes } } })
+    const page = reportPage({ board: { facts: loadArchiveFacts(archive), audit: { ...audit, outcomes } } })
     assert.match(page, /Which list\?.*Right.*Condorcet-Schulze for 1 seat.*Agreed\?|Agreed\?.*Which list\?/s)
     assert.ok(page.includes('&lt;/pre&gt;&lt;script&gt;'))
     assert.ok(!page.includes('<script'))
@@ -59,7 +59,7 @@ describe('the results in an audit', () => {
 
   it('explain every kind of count in a report that is valid HTML, and never show an unusual number, which can mark a ballot', async () => {
     const counted = aCountedArchive()
-    const page = reportPage({ board: { facts: archiveFacts(counted), audit: auditArchive(counted) } })
+    const page = reportPage({ board: { facts: loadArchiveFacts(counted), audit: auditArchive(counted) } })
     assert.deepEqual(await htmlErrors(page), [])
     for (const text of ['Winners: ', 'More ballots prefer', 'Middle grade', 'Points', 'over 10'])
       assert.ok(page.includes(text), text)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { formatOf, type LocalTexts, previewFormatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { ENGLISH_CHANGES } from '../../../../apps/office/format/english.ts'
 import { fieldTime, localTimeText } from '../../../../apps/office/format/local-time.ts'
-import { timeWriter } from '../../../../apps/office/output/letters/language.ts'
+import { createTimeWriter } from '../../../../apps/office/output/letters/language.ts'
 import { readTime } from '../../../../apps/office/reading/tables/times.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { computeIntlZoneOffset } from '../../../../node/system/time/time-zones.ts'
@@ -38,7 +38,7 @@ describe('a closing that is typed as 20:00', () => {
         previewFormatOf(texts).time(closesAt),
         formatOf(texts).time(closesAt),
         formatOf(texts).recentTime(closesAt, 0),
-        timeWriter({ tag: 'fr' }, timeZone)(closesAt),
+        createTimeWriter({ tag: 'fr' }, timeZone)(closesAt),
       ])
         assert.match(text, /\b17 \w+ 2027\D+20:00/)
     })

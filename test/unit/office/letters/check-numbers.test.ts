@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { hasTelephone } from '../../../../apps/office/output/letters/back.ts'
-import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
+import { buildTemplates } from '../../../../apps/office/output/letters/texts.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { htmlErrors } from '../../../support/desk/html.ts'
 import { aPrinter, CONTACT, rowsIn, YES_NO } from '../../../support/office/check-numbers.ts'
@@ -32,7 +32,7 @@ function pagesIn(letters: string): readonly string[] {
 describe('letters with check numbers', () => {
   it('are one sheet in every language, with the code on the front, and rule and numbers on the back', () =>
     withLetters({}, async (letters) => {
-      for (const language of Object.keys(templatesWith({}))) {
+      for (const language of Object.keys(buildTemplates({}))) {
         const [front = '', back = '', ...more] = pagesIn(
           await letters(...PAGE, ...CONTACT, '--language', language),
         )

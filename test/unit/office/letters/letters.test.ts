@@ -12,10 +12,10 @@ import {
   TEMPLATE_BYTES_MAX,
   WHERE_LENGTH_MAX,
 } from '../../../../apps/office/limits.ts'
-import { readLanguage, timeWriter } from '../../../../apps/office/output/letters/language.ts'
-import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/output/letters/page.ts'
+import { createTimeWriter, readLanguage } from '../../../../apps/office/output/letters/language.ts'
+import { drawLetter, LETTERS_END, lettersHead } from '../../../../apps/office/output/letters/page.ts'
 import { readTemplate } from '../../../../apps/office/output/letters/template.ts'
-import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
+import { buildTemplates } from '../../../../apps/office/output/letters/texts.ts'
 import { issueCredentials } from '../../../../apps/office/register/codes/credentials.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
@@ -39,12 +39,12 @@ function aPage(language: string, texts: string, text = readLanguage(language).te
     where: `town hall${texts}`,
   }
   const voters = ['Ada', 'Bo'].map((name) => ({ name: `${name}${texts}`, credential: CREDENTIAL }))
-  return [lettersHead(content, 2), ...voters.map((voter) => letter(content, voter)), LETTERS_END].join('')
+  return [lettersHead(content, 2), ...voters.map((voter) => drawLetter(content, voter)), LETTERS_END].join('')
 }
 
 describe('the page of letters', () => {
   it('is valid HTML in every language that psephos has, with every field in it', async () => {
-    for (const language of Object.keys(templatesWith({}))) {
+    for (const language of Object.keys(buildTemplates({}))) {
       const page = aPage(language, '')
       assert.deepEqual(await htmlErrors(page), [])
       for (const text of [
@@ -104,7 +104,7 @@ describe('the page of letters', () => {
   })
 
   it('has times in the words of the language and in the zone that was asked for', () => {
-    const write = timeWriter(readLanguage('de'), 'Europe/Berlin')
+    const write = createTimeWriter(readLanguage('de'), 'Europe/Berlin')
     assert.match(write(Date.parse('2027-05-02T08:00:00+02:00')), /^Sonntag, 2\. Mai 2027 um 0?8:00 MESZ$/)
   })
 })
@@ -347,7 +347,7 @@ describe('psephos credentials letters', () => {
 
   it('prints the template that it uses, to be changed', async () => {
     const run = await runCommand(['credentials', 'template', '--language', 'fr-CA'])
-    assert.equal(run.stdout, templatesWith({}).fr?.plain)
+    assert.equal(run.stdout, buildTemplates({}).fr?.plain)
   })
 
   it('says that the first ballot is final, however the draft writes oneBallot', () =>

@@ -1,7 +1,7 @@
 /** Registrars refuse the texts that a letter cannot print clearly. */
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { pagedLetter } from '../../../../apps/office/output/letters/back.ts'
+import { drawPagedLetter } from '../../../../apps/office/output/letters/back.ts'
 import { questionsError, returnCodesError } from '../../../../apps/office/reading/drafts/return-codes.ts'
 
 const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
@@ -28,7 +28,7 @@ describe('the texts beside check numbers', () => {
 
   it('are printed without direction marks', () => {
     const back = { papers: [{ name: 'Pool', questions: asking(['نعم\u200f', 'لا']) }] }
-    const { text } = pagedLetter({ back, language: { tag: 'en' } }, { name: 'Ada', front: [] })
+    const { text } = drawPagedLetter({ back, language: { tag: 'en' } }, { name: 'Ada', front: [] })
     assert.ok(text.includes('<bdi>نعم</bdi>'))
   })
 

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { LANGUAGES } from '../../../../apps/locales/index.ts'
 import { CONTACT_LENGTH_MAX, PAGE_LENGTH_MAX } from '../../../../apps/office/limits.ts'
 import { readLanguage } from '../../../../apps/office/output/letters/language.ts'
-import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/output/letters/page.ts'
+import { drawLetter, LETTERS_END, lettersHead } from '../../../../apps/office/output/letters/page.ts'
 import { readTemplate } from '../../../../apps/office/output/letters/template.ts'
-import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
+import { buildTemplates } from '../../../../apps/office/output/letters/texts.ts'
 import { readPages } from '../../../../apps/office/register/codes/voters-page.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
@@ -31,17 +31,17 @@ function aPage(language: string, contact: string, pages: readonly string[] = PAG
     contact,
   }
   const voter = { name: 'Ada', credential: 'L3ZAs-KRownQ-HAFQG-wxSFgx' }
-  return [lettersHead(content, 1), letter(content, voter), LETTERS_END].join('')
+  return [lettersHead(content, 1), drawLetter(content, voter), LETTERS_END].join('')
 }
 
 describe("a letter that leads to a voters' page", () => {
   it('says in every language that psephos has when, where and with what to vote, and whom to ask', async () => {
     assert.deepEqual(
-      Object.keys(templatesWith({})),
+      Object.keys(buildTemplates({})),
       Object.keys(LANGUAGES),
       "the languages of the voters' page",
     )
-    for (const language of Object.keys(templatesWith({}))) {
+    for (const language of Object.keys(buildTemplates({}))) {
       const page = aPage(language, '030 555 0100')
       assert.deepEqual(await htmlErrors(page), [])
       const texts = ['>Ada<', '>L3ZAs-KRownQ-HAFQG-wxSFgx<', '<svg ', 'The bridge', UUID, 'in May', 'in June']
@@ -174,6 +174,6 @@ describe('psephos credentials letters --page', () => {
 
   it('prints its text, to be changed', async () => {
     const run = await runCommand(['credentials', 'template', '--page', '--language', 'de'])
-    assert.equal(run.stdout, templatesWith({}).de?.withPage)
+    assert.equal(run.stdout, buildTemplates({}).de?.withPage)
   })
 })

@@ -1,19 +1,21 @@
 import { strict as assert } from 'node:assert'
-import { headerErrors } from '../../../../apps/office/output/pages/headers.ts'
+import { findHeaderErrors } from '../../../../apps/office/output/pages/headers.ts'
 
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https://a.example"
 
 /** Compares one header; returns whether the found value is enough. */
 function isEnough(name: string, expected: string, found: string): boolean {
-  return headerErrors({ [name]: expected }, new Headers({ [name]: found })).length === 0
+  return findHeaderErrors({ [name]: expected }, new Headers({ [name]: found })).length === 0
 }
 
 describe('the headers of exported pages', () => {
   it('are reported if they are missing, with the value that they need', () => {
     const expected = { 'referrer-policy': 'no-referrer', 'x-content-type-options': 'nosniff' }
     const found = new Headers({ 'X-Content-Type-Options': 'NoSniff' })
-    assert.deepEqual(headerErrors(expected, found), [{ name: 'referrer-policy', expected: 'no-referrer' }])
+    assert.deepEqual(findHeaderErrors(expected, found), [
+      { name: 'referrer-policy', expected: 'no-referrer' },
+    ])
   })
 
   it('may have their parts in another order, and be stricter', () => {
@@ -51,9 +53,9 @@ describe('the headers of exported pages', () => {
   it('include none that follow visitors or send them away', () => {
     const found = new Headers({ 'set-cookie': 'id=1', refresh: '0; url=https://evil.example/' })
     assert.deepEqual(
-      headerErrors({}, found).map(({ name }) => name),
+      findHeaderErrors({}, found).map(({ name }) => name),
       ['set-cookie', 'refresh'],
     )
-    assert.deepEqual(headerErrors({}, new Headers({ link: '<a.js>; rel=modulepreload' })), [])
+    assert.deepEqual(findHeaderErrors({}, new Headers({ link: '<a.js>; rel=modulepreload' })), [])
   })
 })

@@ -8,7 +8,7 @@ import { formatOf } from '../../../../apps/desk/pages/frame/format.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { TEXTS as RESULTS } from '../../../../apps/locales/compiled/results.ts'
 import { clockTime, localTime } from '../../../../apps/office/format/local-time.ts'
-import { readLanguage, timeWriter } from '../../../../apps/office/output/letters/language.ts'
+import { createTimeWriter, readLanguage } from '../../../../apps/office/output/letters/language.ts'
 import { termsLines } from '../../../../apps/office/plans/drafts/terms.ts'
 import { PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
 import { ENGLISH_RULES } from '../../../../client/rules/index.ts'
@@ -243,7 +243,7 @@ describe('a draft with the time 9e15', () => {
     for (const time of Object.values(FAR)) {
       const texts = [isoTime(time), localTime(time), clockTime(time), formatOf(TEXTS).time(time)]
       for (const zone of ['Pacific/Kiritimati', 'Pacific/Pago_Pago'])
-        texts.push(formatOf(TEXTS).timeWithZone(time, zone), timeWriter(readLanguage('en'), zone)(time))
+        texts.push(formatOf(TEXTS).timeWithZone(time, zone), createTimeWriter(readLanguage('en'), zone)(time))
       for (const text of texts) assert.match(text, /9999|10000/)
     }
   })

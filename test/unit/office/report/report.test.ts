@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { TEXTS as RESULT_TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { LANGUAGES, type Language } from '../../../../apps/locales/index.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
-import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
+import { loadArchiveFacts } from '../../../../apps/office/output/report/archive.ts'
 import type { ReportContent } from '../../../../apps/office/output/report/figures.ts'
 import { groupPage } from '../../../../apps/office/output/report/group-page.ts'
 import { loadReportLocale } from '../../../../apps/office/output/report/locale.ts'
@@ -35,7 +35,10 @@ async function contentOf(stage: CeremonyStage): Promise<Whole> {
   const client = createClient({ trust, peers: [address] }, options)
   const records = await client.records(draft.uuid)
   const archive = await archiveOf(stage)
-  return { chain: { records, trust }, board: { facts: archiveFacts(archive), audit: auditArchive(archive) } }
+  return {
+    chain: { records, trust },
+    board: { facts: loadArchiveFacts(archive), audit: auditArchive(archive) },
+  }
 }
 
 /** Texts that people write, by the names of their fields. */
@@ -82,7 +85,7 @@ describe('the report of an election', () => {
     const stage = aStage(2, 1, { hasRoll: true })
     extend(stage.chain, [], stage.draft.opensAt)
     const abandoned = await contentOf(stage).then(({ chain }) => ({ chain }))
-    const damaged = { facts: archiveFacts(new Uint8Array(3)), audit: auditArchive(new Uint8Array(3)) }
+    const damaged = { facts: loadArchiveFacts(new Uint8Array(3)), audit: auditArchive(new Uint8Array(3)) }
     for (const one of [content, { board: content.board }, abandoned, { board: damaged }])
       assert.deepEqual(await htmlErrors(reportPage(one)), [])
   })

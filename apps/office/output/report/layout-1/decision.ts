@@ -14,37 +14,38 @@ import { tableHtml, tableNotes } from './table.ts'
 
 /** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
 export function drawQuestion(
-  one: DecidedQuestion,
+  decided: DecidedQuestion,
   { headline, reasons: own }: Layout1Sentences,
   lot: readonly string[],
   decision: DecidedElection,
   locale: Layout1Locale,
   figures?: Layout1Html,
 ): { readonly section: Layout1Html; readonly reasons: readonly string[] } {
-  const { kind } = one.verdict
+  const { kind } = decided.verdict
   const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, locale) : [])]
-  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(locale.name)
+  const withdrawn = withdrawnNames(decided.question, decided.withdrawn).map(locale.name)
   if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
   if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
-  const notes = one.kind === 'votes' ? tableNotes(one, decision, locale) : [locale.page.countInAnnex]
-  const section = html`<section><h2>${userText(one.question.question)}</h2>
+
+  const notes = decided.kind === 'votes' ? tableNotes(decided, decision, locale) : [locale.page.countInAnnex]
+  const section = html`<section><h2>${userText(decided.question.question)}</h2>
 <div class="headline">${linesHtml(headline)}</div>${linesHtml([...reasons, ...lot])}
-${one.kind === 'votes' ? tableHtml(one, decision, locale) : ''}${figures}
-<div class="note">${linesHtml([...notes, ...ruleLines(one.question, one.rule, locale)])}</div></section>
+${decided.kind === 'votes' ? tableHtml(decided, decision, locale) : ''}${figures}
+<div class="note">${linesHtml([...notes, ...ruleLines(decided.question, decided.rule, locale)])}</div></section>
 `
   return { section, reasons }
 }
 
 /** Writes the verdict on a question. */
 export function questionSentences(
-  one: DecidedQuestion,
+  decided: DecidedQuestion,
   decision: DecidedElection,
   locale: Layout1Locale,
 ): Layout1Sentences {
-  return one.kind === 'votes'
-    ? verdictSentences(one.question, one.rule, one.verdict, locale)
-    : numbersSentences(one, decision, locale)
+  return decided.kind === 'votes'
+    ? verdictSentences(decided.question, decided.rule, decided.verdict, locale)
+    : numbersSentences(decided, decision, locale)
 }
 
 /** Says how many paper ballots a count of rankings or grades includes. */
@@ -57,11 +58,11 @@ export function sourceLines(
 }
 
 function numbersSentences(
-  one: DecidedNumbers,
+  decided: DecidedNumbers,
   decision: DecidedElection,
   locale: Layout1Locale,
 ): Layout1Sentences {
-  const { question, rule, verdict, ballots } = one
+  const { question, rule, verdict, ballots } = decided
   const { counting, format } = locale
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum')
     return verdictSentences(question, rule, verdict, locale)
@@ -92,6 +93,7 @@ export function turnoutLines(decision: DecidedElection, locale: Layout1Locale): 
   const { roll, eligible, voters } = decision.turnout
   const quorum = [...quorumLines(decision.rules, locale), ...quorumFigureLines(decision, locale)]
   if (eligible === undefined) return []
+
   const needs = decision.rules?.quorum?.needs
   const offRoll = eligible === roll ? decision.offRoll : 0n
   const share = format.share(voters.sum - offRoll, eligible, typeof needs === 'object' ? [needs] : [])
@@ -103,6 +105,7 @@ export function turnoutLines(decision: DecidedElection, locale: Layout1Locale): 
       share,
     }),
   ]
+
   const paper = (voters.paper ?? 0n) - offRoll
   if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
   if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))

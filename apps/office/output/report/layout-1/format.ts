@@ -41,6 +41,7 @@ export function createLayoutFormat(language: Layout1Language): Layout1Format {
     const isGrouped = language !== 'es' || /\d{5}/.test(whole)
     return [isGrouped ? whole.replace(/\B(?=(?:\d{3})+$)/g, group) : whole, ...places].join(point)
   }
+
   const number: Layout1Format['number'] = (value, places = 0) =>
     localised(places === 0 ? `${value}` : Number(value).toFixed(places))
   return {
@@ -79,11 +80,15 @@ const USUAL_THRESHOLDS: readonly Fraction[] = [
 const PLACES_MAX = 13
 
 function percentage(part: bigint, whole: bigint, thresholds: readonly Fraction[]): string {
-  const unequal = [...USUAL_THRESHOLDS, ...thresholds].filter((one) => sideOf(part, whole, one) !== 0)
+  const unequal = [...USUAL_THRESHOLDS, ...thresholds].filter(
+    (threshold) => sideOf(part, whole, threshold) !== 0,
+  )
   for (let places = 1; ; places++) {
     const unit = 100n * 10n ** BigInt(places)
     const rounded = (2n * part * unit + whole) / (2n * whole)
-    const keepsSides = unequal.every((one) => sideOf(rounded, unit, one) === sideOf(part, whole, one))
+    const keepsSides = unequal.every(
+      (threshold) => sideOf(rounded, unit, threshold) === sideOf(part, whole, threshold),
+    )
     if (keepsSides || places === PLACES_MAX) return (Number(rounded) / Number(unit / 100n)).toFixed(places)
   }
 }
@@ -102,7 +107,8 @@ export function pluralIn(language: Layout1Language): (count: number, forms: Form
 
 function pluralForm(language: Layout1Language, count: number): Form {
   if (language === 'ja' || !Number.isInteger(count)) return 'other'
-  const [lastDigit, lastTwo] = [count % 10, count % 100]
+  const lastDigit = count % 10
+  const lastTwo = count % 100
   if (language === 'ar') {
     if (count < 3) return (['zero', 'one', 'two'] as const)[count]!
     if (lastTwo < 3) return 'other'

@@ -67,6 +67,7 @@ export function pagesHtml(
   const { name, series = name } = results[0]!
   const hash = toBase64(sha256(style))
   const policy = `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
+
   return html`<!DOCTYPE html>
 <html lang="${locale.language}" dir="${locale.language === 'ar' ? 'rtl' : 'ltr'}">
 <head>
@@ -94,16 +95,18 @@ export function sheetHtml(
   const { page: t, time } = locale
   const figures = declaredFigures(result)
   const scaled = { ...locale, weightScale: decision.rules?.weightScale }
-  const questions = decision.questions.map((one, i) =>
+
+  const questions = decision.questions.map((decided, i) =>
     drawQuestion(
-      one,
-      sentencesOf(one, decision, scaled),
+      decided,
+      sentencesOf(decided, decision, scaled),
       lotLine(figures, i, locale),
       decision,
       scaled,
-      figuresOf?.(one, scaled),
+      figuresOf?.(decided, scaled),
     ),
   )
+
   const records = result.parts.flatMap(({ record }) => (record.ending?.declaration ? [record] : []))
   const above = [figures.organiser?.name, result.series].filter((name) => name !== undefined)
   const period = {
@@ -113,6 +116,7 @@ export function sheetHtml(
   }
   const said = new Set(questions.flatMap(({ reasons }) => reasons))
   const turnout = turnoutLines(decision, locale).filter((line) => !said.has(line))
+
   return html`<article>
 <header><p class="kind">${t.kind}</p>${above.map((name) => html`<p>${userText(name)}</p>`)}
 <h1>${userText(result.name)}</h1>${trust.genesis.practice && html`<p><strong>${t.practice}</strong></p>`}
@@ -140,24 +144,24 @@ function lotLine(
 /** Draws the numbers of voters and ballots. The sum of a poll could hide a surplus, so its doubts name it. */
 function reconciliationHtml({ parts }: DeclaredResult, locale: Layout1Locale): Layout1Html {
   const counted = parts.filter(({ record }) => hasResult(record))
-  const all = counted.map(({ record }) => reconciliationOf(record))
+  const figures = counted.map(({ record }) => reconciliationOf(record))
   const doubts = counted.flatMap(({ electorate }, i) =>
     electorate === undefined
       ? []
-      : doubtLines(all[i]!, locale).map((doubt) => `${isolated(electorate)}: ${doubt}`),
+      : doubtLines(figures[i]!, locale).map((doubt) => `${isolated(electorate)}: ${doubt}`),
   )
   const lacking = parts.flatMap((part) => (counted.includes(part) ? [] : isolated(part.electorate!)))
   if (lacking.length > 0) doubts.push(locale.page.without({ names: locale.format.names(lacking) }))
-  return html`<dl>${sumsHtml(all, locale)}</dl>${linesHtml(doubts)}`
+  return html`<dl>${sumsHtml(figures, locale)}</dl>${linesHtml(doubts)}`
 }
 
 function sumsHtml(
-  all: readonly ReconciliationFigures[],
+  figures: readonly ReconciliationFigures[],
   { reconciliation: t, format }: Layout1Locale,
 ): Layout1Html {
   const sum = (key: keyof typeof t.rows | 'cutOffStrikes'): number | undefined =>
-    all.some((one) => one[key] !== undefined)
-      ? all.reduce((total, one) => total + (one[key] ?? 0), 0)
+    figures.some((part) => part[key] !== undefined)
+      ? figures.reduce((total, part) => total + (part[key] ?? 0), 0)
       : undefined
   const row = (
     name: keyof typeof t.rows,
@@ -166,7 +170,8 @@ function sumsHtml(
     const text = typeof value === 'number' ? format.number(value) : value
     return text === undefined ? undefined : html`<div><dt>${t.rows[name]}</dt><dd>${text}</dd></div>`
   }
-  const { lacksPaperTotals, waitingTickets } = all[0]!
+
+  const { lacksPaperTotals, waitingTickets } = figures[0]!
   const hasPaper =
     lacksPaperTotals || sum('paperBallots') !== undefined || sum('struckOff')! + sum('cutOffStrikes')! > 0
   const paper = [
@@ -210,7 +215,9 @@ function evidenceHtml(
   const pair = (name: string, value: Layout1Html): Layout1Html =>
     html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`
   const code = (text: string): Layout1Html => html`<code>${text}</code>`
-  const block = parts.map((part) => part.block).reduce((last, one) => (one.height > last.height ? one : last))
+  const block = parts
+    .map((part) => part.block)
+    .reduce((last, later) => (later.height > last.height ? later : last))
   const archives = parts.map(({ record: { board, result }, electorate }) => {
     const whose = electorate === undefined ? undefined : html`${userText(electorate)}: `
     return result && board && html`<div>${whose}${code(toHex(board.hash))}</div>`

@@ -27,6 +27,7 @@ export function ruleLines(
   const { rules: t } = locale
   const names = answerNames(question).map(locale.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)
+
   switch (rule.kind) {
     case 'none':
       return []
@@ -82,7 +83,9 @@ function listLines(question: QuestionAnswers, rule: ListsRule, locale: Layout1Lo
   return [
     t.seats({ count: seats }),
     t.proportional({ method: t.methods[method] }),
-    ...majoritiesOf(rule).map((one) => t.listNeeds({ portion: majorityText(one, rule.kind, locale) })),
+    ...majoritiesOf(rule).map((majority) =>
+      t.listNeeds({ portion: majorityText(majority, rule.kind, locale) }),
+    ),
     ...meaningLines(question, rule, locale),
     tieLine(rule, answerNames(question).map(locale.name), locale),
     ...(hasCandidates ? [t.candidates[candidates], t.unfilled[unfilled]] : []),
@@ -107,6 +110,7 @@ export function quorumLines(rules: ElectionRules | undefined, locale: Layout1Loc
   if (rules === undefined) return []
   const { rules: t, format } = locale
   const { quorum, eligible, weightScale } = rules
+
   const lines: string[] = []
   if (quorum !== undefined) {
     const { counts, needs } = quorum
@@ -117,6 +121,7 @@ export function quorumLines(rules: ElectionRules | undefined, locale: Layout1Loc
         : portionText(needs, t.of[counts === 'people' ? 'people' : 'eligible'], locale)
     lines.push(t.quorum({ portion }))
   }
+
   if (eligible !== undefined)
     lines.push(
       t.eligibleStated({

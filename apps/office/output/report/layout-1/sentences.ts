@@ -31,6 +31,7 @@ export function verdictSentences(
 ): Layout1Sentences {
   const { verdict: t } = locale
   const names = namesAmong(answerNames(question), locale)
+
   switch (verdict.kind) {
     case 'withheld':
       assert(verdict.gap !== 'uncertain' && verdict.gap !== 'voided', 'layout 1 draws no later gap')
@@ -113,9 +114,10 @@ function listSentences(
 ): Layout1Sentences {
   const { verdict: t } = locale
   const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
-  winners.sort(([, one], [, other]) => other.seats - one.seats)
+  winners.sort(([, a], [, b]) => b.seats - a.seats)
   const won = winners.map(([list, { seats }]) => t.listSeats({ list: names([list]), count: seats }))
   const { headline, reasons } = seatSentences(won, verdict, names, locale)
+
   const people = winners.flatMap(([list, { elected, tie }]) => {
     if (elected.length === 0) return []
     const candidates = namesAmong(candidateNames(question, list), locale)
@@ -162,6 +164,7 @@ function budgetSentences(
   const money = (amount: number): string => amountText(amount, rule, locale)
   const headline = funded.length === 0 ? [] : [t.funded({ names: names(funded) })]
   if (status === 'nobody') headline.push(t.noneFunded)
+
   const reasons: string[] = []
   for (const { answers, chosen, isByLot } of ties) {
     const tied = t.projectsTied({ names: names(answers) })
@@ -172,6 +175,7 @@ function budgetSentences(
       reasons.push(tied, (isByLot ? t.lotDecided : t.tieDecided)({ names: names(chosen) }))
     else reasons.push(tied, ...(isByLot ? [t.lotTooCostly] : []), locale.rules.tooCostly.stop)
   }
+
   return {
     headline,
     reasons: [...reasons, t.money({ amount: money(rule.amount), spent: money(spent), left: money(left) })],
@@ -186,12 +190,14 @@ export function countSentences(
   const { counting: t, format, name } = locale
   const { winners, seats, ties } = outcome
   const names = namesAmong(answers, locale)
+
   const won =
     winners.length === 1
       ? t.winner({ name: name(answers[winners[0]!]!) })
       : t.winners({ names: names(winners) })
   const empty =
     seats === winners.length ? [] : [t.emptySeats({ seats: format.number(seats - winners.length) })]
+
   const hasRounds = method === 'stv' || method === 'instant-runoff'
   const looksBack = method === 'scottish-stv' || (hasRounds && settings.looksBack === true)
   const order = settings.tieOrder === undefined ? t.orderOfAnswers : t.givenOrder

@@ -43,11 +43,11 @@ export function tableHtml(
   decision: DecidedElection,
   locale: Layout1Locale,
 ): Layout1Html {
-  const columns = columnsOf(question, decision, locale)
+  const columns = listColumns(question, decision, locale)
   const headings = columns.map(({ heading }) => html`<th scope="col" class="number">${heading}</th>`)
   const head = html`<thead><tr><th scope="col">${locale.verdict.columns.answer}</th>${headings}</tr></thead>`
   const caption = html`<caption>${userText(question.question.question)}</caption>`
-  const rows = entriesOf(question, locale).map((row) => rowHtml(row, columns))
+  const rows = listRows(question, locale).map((row) => rowHtml(row, columns))
   return html`<table class="votes">${caption}${head}<tbody>${rows}</tbody></table>`
 }
 
@@ -63,13 +63,14 @@ function rowHtml(row: Row, columns: readonly Column[]): Layout1Html {
   return html`<tr class="is-${kind}${isWinner ? ' is-winner' : ''}"><th scope="row">${label}</th>${cells}</tr>`
 }
 
-function entriesOf(question: DecidedVotes, locale: Layout1Locale): readonly Row[] {
+function listRows(question: DecidedVotes, locale: Layout1Locale): readonly Row[] {
   const { verdict: t } = locale
   const { rule, shown, rows, invalid } = question
   const abstentions = abstentionsOf(rule, question.question)
   const entryOf = (row: ResultRow, mark: Mark, isInBase: boolean): Row => {
     return { kind: row.kind, name: row.kind === 'blank' ? t.blank : row.name, ...mark, votes: row, isInBase }
   }
+
   const entries: Row[] = []
   for (const [answer, row] of byVotes(answerRows(question))) {
     const isInBase = !abstentions.includes(answer) || shown.parts.includes('abstentions')
@@ -77,9 +78,10 @@ function entriesOf(question: DecidedVotes, locale: Layout1Locale): readonly Row[
       ...entryOf(row, answerMark(question, answer, row.sum, locale), isInBase),
       answer,
     })
-    for (const [candidate, own] of byVotes(candidateRows(question, row)))
-      entries.push(entryOf(own, candidateMark(question, answer, candidate, locale), false))
+    for (const [candidate, candidateRow] of byVotes(candidateRows(question, row)))
+      entries.push(entryOf(candidateRow, candidateMark(question, answer, candidate, locale), false))
   }
+
   const blank = rows.find(({ kind }) => kind === 'blank')
   if (blank !== undefined) entries.push(entryOf(blank, UNMARKED, shown.parts.includes('blank')))
   if (invalid > 0n)
@@ -95,7 +97,7 @@ function entriesOf(question: DecidedVotes, locale: Layout1Locale): readonly Row[
 
 /** Sorts rows by their votes, each with its number before sorting. */
 function byVotes(rows: readonly ResultRow[]): readonly (readonly [number, ResultRow])[] {
-  return [...rows.entries()].sort(([, one], [, other]) => compareVotes(one.sum, other.sum))
+  return [...rows.entries()].sort(([, a], [, b]) => compareVotes(a.sum, b.sum))
 }
 
 function answerMark(
@@ -110,6 +112,7 @@ function answerMark(
   const others = openTieOf(verdict)?.answers.includes(answer)
     ? { mark: marks.tied, isWinner: false }
     : UNMARKED
+
   switch (verdict.kind) {
     case 'motion':
       return { isWinner: verdict.status === 'carried' && rule.kind === 'motion' && rule.yes === answer }
@@ -146,7 +149,7 @@ function candidateMark(
     : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
 }
 
-function columnsOf(
+function listColumns(
   question: DecidedVotes,
   decision: DecidedElection,
   locale: Layout1Locale,
@@ -159,6 +162,7 @@ function columnsOf(
       cell: ({ votes }) => weightText(rowCells(votes)[i]!, locale),
     }),
   )
+
   if (base !== undefined && base.votes > 0n)
     columns.push({
       heading: t.columns.share,

@@ -25,13 +25,16 @@ export function coverHtml(
   const { name, series = name, parts, absent = [] } = results[0]!
   const organiser = companionOf(parts[0]!.record).appearance?.organiser
   const heads = [t.subject, t.outcome, locale.verdict.columns.votes].map(
-    (one) => html`<th scope="col">${one}</th>`,
+    (heading) => html`<th scope="col">${heading}</th>`,
   )
   const rows = [
-    results.map((one) => rowsHtml(one, { ...locale, weightScale: one.decision.rules?.weightScale })),
-    absent.map((one) => html`<tr><th scope="row">${userText(one)}</th><td colspan="2">${t.absent}</td></tr>`),
+    results.map((result) => rowsHtml(result, { ...locale, weightScale: result.decision.rules?.weightScale })),
+    absent.map(
+      (paper) => html`<tr><th scope="row">${userText(paper)}</th><td colspan="2">${t.absent}</td></tr>`,
+    ),
   ]
   const practice = trust.genesis.practice && html`<p><strong>${locale.page.practice}</strong></p>`
+
   return html`<section class="cover">
 <p class="kind">${locale.page.kind}</p>${organiser && html`<p>${userText(organiser.name)}</p>`}
 <h1>${userText(series)}</h1>${practice}
@@ -42,34 +45,35 @@ ${signatures}</section>
 
 function rowsHtml({ name, decision }: Decided, locale: Layout1Locale): readonly Layout1Html[] {
   const turnout = linesHtml(turnoutLines(decision, locale).slice(0, 1))
-  return decision.questions.map((one) => {
-    const { headline, reasons } = sentencesOf(one, decision, locale)
-    return html`<tr><th scope="row"><strong>${userText(name)}</strong><p>${userText(one.question.question)}</p>
+  return decision.questions.map((decided) => {
+    const { headline, reasons } = sentencesOf(decided, decision, locale)
+    return html`<tr><th scope="row"><strong>${userText(name)}</strong><p>${userText(decided.question.question)}</p>
 <div class="note">${turnout}</div></th>
 <td><div class="headline">${linesHtml(headline)}</div><div class="note">${linesHtml(reasons)}</div></td>
-<td>${votesHtml(one, locale)}</td></tr>
+<td>${votesHtml(decided, locale)}</td></tr>
 `
   })
 }
 
 /** Lists each answer's votes, points or middle grade. Of a count in rounds, it has the first and the last. */
-function votesHtml(one: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
+function votesHtml(decided: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
   const item = (name: string, value: string): Layout1Html =>
     html`<div><dt>${lineHtml(name)}</dt><dd>${lineHtml(value)}</dd></div>`
-  if (one.kind === 'votes') {
-    const items = [...answerRows(one).entries()]
+  if (decided.kind === 'votes') {
+    const items = [...answerRows(decided).entries()]
       .sort(([, row], [, other]) => Number(other.sum - row.sum))
       .map(([answer, row]) => {
         const name = locale.name('name' in row ? row.name : '')
-        const isOut = one.withdrawn.some((left) => left.answer === answer && left.candidate === undefined)
+        const isOut = decided.withdrawn.some((left) => left.answer === answer && left.candidate === undefined)
         return item(isOut ? `${name} (${locale.verdict.marks.withdrawn})` : name, weightText(row.sum, locale))
       })
     return html`<dl>${items}</dl>`
   }
-  if (one.verdict.kind !== 'count' || one.verdict.counted.outcome.kind === 'pairs') return undefined
-  const { columns, rows } = countTable(one.verdict.counted, locale)
-  const hasRounds = one.verdict.counted.outcome.kind === 'rounds'
-  const ends = (all: readonly string[]): string =>
-    all.filter((_, i) => i === all.length - 1 || (hasRounds && i === 0)).join(' / ')
+
+  if (decided.verdict.kind !== 'count' || decided.verdict.counted.outcome.kind === 'pairs') return undefined
+  const { columns, rows } = countTable(decided.verdict.counted, locale)
+  const hasRounds = decided.verdict.counted.outcome.kind === 'rounds'
+  const ends = (cells: readonly string[]): string =>
+    cells.filter((_, i) => i === cells.length - 1 || (hasRounds && i === 0)).join(' / ')
   return html`<dl>${rows.map(({ name, cells }) => item(name, ends(cells)))}</dl><p class="note">${ends(columns)}</p>`
 }

@@ -20,12 +20,13 @@ interface CountTable {
 }
 
 /** A count without a verdict has no figures, because they would name winners. */
-export function figuresOf(one: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
+export function figuresOf(decided: DecidedQuestion, locale: Layout1Locale): Layout1Html | undefined {
   const { verdict: t, format } = locale
   // The table of votes has a row for invalid ballots only if there are any.
-  if (one.kind === 'votes') return one.invalid === 0n ? html`<p>${t.invalid}: 0</p>` : undefined
-  if (one.verdict.kind !== 'count') return undefined
-  const { counted } = one.verdict
+  if (decided.kind === 'votes') return decided.invalid === 0n ? html`<p>${t.invalid}: 0</p>` : undefined
+  if (decided.verdict.kind !== 'count') return undefined
+
+  const { counted } = decided.verdict
   const { valid, blank, invalid } = counted.outcome
   const labels = LABELS[locale.language]
   const facts = [
@@ -46,11 +47,13 @@ export function countTable(
   const t = LABELS[locale.language]
   const ranked = 'ranking' in outcome ? outcome.ranking.flat() : []
   const order = [...new Set([...outcome.winners, ...ranked, ...remainingAnswers(settings)])]
+
   const rowsOf = (cells: (answer: number) => readonly string[]): CountTable['rows'] =>
     order.map((i) => ({ name: name(answers[i]!), cells: cells(i), isWinner: outcome.winners.includes(i) }))
-  const numbered = (all: readonly unknown[]): readonly string[] => all.map((_, i) => format.number(i + 1))
+  const numbered = (items: readonly unknown[]): readonly string[] => items.map((_, i) => format.number(i + 1))
   const amount = ({ numerator, denominator }: Fraction): string =>
     format.number(Number((100n * numerator) / denominator) / 100, numerator % denominator === 0n ? 0 : 2)
+
   switch (outcome.kind) {
     case 'rounds': {
       const { rounds } = outcome
@@ -65,7 +68,7 @@ export function countTable(
       const rest = ended.at(-1)!.numerator > 0n ? [{ name: t.exhausted, cells: ended.map(amount) }] : []
       return {
         caption: t.rounds,
-        columns: numbered(rounds).map((one) => t.round.replace('{number}', one)),
+        columns: numbered(rounds).map((number) => t.round.replace('{number}', number)),
         rows: [...rows, ...rest],
       }
     }
@@ -95,8 +98,8 @@ function tablesHtml(
   { verdict: t }: Layout1Locale,
 ): readonly Layout1Html[] {
   return Array.from({ length: Math.ceil(columns.length / MAX_COLUMNS) }, (_, i) => {
-    const part = (all: readonly string[]): readonly Layout1Html[] =>
-      all.slice(i * MAX_COLUMNS, (i + 1) * MAX_COLUMNS).map(lineHtml)
+    const part = (items: readonly string[]): readonly Layout1Html[] =>
+      items.slice(i * MAX_COLUMNS, (i + 1) * MAX_COLUMNS).map(lineHtml)
     const heads = part(columns).map((head) => html`<th scope="col" class="number">${head}</th>`)
     const body = rows.map(({ name, cells, isWinner }) => {
       const figures = part(cells).map((cell) => html`<td class="number">${cell}</td>`)

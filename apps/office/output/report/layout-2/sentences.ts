@@ -7,24 +7,24 @@ import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
 import { MESSAGES } from './messages.ts'
 
 export function sentencesOf(
-  one: DecidedQuestion,
+  decided: DecidedQuestion,
   decision: DecidedElection,
   locale: Layout1Locale,
 ): Layout1Sentences {
-  const { headline, reasons } = verdictSentences(one, decision, locale)
-  return { headline, reasons: [...reasons, ...uncertainLines(one, decision, locale)] }
+  const { headline, reasons } = verdictSentences(decided, decision, locale)
+  return { headline, reasons: [...reasons, ...uncertainLines(decided, decision, locale)] }
 }
 
 function verdictSentences(
-  one: DecidedQuestion,
+  decided: DecidedQuestion,
   decision: DecidedElection,
   locale: Layout1Locale,
 ): Layout1Sentences {
-  const { verdict } = one
+  const { verdict } = decided
   if (verdict.kind === 'withheld' && verdict.gap === 'uncertain')
     return { headline: [MESSAGES[locale.language].withheld], reasons: [] }
   if (verdict.kind !== 'count' || verdict.counted.lot === undefined)
-    return questionSentences(one, decision, locale)
+    return questionSentences(decided, decision, locale)
   const { headline, reasons } = lotSentences(verdict.counted, locale)
   return { headline, reasons: [...reasons, ...sourceLines(decision, locale)] }
 }
@@ -32,8 +32,8 @@ function verdictSentences(
 function lotSentences(counted: CountedNumbers, locale: Layout1Locale): Layout1Sentences {
   const t = MESSAGES[locale.language]
   const { answers, outcome, lot, openTie } = counted
-  const names = (some: readonly number[]): string =>
-    locale.format.all(some.map((one) => locale.name(answers[one]!)))
+  const names = (numbers: readonly number[]): string =>
+    locale.format.all(numbers.map((answer) => locale.name(answers[answer]!)))
   const usual = countSentences(counted, { ...locale, counting: { ...locale.counting, givenOrder: t.lot } })
   const won = outcome.winners.length === 0 ? [] : usual.headline.slice(0, 1)
   return {

@@ -88,7 +88,8 @@ function cellText(cell: Cell): string {
   return oneLine(String(cell))
 }
 
-function measureWidths(rows: readonly (readonly string[])[]): readonly number[] {
+/** Returns the number of characters in the longest cell of each column. */
+export function measureWidths(rows: readonly (readonly string[])[]): readonly number[] {
   const widths: number[] = []
   for (const row of rows)
     for (const [i, text] of row.entries()) widths[i] = Math.max(widths[i] ?? 0, [...text].length)

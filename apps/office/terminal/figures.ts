@@ -1,6 +1,6 @@
 /** Formats tables of figures and lists of names as text. */
 import { PLAIN_ENGLISH } from '../../../client/counting/index.ts'
-import { indent, table } from '../format/text.ts'
+import { indent, measureWidths, table } from '../format/text.ts'
 
 /** Formats a table. The first `textColumns` columns are aligned left, and the remaining columns right. */
 export function figuresTable(rows: readonly (readonly string[])[], textColumns = 1): string {
@@ -29,10 +29,6 @@ export function divideTable(
     tables.push(rows.map((row) => [...row.slice(0, textColumns), ...row.slice(from, to)]))
   }
   return tables
-}
-
-function measureWidths(rows: readonly (readonly string[])[]): readonly number[] {
-  return (rows[0] ?? []).map((_, i) => Math.max(...rows.map((row) => [...(row[i] ?? '')].length)))
 }
 
 /** Joins names as in a sentence: "Ann, Bob and Cy". Uses semicolons if a name contains a comma. */

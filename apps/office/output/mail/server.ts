@@ -275,6 +275,7 @@ function signInError(server: MailServer, error: SMTPError): OfficeError {
   const { host } = server
   const reason = reasonOf(error)
   if (classifyReply(reason).cause === 'later') return generalError(server, error)
+
   if (isSignInOff(reason))
     return new OfficeError(
       'mail-sign-in-off',

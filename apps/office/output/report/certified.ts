@@ -158,6 +158,7 @@ function contentOf(
     const fetched = await asResult(client.logo(records.read.record))
     const logo = fetched.ok ? fetched.value : undefined
     if (certified === undefined) return { chain, logo }
+
     const proofs = proofsFileOf(certified.record)
     const audit = await runTimedAudit(
       archive.shared(),
@@ -172,6 +173,7 @@ function contentOf(
     )
     const source = sourceOfShared(archive.shared())
     const problem = describeFailure(certified, audit) ?? (await problemOfChanges(client, certified, source))
+
     const facts = loadArchiveFacts(source)
     await keep?.(source)
     const board = { facts, audit: audit.report }

@@ -15,10 +15,11 @@ import { replaceFileBy } from '../../files/read-write.ts'
 import { claimBallots, type MadeHints } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'
+import { pathBeside } from './sidecar-files.ts'
 
 /** Returns the path for the hints of an archive: `election.hints` beside `election.bel`. */
 export function hintsPath(archive: string): string {
-  return `${archive.replace(/\.bel$/, '')}.hints`
+  return pathBeside(archive, 'hints')
 }
 
 /**

@@ -47,7 +47,7 @@ export function hasPoints(type: VoteType): boolean {
 }
 
 /** Reads all ballots. Throws an `OfficeError` at the first one that is unclear or breaks a limit. */
-export function parseBallots(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
+export function extractBallots(sections: PabulibSections, form: BallotForm): readonly BudgetBallot[] {
   const { VOTES } = sections
   if (VOTES.rows.length === 0) return []
 

@@ -14,9 +14,9 @@ import { isFailure } from '../../error.ts'
 import {
   type BallotForm,
   type BudgetBallot,
+  extractBallots,
   hasPoints,
   LIMIT_KEYS,
-  parseBallots,
   VOTE_TYPES,
 } from './ballots.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
@@ -86,7 +86,7 @@ function parseBudget(sections: PabulibSections): PabulibBudget {
   const { PROJECTS } = sections
   const form = parseForm(sections)
   const { meta, ids, type } = form
-  const ballots = parseBallots(sections, form)
+  const ballots = extractBallots(sections, form)
 
   const totalsColumn = hasPoints(type) ? 'score' : 'votes'
   const stated = ballots.length === 0 ? columnOf(PROJECTS, totalsColumn)?.map(toWhole) : undefined

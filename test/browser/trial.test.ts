@@ -110,6 +110,7 @@ describe('the clerk who drafts an election', () => {
       assert.equal(await page.evaluate(() => document.activeElement?.id), 'question-1')
       // The next page's script comes late: the preview is ready, and the clerk has typed.
       const script = new Promise<Route>((resolve) => void page.route(`${root}script.js`, resolve))
+      await page.getByText('More options').click()
       await page.getByRole('button', { name: 'Add an answer' }).click()
       await page.getByRole('textbox', { name: 'Answer 3' }).fill('Later')
       await preview.getByRole('heading', { name: 'The "old" <bridge>' }).waitFor()

@@ -20,7 +20,7 @@ const TOWN = { name: 'Town of <Marathon>', colour: '1D4F91', does: 'save' }
 async function aPresentedDraft(scene: DeskScene, more: object = {}): Promise<DraftEditor> {
   await scene.browser.send('look', { ...TOWN, newLogo: aLogo() })
   const editor = await anEditor(scene)
-  await editor.press('add-question', { description: '- see https://town.example' })
+  await editor.press('add-question', { template: 'one', description: '- see https://town.example' })
   await editor.press('save', {
     'question-2': 'Who?',
     'paste-2': 'Ada\t"A **bridge**\n\n<script>"\nBo\nCy',

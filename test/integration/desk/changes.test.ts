@@ -187,7 +187,7 @@ describe('changes of plans at the desk', () => {
     }))
 
   it('offer a later and an earlier end apart, each with its own times', () =>
-    withPublished({ ...LATER, 'has-earliest': 'yes', leastVoters: '3' }, async ({ browser }, election) => {
+    withPublished({ ...LATER, 'has-earliest': 'yes', leastBallots: '3' }, async ({ browser }, election) => {
       const { text } = await browser.open(`changes?election=${election}`)
       assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
       for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {

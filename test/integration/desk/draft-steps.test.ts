@@ -85,6 +85,43 @@ describe('the steps of a draft', () => {
     )
   })
 
+  it('open one question: the one that a button has touched, or all that have an error', () =>
+    atADesk(async (scene) => {
+      const editor = await anEditor(scene, 'one')
+      const openIn = ({ text }: DeskReply): string | undefined =>
+        text.match(/(?<= open>\s<summary id="summary-)\d/g)?.join()
+
+      await editor.press('add-question')
+      const third = await editor.press('add-question')
+      assert.equal(openIn(third), '3')
+      assert.match(third.text, /Question 1<\/h2> <span[^>]*>Shall it be rebuilt\?</)
+      assert.match(third.text, /id="majority-3-1".*More options.*id="answer-3-1"/s)
+      assert.equal(openIn(await press(scene.browser, third, 'save')), '3')
+      assert.equal(openIn(await editor.press('up-question-3')), '2')
+      const ballot = await editor.press('save', { 'question-2': 'Agreed?' })
+      assert.equal(openIn(await press(scene.browser, ballot, 'check')), '1,3')
+    }))
+
+  it('ask for one minimum of ballots, and warn if the list is too short for it', () =>
+    atADesk(async (scene) => {
+      const { election, publish } = await anEditor(scene)
+      await bringList(scene.browser, election, 'Name\nAda\nBen\nCy\nDi\nEva\nFinn\n')
+      const reviewAfter = async (typed: Typed): Promise<string> => {
+        await saveStep(scene, election, 'letters', typed)
+        return (await scene.browser.open(`publish?election=${election}`)).text
+      }
+
+      assert.match(
+        await reviewAfter({ 'has-earliest': 'yes' }),
+        /6 voters, but an early end needs 10 ballots/,
+      )
+      assert.match(await reviewAfter({ leastBallots: '7' }), /6 voters, but the count needs 7 ballots/)
+      assert.doesNotMatch(await reviewAfter({ leastBallots: '6' }), /6 voters, but|Deadline/)
+      await publish()
+      const { leastBallots, closing } = provisionsOf(recordOf(scene.chain, election))
+      assert.deepEqual([leastBallots, closing?.leastVoters], [6, 6])
+    }))
+
   it('translate the ballot in a form, and change nothing else', () =>
     atADesk(async (scene) => {
       const editor = await anEditor(scene)

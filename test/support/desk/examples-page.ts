@@ -7,7 +7,10 @@ import { type Html, html } from '../../../apps/office/format/html.ts'
 
 const { facts, list, paragraph, stack } = components
 
-type Name = Exclude<keyof typeof components | keyof typeof fields, Uppercase<string> | 'attributesOf'>
+type Name = Exclude<
+  keyof typeof components | keyof typeof fields,
+  Uppercase<string> | 'attributesOf' | 'hasMistake'
+>
 
 /** Returns a page with an example of each component. Every text in it is `text`. */
 export async function examplesPage(language: string, text: string): Promise<string> {

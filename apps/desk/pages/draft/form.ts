@@ -19,17 +19,17 @@ import {
 } from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, block, facts, heading, type PageContent, paragraph, remark } from '../frame/components.ts'
-import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
+import { actions, block, facts, type PageContent, paragraph, remark } from '../frame/components.ts'
+import { button, electionForm, field, foldedFields, hidden, selectField } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
 import { listFields } from '../voters/mapping/steps.ts'
 import { accessField, exchangeFrom, groupsFrom, papersFrom, townFields, votersFields } from './more-fields.ts'
 import { questionOrder } from './order.ts'
 import { type ProvisionsView, provisionFields, provisionsFrom } from './provision-fields.ts'
-import { questionFrom, questionPart } from './question.ts'
+import { drawQuestions, questionFrom } from './question.ts'
 import { withAbstention } from './rule-fields.ts'
-import { quorumFields, quorumFrom, scaleField } from './share-fields.ts'
+import { eligibleFields, quorumField, quorumFrom, scaleField } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
 import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
 
@@ -109,10 +109,9 @@ export function draftFrom(form: SubmittedForm, before: DraftContent, context: Co
 
 function detailFields(texts: Texts, { draft, errors, hasRules, files }: DraftView): PageContent {
   const t = texts.draft
-  const hint = texts.look.markdownHint
   return [
-    field({ name: 'name', label: t.name, hint: t.nameHint, value: draft.name }, errors),
-    field({ name: 'description', label: t.description, hint, value: draft.description, lines: 4 }, errors),
+    field({ name: 'name', label: t.name, value: draft.name }, errors),
+    field({ name: 'description', label: t.description, value: draft.description, lines: 4 }, errors),
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, label: t[name], value: draft[`${name}At`] }, errors),
     ),
@@ -142,9 +141,12 @@ function ballotFields(texts: Texts, view: DraftView): PageContent {
     value,
     text: texts.elections.templates[value].name,
   }))
+  // A further ballot paper usually fills a seat, and a further question on one paper is usually a motion.
+  const chosen = draft.paperHeads ? 'one' : 'yes-no'
+
   return [
-    draft.questions.map((_, i) => questionPart(texts, i, view)),
-    selectField({ name: 'template', label: texts.editor.kind, chosen: 'one', options }),
+    drawQuestions(texts, view),
+    selectField({ name: 'template', label: texts.editor.kind, chosen, options }),
     actions(button(texts.draft.addQuestion, 'add-question', 'secondary')),
     !hasRules && remark(texts.decision.noRules),
     draft.paperHeads && hidden('lists', 'papers'),
@@ -177,12 +179,18 @@ function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: Dra
       ? [paragraph(texts.draft.importNow), listFields(texts, errors)]
       : [facts([[texts.voters.count, voters]]), actions(button(texts.voters.title, 'voters', 'secondary'))]
   const hasList = voters !== undefined && draft.electorates === undefined
-  return [
-    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
-    block({ class: 'one-list' }, [heading(texts.voters.title), list]),
+  const hasScale = draft.weightScale !== undefined
+  const rare = [
     accessField(texts, draft, errors),
-    hasRules && quorumFields(texts, draft, errors),
-    hasRules && (!hasList || draft.weightScale !== undefined) && scaleField(texts, draft.weightScale, errors),
+    hasRules && eligibleFields(texts, draft, errors),
+    hasRules && (!hasList || hasScale) && scaleField(texts, draft.weightScale, errors),
+  ]
+
+  return [
+    block({ class: 'one-list' }, list),
+    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
+    hasRules && quorumField(texts, draft, errors),
+    foldedFields(texts.draft.more, rare, hasScale || (draft.eligible ?? draft.exchange) !== undefined),
   ]
 }
 

@@ -39,7 +39,7 @@ export function votersFields(
   const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'
   const value = draft.electorates === undefined ? ofOneList : 'several'
   const names = groupNames(draft).join('\n')
-  return stack([
+  const fields = [
     // An autosave drops the papers while another answer is chosen. This field brings them back.
     hidden('heads', JSON.stringify(draft.paperHeads ?? [])),
     choices({ name: 'lists', legend: t.whoVotes, value, options }),
@@ -47,7 +47,8 @@ export function votersFields(
       { class: 'groups' },
       field({ name: 'groups', label: t.groupNames, hint: t.groupNamesHint, value: names, lines: 5 }, errors),
     ),
-  ])
+  ]
+  return foldedFields(t.severalLists, fields, value !== 'one')
 }
 
 /** Reads whether there are several ballot papers, and returns a head for each question if so. */
@@ -106,9 +107,7 @@ function placeText(zone: string): string {
 export function accessField(texts: Texts, draft: DraftContent, errors: FieldErrors): Html {
   const t = texts.enrolment
   const options = ACCESSES.map((value) => ({ value, ...t.access[value] }))
-  const value = accessOf(draft)
-  const fields = choices({ name: 'access', legend: t.howToEnter, value, options }, errors)
-  return foldedFields(t.howToEnter, fields, value !== 'letters')
+  return choices({ name: 'access', legend: t.howToEnter, value: accessOf(draft), options }, errors)
 }
 
 /**

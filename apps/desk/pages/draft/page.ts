@@ -50,7 +50,7 @@ export const draftPage: DeskPage = electionPage({
     if (election.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
     const draft = await election.folder.draft.read()
     if (isSent(election, draft, request.now)) return fixed(request, election)
-    const { step, into, check } = request.query
+    const { step, into, check, open } = request.query
     // A meeting has one form, and its review follows the list.
     if (draft.meeting)
       return {
@@ -58,7 +58,8 @@ export const draftPage: DeskPage = electionPage({
       }
     const faulty = check === undefined ? undefined : await firstFaulty(request, draft)
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
-    return writing(request, election, { draft, ...(faulty ?? { ...formLocationOf(step, into), errors }) })
+    const location = { ...formLocationOf(step, into), errors, open: Number(open) || undefined }
+    return writing(request, election, { draft, ...(faulty ?? location) })
   },
   submit,
 })
@@ -150,8 +151,9 @@ async function submit(
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
   const context = { texts, hasRules: await takesRules(request), voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
+  const open = Number(form.text('open')) || undefined
   const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<DeskScreen> =>
-    writing(request, election, { step, into, form, draft, errors: found, version })
+    writing(request, election, { step, into, form, draft, errors: found, version, open })
   const seen = form.text('version')
   let saved: DraftContent | undefined
   try {
@@ -168,7 +170,10 @@ async function submit(
   if (Object.keys(errors).length > 0) return again(saved, errors)
   if (pictures.length > 0) await addPictures(request, election.folder, pictures)
   const focus = focusAfter(form, saved)
-  return (await onward(request, election, form, saved)) ?? { goTo: focus ? `${address}#${focus}` : address }
+  // The first number in an element's id is that of its question.
+  const shown = Number(/\d+/.exec(focus ?? '')?.[0] ?? open)
+  const goTo = `${address}${shown > 1 ? `&open=${shown}` : ''}${focus ? `#${focus}` : ''}`
+  return (await onward(request, election, form, saved)) ?? { goTo }
 }
 
 /** Answers a button that leaves the form; undefined for all other buttons. */

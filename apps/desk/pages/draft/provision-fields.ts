@@ -1,7 +1,8 @@
 /** The step "How people vote" of a draft: paper, changes of plans and check numbers. */
 
+import { joinSentences } from '../../../../client/format/index.ts'
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { MAX_REOPEN_MS } from '../../../../core/election/rules/index.ts'
+import { MAX_REOPEN_MS, MIN_EARLY_VOTERS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
@@ -9,7 +10,7 @@ import { findParty } from '../../../office/reading/drafts/draft-trustees.ts'
 import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
 import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
-import { minBallotsOf } from '../../model/draft.ts'
+import { BALLOTS_MIN } from '../../limits.ts'
 import { draftContextOf } from '../../model/draft-context.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
@@ -46,6 +47,7 @@ export interface ProvisionsView extends QuestionsView {
 export function provisionFields(texts: Texts, view: ProvisionsView): PageContent {
   const { draft, errors, hasRules, voters, printers } = view
   const [t, digits] = [texts.provisions, texts.digits.draft]
+  const suggested = suggestedFor(draft, voters)
   const tick = (name: string, label: string, isOn: boolean, more?: PageContent): Html =>
     block({ class: 'option', id: name }, [
       errorAt(name, errors),
@@ -54,21 +56,20 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
     ])
   const option = (name: keyof typeof t.options, value: unknown, more?: PageContent): Html =>
     tick(`has-${name}`, t.options[name], value !== undefined && value !== false, more)
-  const time = (name: 'latest' | 'earliest'): Html =>
-    timeFields(texts, { name, ...t[name], value: textIn(draft[`${name}Closing`]) }, errors)
-  const count = (name: 'leastVoters' | 'spares', suggested: unknown): Html => {
-    const value = textIn(draft[name] ?? suggested)
-    return field({ name, ...t[name], value, ...COUNT }, errors)
+  const time = (name: 'latest' | 'earliest'): Html => {
+    const value = textIn(draft[`${name}Closing`] ?? suggested[`${name}Closing`])
+    return timeFields(texts, { name, label: t[name], value }, errors)
   }
+  const spares = { name: 'spares', ...t.spares, value: textIn(draft.spares ?? suggested.spares), ...COUNT }
   const paper = paperField(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
   const hints: Readonly<Record<string, string>> = { oneBallot: t.oneBallotHint }
   const rare = [
     reopenField(texts, draft),
-    option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', DEFAULT_MIN_VOTERS)]),
+    option('earliest', draft.earliestClosing, time('earliest')),
     SWITCH_NAMES.map((name) => option(name, draft[name], hints[name] && remark(hints[name]))),
-    view.hasEndings === true && leastBallotsField(texts, view),
+    drawMinimum(texts, view),
     printer,
     view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
   ]
@@ -79,7 +80,7 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
     paper,
     heading(t.title),
     paragraph(t.story),
-    option('spares', draft.spares, count('spares', suggestedFor(draft, voters).spares)),
+    option('spares', draft.spares, field(spares, errors)),
     option('latest', draft.latestClosing, time('latest')),
     foldedFields(texts.draft.more, rare, hasRare),
     foldedFields(digits.title, [story, tick('returnCodes', digits.tick, hasDigits)], hasDigits),
@@ -103,9 +104,36 @@ export function paperLocationField({ draft: t }: Texts, value: string): Html {
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
 }
 
-function leastBallotsField(texts: Texts, { draft, errors }: ProvisionsView): Html {
-  const words = { label: texts.publish.leastBallots, hint: texts.provisions.leastVoters.hint }
-  return field({ name: 'leastBallots', ...words, value: textIn(minBallotsOf(draft)), ...COUNT }, errors)
+/** Draws the one minimum of ballots. An older network keeps it only for an early end. */
+function drawMinimum(texts: Texts, { draft, errors, hasEndings }: ProvisionsView): Html {
+  const t = texts.provisions
+  const [name, value] = hasEndings
+    ? ['leastBallots', statedMinimum(draft)]
+    : ['leastVoters', draft.leastVoters]
+  const hint = joinSentences([
+    t.leastVotersHint,
+    t.minimumHint({ count: BALLOTS_MIN, early: DEFAULT_MIN_VOTERS }),
+  ])
+  return field({ name, label: texts.publish.leastBallots, hint, value: textIn(value), ...COUNT }, errors)
+}
+
+/** Returns the minimum that a clerk has chosen. A copy states the desk's default, which is no choice. */
+function statedMinimum({ leastBallots, leastVoters }: DraftContent): unknown {
+  return leastBallots === BALLOTS_MIN && leastVoters !== BALLOTS_MIN ? undefined : leastBallots
+}
+
+/** Reads the minimum for the count and for an early end. A draft keeps two different ones until the field changes. */
+function readMinimum(form: SubmittedForm, draft: DraftContent): Partial<DraftContent> {
+  const hasEndings = form.names.includes('leastBallots')
+  const text = form.text(hasEndings ? 'leastBallots' : 'leastVoters')
+  const typed = text === '' ? undefined : storedNumber(text)
+  const early = typeof typed === 'number' ? Math.max(typed, MIN_EARLY_VOTERS) : undefined
+  const endsEarly = form.text('has-earliest') === 'yes'
+
+  if (!hasEndings) return { leastVoters: endsEarly ? typed : undefined }
+  if (text === textIn(statedMinimum(draft)))
+    return { leastVoters: endsEarly ? (draft.leastVoters ?? early) : undefined }
+  return { leastBallots: typed ?? BALLOTS_MIN, leastVoters: endsEarly ? early : undefined }
 }
 
 function reopenField(texts: Texts, { reopenWithin }: DraftContent): Html {
@@ -147,18 +175,16 @@ export function provisionsFrom(
   const ifTicked = <T>(name: string, value: T): T | undefined =>
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)
-  const least = form.text('leastBallots')
   const paper = form.text('paper') === '' ? paperSetting(draft) : form.text('paper') === 'yes'
   return {
     latestClosing: ifTicked('has-latest', timeFrom(form, 'latest') || latestClosing),
     reopenWithin: ifTicked('has-latest', form.text('reopenWithin') || undefined),
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
-    leastVoters: ifTicked('has-earliest', storedNumber(form.text('leastVoters') || `${DEFAULT_MIN_VOTERS}`)),
+    ...readMinimum(form, draft),
     spares: ifTicked('has-spares', storedNumber(form.text('spares') || textIn(spares))),
     ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, ifTicked(`has-${name}`, true)])),
     maker: ifTicked('has-maker', true),
     returnCodes: ifTicked('returnCodes', true),
-    ...(least !== '' && least !== textIn(minBallotsOf(draft)) && { leastBallots: storedNumber(least) }),
     paper,
     votingOnPaper: undefined,
     paperPlace: paper ? form.text('paperPlace') || undefined : undefined,

@@ -1,8 +1,9 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { findNamedCodeMaker } from '../../../../core/ledger/index.ts'
+import { findNamedCodeMaker, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { listed, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
@@ -76,9 +77,10 @@ async function review(
     return { title, body: [summary, lines, obstacle, rulesLink(texts, uuid)] }
   }
   const { poll } = plan.value
+  const shortList = checkMinimum(plan.value, progress.voters?.voters)
   const signing: SigningView<PublicationPlan> = {
     title,
-    plan: plan.value,
+    plan: { ...plan.value, warnings: [...(plan.value.warnings ?? []), ...shortList] },
     summary,
     more: await moreHtml(texts, election, plan.value),
     button: poll ? t.publishGroups({ count: poll.names.length }) : t.publish,
@@ -87,7 +89,19 @@ async function review(
     sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
     next,
   }
-  return signingPage(request, signing, form)
+  const response = await signingPage(request, signing, form)
+  // The terms have all times, each with its meaning.
+  return 'body' in response ? { ...response, statesDeadline: true } : response
+}
+
+/** Warns if the imported list has fewer voters than the count or an early end needs ballots. */
+function checkMinimum({ content }: PublicationPlan, voters = Infinity): readonly Problem[] {
+  const draft = content.drafts[0]!
+  const { leastBallots = 0, closing } = provisionsOf({ ...draft, draft })
+  const isEarly = voters >= leastBallots && closing !== undefined && closing.earliest < draft.closesAt
+  const least = isEarly ? closing.leastVoters : leastBallots
+  if (voters >= least) return []
+  return [{ code: 'roll-too-short', message: (t) => t.ending.belowMinimum({ voters, least, isEarly }) }]
 }
 
 export function rejectionHtml(

@@ -3,7 +3,7 @@
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import type { Html } from '../../../office/format/html.ts'
+import { type Html, html, typed } from '../../../office/format/html.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -25,8 +25,16 @@ import {
   profileFields,
 } from '../appearance/fields.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, block, heading, remark, stack } from '../frame/components.ts'
-import { button, checkbox, field, fieldGroup, foldedFields, hidden, rowButton } from '../frame/fields.ts'
+import {
+  actions,
+  attributesOf,
+  block,
+  heading,
+  type PageContent,
+  remark,
+  stack,
+} from '../frame/components.ts'
+import { button, checkbox, field, foldedFields, hasMistake, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { type FieldPosition, shownNumber } from './field-errors.ts'
@@ -42,6 +50,7 @@ import {
   decisionFrom,
   irregularMarksField,
   irregularMarksFrom,
+  type QuestionFormView,
   rareDecisionFields,
 } from './rule-fields.ts'
 
@@ -50,6 +59,8 @@ export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'>
   readonly hasRules: boolean
   /** Whether a lot can decide the ties of rankings and grades. */
   readonly hasLots?: boolean
+  /** The number of the question whose fields are shown. */
+  readonly open?: number | undefined
   /** The submitted form, if the page answers one. */
   readonly form?: SubmittedForm
 }
@@ -60,7 +71,27 @@ export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'>
  */
 const UNSHOWN = { plain: ['min'], counted: ['method', 'seats', 'points', 'ties', 'blank'] }
 
-export function questionPart(texts: Texts, i: number, view: QuestionsView): Html {
+/** Draws the open question with its fields, and each other one as a line. Questions with errors are all open. */
+export function drawQuestions(texts: Texts, view: QuestionsView): PageContent {
+  const { draft, open = 1 } = view
+  const parts = draft.questions.map((_, i) => stack(drawQuestionFields(texts, i, view)))
+  const isWrong = parts.some(hasMistake)
+
+  const folds = parts.map((fields, i) => {
+    const number = i + 1
+    const title = parts.length === 1 ? texts.draft.question : texts.draft.questionOf({ number })
+    const text = html`<span class="excerpt" dir="auto">${typed(draft.questions[i]!.question)}</span>`
+    // A browser opens only one of the folds that share a name.
+    const state = isWrong
+      ? { open: hasMistake(fields) }
+      : { name: 'question', open: number === Math.min(open, parts.length) }
+    return html`<details class="part question"${attributesOf(state)}>
+<summary id="summary-${number}">${heading(title)} ${text}</summary>${fields}</details>`
+  })
+  return [hidden('open', `${open}`), folds]
+}
+
+function drawQuestionFields(texts: Texts, i: number, view: QuestionsView): PageContent {
   const { draft, errors, hasRules } = view
   const t = texts.draft
   const asked = bareOf(draft.questions[i]!)
@@ -68,50 +99,66 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
   const count = draft.questions.length
   const hasLists = 'lists' in draft.questions[i]!
   const ruled = hasRules && !isCounted(asked) && { texts, question: asked, number, errors, hasLists }
-  const isMotion = 'motion' in asked
-  const rule = !hasLists && ruleField(texts, asked, number, errors)
-  const answers = answersOf(draft.questions[i]!).map((answer, k) =>
-    block({ class: 'answer' }, [
-      answerRow(texts, [number, k + 1], answer, asked.answers.length, errors),
-      ruled && !hasLists && costField(ruled, k),
-      ruled && cannotWinField(ruled, k),
-      hasRules && profileFields(texts, [number, k + 1], answer, view),
-      candidatesPart(texts, [number, k + 1], answer, view),
-    ]),
-  )
-  return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
+  const isYesOrNo = 'motion' in asked && asked.answers.length === 2
+  const answers = [drawAnswers(texts, i, view, ruled), !hasLists && ruleField(texts, asked, number, errors)]
+
+  return [
     hasRules && paperFields(texts, view, number),
     field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
-    answers,
-    actions(
-      button(hasLists ? texts.editor.parties.addList : t.addAnswer, `add-answer-${number}`, 'secondary'),
-      ruled && abstainButton(ruled),
-      answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
-    ),
-    !hasLists &&
-      pasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
-    hasLists && hidden(`parties-${number}`, 'yes'),
-    !isMotion && rule,
+    !isYesOrNo && answers,
     ruled && decisionFields(ruled),
-    isCounted(asked) &&
-      countedTieFields({ texts, number, errors }, asked, view.hasLots ? drawsLot(asked, draft) : undefined),
     foldedFields(t.more, [
-      isMotion && rule,
+      isYesOrNo && answers,
       hasLists && remark(textOf((all) => all.draft['lists-need-candidate'], texts.tag)),
       !hasLists && !isCounted(asked) && checkbox(`blank-${number}`, t.blank, asked.blank),
       ruled && rareDecisionFields(ruled),
-      hasRules && [
-        isCounted(asked) && irregularMarksField(texts, asked, number),
-        presentationFields(texts, i, view),
+      isCounted(asked) && [
+        countedTieFields({ texts, number, errors }, asked, view.hasLots ? drawsLot(asked, draft) : undefined),
+        hasRules && irregularMarksField(texts, asked, number),
       ],
+      hasRules && presentationFields(texts, i, view),
     ]),
     count > 1 &&
       block({ class: 'moves' }, [
         arrows(`question-${number}`, i, count, (way) => texts.editor.moveQuestion[way]({ number })),
         button(t.removeQuestion({ number }), `remove-question-${number}`, 'plain'),
       ]),
-  ])
+  ]
+}
+
+/** Draws the answers or party lists of question `i`, and the ways to add more. */
+function drawAnswers(
+  texts: Texts,
+  i: number,
+  view: QuestionsView,
+  ruled: QuestionFormView | false,
+): PageContent {
+  const { draft, errors, hasRules } = view
+  const number = i + 1
+  const hasLists = 'lists' in draft.questions[i]!
+  const answers = answersOf(draft.questions[i]!)
+  const add = hasLists ? texts.editor.parties.addList : texts.draft.addAnswer
+
+  return [
+    answers.map((answer, k) =>
+      block({ class: 'answer' }, [
+        answerRow(texts, [number, k + 1], answer, answers.length, errors),
+        ruled && !hasLists && costField(ruled, k),
+        ruled && cannotWinField(ruled, k),
+        hasRules && profileFields(texts, [number, k + 1], answer, view),
+        candidatesPart(texts, [number, k + 1], answer, view),
+      ]),
+    ),
+    actions(
+      button(add, `add-answer-${number}`, 'secondary'),
+      ruled && abstainButton(ruled),
+      answers.length > 2 && button(texts.editor.sort, `sort-${number}`, 'plain'),
+    ),
+    hasLists
+      ? hidden(`parties-${number}`, 'yes')
+      : pasteFields(texts, `${number}`, hasRules ? ['answer', 'statement', 'cost'] : ['answer'], view),
+  ]
 }
 
 /** Draws the row of an answer, a list or a candidate. `count` includes its neighbours. */

@@ -11,7 +11,7 @@ import {
 } from '../../../office/reading/drafts/shares.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { block } from '../frame/components.ts'
+import { block, type PageContent } from '../frame/components.ts'
 import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
@@ -106,34 +106,35 @@ export function shareFrom(form: SubmittedForm, name: string): string | undefined
     .join(' ')
 }
 
-/** Draws the fields for the election's quorum, and for the number of people who may vote. */
-export function quorumFields(
-  texts: Texts,
-  { quorum, eligible, exchange }: DraftContent,
+/** Draws the election's quorum. If it is missed, no question is decided. */
+export function quorumField(texts: Texts, { quorum }: DraftContent, errors: FieldErrors): Html {
+  const label = texts.decision.quorumOfAll
+  return shareFields(texts, { kind: 'quorum', name: 'quorum', label, written: quorum }, errors)
+}
+
+/** Draws the fields for the number and the weight of the people who may vote. */
+export function eligibleFields(
+  { decision: t }: Texts,
+  { eligible }: DraftContent,
   errors: FieldErrors,
-): Html {
-  const t = texts.decision
+): PageContent {
   const { people = eligible, weight } = fieldsIn(eligible)
   const more = { class: 'amount', inputmode: 'numeric' }
-  const fields = [
-    shareFields(texts, { kind: 'quorum', name: 'quorum', label: t.quorum, written: quorum }, errors),
+  return [
     field({ name: 'eligible', label: t.eligible, hint: t.eligibleHint, value: textIn(people), more }, errors),
     field(
       { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
       errors,
     ),
   ]
-  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange) !== undefined)
 }
 
 /** Draws the field for the parts of one vote. Only an administrator without the list of voters needs it. */
 export function scaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
-  const value = textIn(scale)
-  const input = field({ name: 'weightScale', ...t.weightScale, value, ...COUNT }, errors)
-  return foldedFields(t.withoutList, input, value !== '')
+  return field({ name: 'weightScale', ...t.weightScale, value: textIn(scale), ...COUNT }, errors)
 }
 
-/** Reads the fields that `quorumFields` and `scaleField` draw. */
+/** Reads the fields that `quorumField`, `eligibleFields` and `scaleField` draw. */
 export function quorumFrom(form: SubmittedForm): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
   const quorum = shareFrom(form, 'quorum')
   const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>

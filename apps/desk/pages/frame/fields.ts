@@ -130,7 +130,12 @@ export function errorAt(name: string, errors: FieldErrors): Html | undefined {
 /** Folds fields away, unless one of them has an error. */
 export function foldedFields(summary: HtmlPart, content: PageContent, isOpen = false): Html {
   const fields = stack(content)
-  return details(summary, fields, isOpen || fields.text.includes('<span class="mistake"'))
+  return details(summary, fields, isOpen || hasMistake(fields))
+}
+
+/** Whether one of these fields has an error message. */
+export function hasMistake(fields: Html): boolean {
+  return fields.text.includes('<span class="mistake"')
 }
 
 /** Lists all error messages at the top of a page. Each message links to its field. */

@@ -130,7 +130,7 @@ async function screenOf(
     return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
   const labels = {
     motions: t.motions,
-    leastVoters: { ...texts.provisions.leastVoters, label: t.leastVoters },
+    leastVoters: { label: t.leastVoters, hint: texts.provisions.leastVotersHint },
   }
   const { organiser } = await organiserFile(request.folder).read()
   const files = await filesForForm({ organiser }, request.folder.path)

@@ -13,6 +13,14 @@ export function followForm(form: HTMLFormElement): void {
   document
     .getElementById('zone')
     ?.addEventListener('change', () => document.getElementById('clocks')?.remove())
+  for (const [i, fold] of form.querySelectorAll<HTMLDetailsElement>('.question').entries())
+    fold.addEventListener('toggle', () => {
+      // A button then returns to this question, and a closed question shows its newest text.
+      if (fold.open) (form.elements.namedItem('open') as HTMLInputElement).value = `${i + 1}`
+      const { value } = form.elements.namedItem(`question-${i + 1}`) as HTMLTextAreaElement
+      fold.querySelector('.excerpt')!.textContent = value
+    })
+
   const frame = document.querySelector<HTMLIFrameElement>('iframe[data-previews]')
   if (frame === null) return
   const tell = (news: PreviewNews): void => frame.contentWindow?.postMessage(news, location.origin)

@@ -24,12 +24,13 @@ export async function publish({ pat }: TownScene, list: string): Promise<string>
   await typeTime(pat, 'Voting begins', [dayIn(2), '09:00'])
   await typeTime(pat, 'Voting ends', [dayIn(4), '13:00'])
   await continueTo(pat, 'Voters')
+  await pat.unfold('Several ballot papers')
   await tick(pat, page.getByLabel('several ballot papers'))
   await importList(pat, list, VOTERS.length)
   for (const [i, { name, ward, question, answers }] of PAPERS.entries()) {
     if (answers[0] === 'Yes') await choose(pat, page.getByLabel('Kind of a further question'), 'Yes or no')
     if (i > 0) await pat.click('Add a question')
-    const part = page.locator('fieldset.part').nth(i)
+    const part = page.locator('.question').nth(i)
     await part.waitFor()
     await page.waitForLoadState()
     const texts = [

@@ -31,6 +31,11 @@ for (const button of document.querySelectorAll<HTMLElement>('[data-copies]')) {
   })
 }
 
+for (const button of document.querySelectorAll<HTMLElement>('[data-prints]')) {
+  button.hidden = false
+  button.addEventListener('click', () => print())
+}
+
 // Focus the field that a button has added or moved.
 const target = document.getElementById(location.hash.slice(1))
 for (const fold of document.querySelectorAll('details')) fold.open ||= fold.contains(target)

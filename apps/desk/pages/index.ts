@@ -47,6 +47,7 @@ import { attendanceFilePage, attendancePage } from './polling/attendance.ts'
 import { paperFilePage } from './polling/others.ts'
 import { paperPage } from './polling/paper.ts'
 import { paperCodesPage } from './polling/paper-codes.ts'
+import { paperFormsPage } from './polling/paper-forms.ts'
 import { retractStrikePage } from './polling/retract.ts'
 import { strikePage } from './polling/strike.ts'
 import { unstrikePage } from './polling/unstrike.ts'
@@ -138,6 +139,7 @@ export const PAGES: readonly DeskPage[] = [
   withNextTask(sparesPage),
   withNextTask(paperPage),
   paperCodesPage,
+  paperFormsPage,
   strikePage,
   retractStrikePage,
   unstrikePage,

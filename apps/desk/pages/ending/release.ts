@@ -41,6 +41,7 @@ import { announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
+import { isPlain } from '../../model/paper/joined-acts.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
 import { votersHomeOf } from '../../model/spares.ts'
@@ -54,6 +55,7 @@ import { namesOf } from '../elections/standing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
+  details,
   facts,
   heading,
   link,
@@ -179,10 +181,42 @@ async function answerForOthers(
   )
 }
 
+/** What the registrar signs just before a release, with the same click. */
+interface PriorActs {
+  /** Returns a record as it will be after these acts. */
+  readonly expect: (record: ElectionRecord) => ElectionRecord
+  /** The id of the election whose ticked voters they strike off. */
+  readonly strikesIn?: string | undefined
+}
+
+const NO_ACTS: PriorActs = { expect: (record) => record }
+
+/** Plans a release with all checks of its page. Returns undefined unless that page would show only the figures. */
+export async function planPlainRelease(
+  request: DeskPageRequest,
+  election: DeskElection,
+  prior: PriorActs = NO_ACTS,
+): Promise<AnyPlan | undefined> {
+  const { now } = request
+  const group = await readGroupAt(request, election)
+  const signer = { publicKey: election.snapshot.registrar! }
+  const all = currentRecords(group).map(prior.expect)
+  const isDue = requestsOf(all, now).some(
+    ({ kind, record }) => kind === 'release' && registrarSeatOf(record, signer.publicKey) >= 0,
+  )
+  if (!isDue || findPriorCancellation(group, signer, now)) return undefined
+
+  const known = await loadFacts(request, group, prior)
+  if ('obstacle' in known) return undefined
+  const plan = await addConsequences(request, planRelease(all, signer, { ...known, group: all, now }))
+  return isPlain(plan) && plan.requests.length > 0 ? plan : undefined
+}
+
 /** Loads what the checks of a release need, or else draws the work that must come first. */
 async function loadFacts(
   request: DeskPageRequest,
   group: ElectionGroup,
+  { expect, strikesIn }: PriorActs = NO_ACTS,
 ): Promise<ReleaseFacts<KnownVoter> | { readonly obstacle: PageContent }> {
   const all = currentRecords(group)
   const closed = all.filter(awaitsCount)
@@ -190,14 +224,14 @@ async function loadFacts(
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
-    const obstacle = await strikesHtml(request, home)
+    const obstacle = await strikesHtml(request, home, home.uuid === strikesIn)
     if (obstacle) return { obstacle }
     homes.push(home)
   }
 
   const { client } = await request.network!.connection()
   const known = await loadReleaseFacts(client, group, registersOf(request, homes))
-  const uncounted = all.filter(awaitsTotals)
+  const uncounted = all.map(expect).filter(awaitsTotals)
   return uncounted.length > 0 && known.missed.length === 0
     ? { obstacle: totalsHtml(request, uncounted) }
     : known
@@ -264,7 +298,7 @@ async function signing(
       hasPaper && doubtful.length === 0 && paragraph(t.compare),
       hasDeadline && paragraph(t.release),
     ],
-    more: hasPaper && mendsHtml(request, election.uuid, [election.slowest!.record]),
+    more: hasPaper && details(t.mend, mendsHtml(request, election.uuid, [election.slowest!.record])),
     button: title,
   }
   const response = await signingPage(request, page, form)
@@ -286,10 +320,14 @@ function mendsHtml(
 }
 
 /** Leads to the strikes that this registrar must still sign; undefined if there are none. */
-async function strikesHtml(request: DeskPageRequest, home: DeskElection): Promise<PageContent> {
+async function strikesHtml(
+  request: DeskPageRequest,
+  home: DeskElection,
+  signsTicks: boolean,
+): Promise<PageContent> {
   const { texts } = request
   const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
-  if (needsOwnSignature(home.snapshot.files.paper))
+  if (!signsTicks && needsOwnSignature(home.snapshot.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
   return (await lapsedIn(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
 }

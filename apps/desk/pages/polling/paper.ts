@@ -15,12 +15,14 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
+import { html, listed, userText } from '../../../office/format/html.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
+import { canJoinActs, planJoinedStrikes } from '../../model/paper/joined-acts.ts'
 import { findDoubleVoters, lapsedIn, lateIn, unconfirmedIn } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
@@ -59,7 +61,7 @@ import {
   section,
   stack,
 } from '../frame/components.ts'
-import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
+import { button, electionForm, field, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
@@ -74,6 +76,7 @@ import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
+import { drawFormLinks } from './paper-forms.ts'
 import { importFormHtml, mapList, previewScreen, takeList } from './paper-list.ts'
 import { canRetract, lapsedHtml } from './retract.ts'
 import { rankingsHtml } from './strike.ts'
@@ -89,11 +92,10 @@ const COUNTDOWN_MS = 48 * 3_600_000
 /** Maximum number of recently ticked voters that the page shows. */
 const LATEST = 5
 
-export const paperPage: DeskPage = electionPage({ path: 'paper', show: screenOf, submit })
+export const paperPage: DeskPage = electionPage({ path: 'paper', show: showPaper, submit })
 
 /** The page shows one task: ticking off, opening a registrar's file, or saving the own one. */
-const VIEWS = ['tick', 'take-over', 'handover'] as const
-type View = (typeof VIEWS)[number]
+type View = 'tick' | 'take-over' | 'handover'
 
 const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
   'awaits-me': 'take-over',
@@ -102,96 +104,141 @@ const VIEW_OF_STEP: Partial<Record<PaperStep, View>> = {
   lapsed: 'tick',
 }
 
-async function screenOf(
+async function showPaper(
   request: DeskPageRequest,
   election: DeskElection,
   outcome: SearchResult = {},
   wanted: string | undefined = request.query.view,
 ): Promise<DeskScreen> {
-  const { texts, now } = request
-  const { uuid, reading, snapshot, folder } = election
+  const { texts } = request
   const { errors = {} } = outcome
-  const t = texts.paper
-  const common = { title: t.title, errors }
-  const record = pollingRecord(election)
-  if (record === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
-  if (isDraft(record) || hasEndedWithoutResult(record))
-    return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
-  if (hasNoPaper(election)) return { ...common, body: paragraph(texts.ending.noPaper) }
-  if (!isRegistrar(snapshot)) return { ...common, body: paragraph(t.notRegistrar) }
-  const file = await paperFileOf(folder).read()
+  const common = { title: texts.paper.title, errors }
+  const obstacle = findObstacle(texts, election)
+  if (obstacle !== undefined) return { ...common, body: paragraph(obstacle) }
+
+  const file = await paperFileOf(election.folder).read()
   const status = await checkedStatus(request, election)
-  const { step } = status
-  if (hasCountBegun(record) && step !== 'uncopied') {
+  const notices = listNotices(request, election, status)
+  if (status.step === 'uncopied')
+    return { ...common, notices, body: await askAboutCopy(request, election, file) }
+  if (hasCountBegun(pollingRecord(election)!)) {
+    const { uuid } = election
     const search = [unclearHtml(request, uuid, file), searchForm(texts, 'paper', uuid, errors), outcome.found]
-    return {
-      ...common,
-      body: [heading(t.lateTitle), step ? search : await lateHtml(request, election, file)],
-    }
+    const late = status.step ? search : await lateHtml(request, election, file)
+    return { ...common, body: [heading(texts.paper.lateTitle), late] }
   }
+
   const electorate = await paperElectorateOf(election)
-  // The question about a list depends on whether the earlier paper ballots count.
-  if (electorate !== undefined && file.offered !== undefined && step !== 'uncopied')
-    return previewScreen(request, election, electorate, file)
-  const asOf =
-    reading.problem && texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })
-  const notices: ScreenNotice[] = [
+  if (electorate && file.offered) return previewScreen(request, election, electorate, file)
+
+  const views = listViews(texts, election, status, electorate !== undefined)
+  const view =
+    [...views.keys()].find((one) => one === wanted) ?? (status.step && VIEW_OF_STEP[status.step]) ?? 'tick'
+  views.delete(view)
+  const body = [
+    status.step === 'lapsed'
+      ? lapsedHtml(texts, election.uuid)
+      : status.sent > 0 && paragraph(texts.paper.struck({ count: status.sent })),
+    view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
+    view === 'take-over' && (await takeOverHtml(request, election.uuid, errors)),
+    view === 'handover' && (await saveHtml(request, election, errors)),
+    drawOtherWays(texts, election, status, views),
+  ]
+  return { ...common, notices, body }
+}
+
+/** Says why this desk can tick off nobody; undefined if it can. */
+function findObstacle(texts: Texts, election: DeskElection): string | undefined {
+  const record = pollingRecord(election)
+  if (record === undefined) return texts.errors['no-peer']
+  if (isDraft(record) || hasEndedWithoutResult(record)) return texts.elections.obstacles['not-ready']
+  if (hasNoPaper(election)) return texts.ending.noPaper
+  return isRegistrar(election.snapshot) ? undefined : texts.paper.notRegistrar
+}
+
+function listNotices(
+  { texts, now }: DeskPageRequest,
+  election: DeskElection,
+  status: PaperStatus,
+): ScreenNotice[] {
+  const { problem, readAt } = election.reading
+  const asOf = problem && texts.elections.asOf({ time: formatOf(texts).recentTime(readAt!, now) })
+  return [
     riskNotice(texts, election, status),
     { rank: 'know', when: asOf !== undefined, content: paragraph(asOf) },
   ]
-  if (step === 'uncopied') {
-    const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
-    const copy = recordsOf(election).find((_, i) => each[i]!.step === step) ?? record
-    const { ticks: voters } = await uncopiedVoters(request, uuid, [copy])
-    const names = voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false)))
-    const isCarried = file.carried?.[copy.draft.uuid] !== undefined
-    const form = electionForm('paper', uuid, [
+}
+
+/** Asks whether the paper ballots from before a correction still count. */
+async function askAboutCopy(
+  request: DeskPageRequest,
+  election: DeskElection,
+  file: PaperFile,
+): Promise<PageContent> {
+  const { texts } = request
+  const t = texts.paper
+  const { uuid } = election
+  const each = await Promise.all(recordsOf(election).map((one) => paperStatus(request, uuid, [one])))
+  const copy = recordsOf(election).find((_, i) => each[i]!.step === 'uncopied') ?? pollingRecord(election)!
+  const { ticks: voters } = await uncopiedVoters(request, uuid, [copy])
+  const isCarried = file.carried?.[copy.draft.uuid] !== undefined
+
+  return [
+    election.papers && heading(userText(copy.draft.name)),
+    electionForm('paper', uuid, [
       hidden('copy', copy.draft.uuid),
       paragraph(isCarried ? texts.ending.carries({ isCarried }) : t.uncopied),
       actions(button(t.carry, 'carry'), button(t.noCarry, 'no-carry', 'secondary')),
-    ])
-    return { ...common, notices, body: [election.papers && heading(userText(copy.draft.name)), form, names] }
-  }
-  const hasOthers = record.draft.registrars.length > 1
-  const titles = {
-    tick: t.tick,
-    'take-over': (hasOthers || electorate === undefined) && t.takeOver,
-    handover: hasOthers && status.sent > 0 && t.saveFile,
-  }
-  const offered = VIEWS.filter((one) => titles[one])
-  const view = offered.find((one) => one === wanted) ?? (step && VIEW_OF_STEP[step]) ?? 'tick'
+    ]),
+    voters.length > 0 && list(voters.map((voter) => nameHtml(texts, voter, false))),
+  ]
+}
+
+/** Returns the views that this registrar needs, with their titles. */
+function listViews(
+  { paper: t }: Texts,
+  election: DeskElection,
+  { sent }: PaperStatus,
+  hasRegister: boolean,
+): Map<View, string> {
+  const hasOthers = pollingRecord(election)!.draft.registrars.length > 1
+  const views = new Map<View, string>([['tick', t.tick]])
+  if (hasOthers || !hasRegister) views.set('take-over', t.takeOver)
+  if (hasOthers && sent > 0) views.set('handover', t.saveFile)
+  return views
+}
+
+/** Leads to the other `views`, and to the ways of taking a strike back. */
+function drawOtherWays(
+  texts: Texts,
+  election: DeskElection,
+  { step, sent }: PaperStatus,
+  views: ReadonlyMap<View, string>,
+): PageContent {
+  const t = texts.paper
+  const { uuid } = election
+  const addressOf = (view: View): string => linkTo('paper', { election: uuid, view })
   // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
-  const swaps = status.sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
-  const buttons: Html[] = []
-  const links: Html[] = []
-  for (const other of offered.filter((one) => one !== view)) {
-    const [to, text] = [linkTo('paper', { election: uuid, view: other }), `${titles[other]}`]
-    if (swaps && other !== 'tick') buttons.push(linkButton(to, text, 'secondary'))
-    else links.push(link(to, text))
-  }
-  if (canRetract(election) && status.sent > 0 && step !== undefined && step !== 'lapsed')
-    links.push(link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title))
-  if (recordsOf(election).some(takesUnstrikes))
-    links.push(link(linkTo('unstrike', { election: uuid }), texts.unstrike.agreed))
+  const swaps = sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
+  const urgent = [...views].filter(([view]) => swaps && view !== 'tick')
+  const others = [...views].filter(([view]) => !swaps || view === 'tick')
+  const canTakeBack = canRetract(election) && sent > 0 && step !== undefined && step !== 'lapsed'
   const dismissal = [
     hidden('counters', countersOf(recordsOf(election))),
     button(t.dismiss, 'dismiss', 'secondary'),
   ]
-  return {
-    ...common,
-    notices,
-    body: [
-      step === 'lapsed'
-        ? lapsedHtml(texts, uuid)
-        : status.sent > 0 && paragraph(t.struck({ count: status.sent })),
-      view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
-      view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
-      view === 'handover' && (await saveHtml(request, election, errors)),
-      buttons.length > 0 && actions(buttons),
-      links.length > 0 && list(links),
-      step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
-    ],
-  }
+
+  return [
+    urgent.length > 0 &&
+      actions(urgent.map(([view, title]) => linkButton(addressOf(view), title, 'secondary'))),
+    list([
+      ...others.map(([view, title]) => link(addressOf(view), title)),
+      canTakeBack && link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title),
+      recordsOf(election).some(takesUnstrikes) &&
+        link(linkTo('unstrike', { election: uuid }), texts.unstrike.agreed),
+    ]),
+    step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
+  ]
 }
 
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
@@ -249,22 +296,24 @@ async function tickHtml(
   const t = texts.paper
   const people = await paperPeopleOf(election)
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
+  const isFirst = file.sent.length + file.waiting.length === 0
+  const search = [
+    field({ name: 'name', label: texts.voting.name, type: 'search', more: { autocomplete: 'off' } }, errors),
+    actions(button(t.tick, 'tick', 'secondary')),
+  ]
   const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
   return [
-    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, snapshot.slowest!.record)],
+    isFirst && [paragraph(t.story), rankingsHtml(texts, snapshot.slowest!.record)],
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await otherListHtml(request, election),
     people === undefined
       ? noRegisterHtml(request, election)
-      : section({ id: 'tick', tabindex: '-1' }, [
-          heading(t.tick),
-          searchForm(texts, 'paper#tick', uuid, errors),
-          found,
-        ]),
+      : section({ id: 'tick', tabindex: '-1' }, [electionForm('paper#tick', uuid, search), found]),
     unclearHtml(request, uuid, file),
-    waitingHtml(request, uuid, file, people),
+    waitingHtml(request, election, file, people),
     sourcesHtml(request, uuid, file),
     people && importFormHtml(request, uuid, errors),
+    isFirst && drawFormLinks(texts, uuid),
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
     !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
@@ -272,12 +321,15 @@ async function tickHtml(
 
 function waitingHtml(
   { texts }: DeskPageRequest,
-  uuid: string,
+  election: DeskElection,
   file: PaperFile,
   people: readonly RegisteredVoter[] | undefined,
-): Html {
+): PageContent {
   const t = texts.paper
+  const { uuid } = election
   const waiting = waitingIn(file)
+  if (waiting.length === 0) return undefined
+
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)
   const rows = latest.map((voter) => {
@@ -287,15 +339,14 @@ function waitingHtml(
       electionForm('paper', uuid, [hidden('voter', tickOf(voter)), untick]),
     ])
   })
-  const onlyLatest = waiting.length > LATEST ? paragraph(t.latest({ count: LATEST })) : undefined
-  const tickedOff = stack([
-    paragraph(linkButton(linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length }))),
-    onlyLatest,
-    list(rows, 'batches'),
-  ])
+  const review = [linkTo('strike', { election: uuid }), t.goOn({ count: waiting.length })] as const
+  const count = linkButton(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
+
   return section({ id: 'waiting', tabindex: '-1' }, [
-    heading(waiting.length === 0 ? t.nobodyWaiting : t.waiting({ count: waiting.length })),
-    waiting.length > 0 && tickedOff,
+    heading(t.waiting({ count: waiting.length })),
+    waiting.length > LATEST && paragraph(t.latest({ count: LATEST })),
+    list(rows, 'batches'),
+    canJoinActs(election) ? actions(count, link(...review)) : actions(linkButton(...review)),
   ])
 }
 
@@ -327,16 +378,18 @@ async function submit(
   // already received a paper ballot and must be struck off.
   const isBarred = (file: PaperFile): boolean => unclear === '' && hasNamelessCodes(file, people)
   const barred = { errors: { name: texts.paperCodes.afterCodes } }
-  if (does === 'find' && isBarred(await paper.read())) return screenOf(request, election, barred, 'tick')
-  if (does === 'find') {
+  const named = does === 'tick' ? await findByWholeName(election, electorate, form.text('name')) : undefined
+  const credential = named?.credential ?? form.text('voter')
+  if (does === 'find' || (does === 'tick' && named === undefined)) {
+    if (isBarred(await paper.read())) return showPaper(request, election, barred, 'tick')
     const result = await find(request, election, electorate, form)
     return unclear === ''
-      ? screenOf(request, election, result, 'tick')
+      ? showPaper(request, election, result, 'tick')
       : searchScreen(texts, uuid, unclear, result)
   }
   if (does === 'handover') {
     const saved = await saveFile(request, election, form)
-    return 'errors' in saved ? screenOf(request, election, saved, does) : saved
+    return 'errors' in saved ? showPaper(request, election, saved, does) : saved
   }
   // A tick cannot be removed while voters are being struck off.
   if (does.startsWith('untick') && request.work.at(goTo)?.state === 'running') return { goTo }
@@ -346,27 +399,42 @@ async function submit(
     await carryOver(request, election, does === 'carry', form.text('copy'))
   else if (does === 'dismiss') await paper.change((file) => ({ ...file, dismissed: form.text('counters') }))
   else if (does === 'drop') await paper.change((file) => ticked(file, [], [unclear]))
-  else if (form.text('voter') !== '') {
-    const chosen = people.filter(({ credential }) => credential === form.text('voter'))
+  else if (credential !== '') {
+    const chosen = people.filter((voter) => voter.credential === credential)
     const ticksIn = (file: PaperFile) =>
       election.papers && unclear !== '' ? dated(file, unclear, chosen) : votingNow(election, chosen)
     const after = await paper.change((file) =>
       isBarred(file) || chosen.length === 0 ? file : ticked(file, ticksIn(file), [unclear]),
     )
-    if (isBarred(after)) return screenOf(request, election, barred, 'tick')
+    if (isBarred(after)) return showPaper(request, election, barred, 'tick')
     // Focus the search field for the next voter.
     return { goTo: `${goTo}#name` }
   } else if (does === 'take-over') {
     const errors = await takeOver(request, election, electorate, form)
-    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, does)
-    return { goTo: linkTo('strike', { election: uuid }) }
+    if (Object.keys(errors).length > 0) return showPaper(request, election, { errors }, does)
+    const joins = canJoinActs(election) && typeof (await planJoinedStrikes(request, election)) === 'object'
+    return { goTo: linkTo(joins ? 'totals' : 'strike', { election: uuid }) }
   } else {
     const question = await mapList(request, election, electorate, form)
     if (question !== undefined) return question
     const errors = await takeList(request, election, electorate, form)
-    if (Object.keys(errors).length > 0) return screenOf(request, election, { errors }, 'tick')
+    if (Object.keys(errors).length > 0) return showPaper(request, election, { errors }, 'tick')
   }
   return { goTo }
+}
+
+/** Returns the voter with exactly this name, if the search finds nobody else and the voter can be ticked off. */
+async function findByWholeName(
+  { folder, snapshot }: DeskElection,
+  { people, absent }: DeskElectorate,
+  name: string,
+): Promise<RegisteredVoter | undefined> {
+  const [voter, ...others] = findPeople(people, name)
+  if (voter === undefined || others.length + findPeople(absent, name).length > 0) return undefined
+
+  const isTicked = tickedIn(await paperFileOf(folder).read(), copiesAmong(recordsOf(snapshot)))
+  const isNamed = nameKey(voter.name) === nameKey(name)
+  return isNamed && voter.revoked !== 'removed' && !isTicked(voter) ? voter : undefined
 }
 
 /** Searches for people by name, so that the clerk can select the right person and tick that person off. */

@@ -41,6 +41,7 @@ import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,
   block,
+  details,
   facts,
   heading,
   type LabelledValue,
@@ -147,14 +148,16 @@ function linesField(texts: Texts, { key, question }: RankedField, value: string,
     paragraph(t.linesStory({ kind })),
     list(question.answers.map(userText)),
     grades.length > 0 && paragraph(listed(grades)),
-    facts([
-      shown(boxes, listed(ballotParts(question, example, t.blank))),
-      hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
-      shown(`12 x ${boxes}`, t.twelveBallots),
-      shown('-', t.blank),
+    facts([shown(boxes, listed(ballotParts(question, example, t.blank)))]),
+    details(t.otherLines, [
+      facts([
+        hasSingleDigits(question) && shown(boxes.replaceAll(' ', ''), t.sameBallot),
+        shown(`12 x ${boxes}`, t.twelveBallots),
+        shown('-', t.blank),
+      ]),
+      remark(t.asWritten),
     ]),
-    remark(t.asWritten),
-    field({ name: key, label: t.ballotLines, value, lines: 12, more }, errors),
+    field({ name: key, label: t.ballotLines, value, lines: 8, more }, errors),
     paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
   ])
 }
@@ -213,8 +216,11 @@ export function typingErrors(texts: Texts, counting: TotalsProgress, fields: Tot
   const errors: Record<string, string> = {}
   for (const row of rowsLeft(sheet, typed)) {
     const scale = rowScale(sheet, row)
-    if (numberIn(fields[row.key] ?? '', scale) === undefined)
-      errors[row.key] = scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber
+    if (numberIn(fields[row.key] ?? '', scale) !== undefined) continue
+    const label = [sheet.questions[row.question ?? -1]?.question, ...labelParts(sheet, row, t)]
+      .join(' ')
+      .trim()
+    errors[row.key] = `${label}: ${scale ? t.noVotes({ step: votesText(1, scale) }) : t.noNumber}`
   }
   for (const { key, question } of rankedLeft(sheet, typed)) {
     const unread = linesIn(question, fields[key] ?? '').filter(({ pile }) => pile === undefined)

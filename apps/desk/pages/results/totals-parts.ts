@@ -1,31 +1,22 @@
-/** Draws the typed totals of the paper ballots: the view before the registrar signs, and the view afterwards. */
+/** Draws the signed totals of the paper ballots, and the parts that the form and the signing page share. */
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
-import {
-  type JointTotalsPlan,
-  joinTotals,
-  planTotals,
-  signJointTotals,
-  type TotalsPlan,
-} from '../../../office/plans/paper/paper-count.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { planTotals, type TotalsPlan } from '../../../office/plans/paper/paper-count.ts'
 import { countPiledBallots } from '../../../office/reading/ballots/paper-figures.ts'
 import { lastTotals, totalsOutcome } from '../../../office/reading/chain/totals-status.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
-import { rankedOf, totalsOf } from '../../model/paper/double-entry.ts'
+import { rankedOf } from '../../model/paper/double-entry.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { jointRecords } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
-import type { SubmittedForm } from '../forms.ts'
 import { details, heading, lead, list, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { type SigningView, signingPage } from '../frame/signing.ts'
-import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
+import type { DeskPageRequest } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
 /** Names a ballot paper, if the vote has several. */
@@ -50,63 +41,6 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: To
   return stack(notes)
 }
 
-/** Shows the typed totals for signing, or signs them. */
-export function signing(
-  request: DeskPageRequest,
-  election: DeskElection,
-  all: readonly TotalsProgress[],
-  form?: SubmittedForm,
-): Promise<PageResponse> {
-  const { texts } = request
-  const t = texts.paperTotals
-  const namesOf = (some: readonly TotalsProgress[]): readonly string[] =>
-    some.map(({ record }) => record.draft.name)
-  const papers = all.filter(({ step }) => step === 'sign')
-  const later = all.filter(({ step }) => step === 'first')
-  const group = jointRecords(election.snapshot)
-  const plans = papers.map(({ record, registrar, sheet, typed }) =>
-    planTotals(record, registrar, totalsOf(sheet, typed)!, election.snapshot.now, group),
-  )
-  const hasFiles = papers.some(({ typed }) => typed.files !== undefined)
-  const story = papers.every(({ isOnce }) => isOnce) ? t.compare : t.same
-  const fields = { election: election.uuid }
-  const page: SigningView<JointTotalsPlan> = {
-    title: texts.elections.tasks.totals,
-    plan: joinTotals(plans, namesOf(papers)),
-    summary: [
-      paragraph(hasFiles ? t.sameWithFile : story),
-      papers.map((one, i) => [
-        paperHeading(one),
-        totalsHtml(texts, one.sheet, plans[i]!.content.totals),
-        rivalsHtml(texts, election, one, plans[i]!),
-        plans[i]!.replaced && paragraph(t.replaces),
-        restartForm(texts, election, one),
-      ]),
-      later.length > 0 && paragraph(html`${t.later} ${listed(namesOf(later))}`),
-      papers.some(({ sheet }) => rankedOf(sheet).length > 0) && paragraph(t.published),
-    ],
-    more: [
-      hasFiles &&
-        details(
-          texts.details,
-          papers.map((one) => broughtHtml(texts, one)),
-        ),
-      // Below the button, so that the clerk does not take these totals for the ones to sign.
-      papers.map(
-        (one, i) => plans[i]!.agreed && [paperHeading(one), othersAgreedHtml(texts, one, plans[i]!)],
-      ),
-    ],
-    signatures: plans.map(({ signatures }) => signatures).sort((a, b) => b.missing - a.missing)[0],
-    canBeUndone: true,
-    button: plans.length > 1 ? t.signAll : t.sign({ ballots: plans[0]!.content.totals.ballots }),
-    path: 'totals',
-    fields: { ...fields, does: 'sign' },
-    sign: signJointTotals,
-    next: linkTo('totals', fields),
-  }
-  return signingPage(request, page, form)
-}
-
 /** Draws the button that opens the totals of one paper again. */
 export function restartForm(
   { paperTotals: t }: Texts,
@@ -117,7 +51,12 @@ export function restartForm(
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
-function othersAgreedHtml(texts: Texts, { sheet }: TotalsProgress, { agreed }: TotalsPlan): PageContent {
+/** Draws the agreed totals, if they differ from this registrar's. */
+export function othersAgreedHtml(
+  texts: Texts,
+  { sheet }: TotalsProgress,
+  { agreed }: TotalsPlan,
+): PageContent {
   return agreed && [paragraph(texts.paperTotals.othersAgreed), totalsHtml(texts, sheet, agreed)]
 }
 
@@ -157,7 +96,9 @@ export function totalsStatusHtml(
         paperHeading(one),
         !isUniform && paragraph(verdicts[fate]),
         isDisputed && paragraph(textOf((all) => all.totals.differ, texts.tag)),
-        totalsHtml(texts, one.sheet, totals),
+        fate === 'agreed'
+          ? details(texts.ending.figures, totalsHtml(texts, one.sheet, totals))
+          : totalsHtml(texts, one.sheet, totals),
         othersAgreedHtml(texts, one, plan),
         rivalsHtml(texts, election, one, plan),
         totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
@@ -167,7 +108,7 @@ export function totalsStatusHtml(
 }
 
 /** Shows where the totals of other registrars differ from this registrar's. */
-function rivalsHtml(
+export function rivalsHtml(
   texts: Texts,
   { snapshot }: DeskElection,
   counting: TotalsProgress,

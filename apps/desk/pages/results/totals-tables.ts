@@ -13,6 +13,7 @@ import {
   rowScale,
   type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
+import { putBlankLast } from '../../model/paper/double-entry.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 
@@ -57,7 +58,7 @@ function valueText(texts: Texts, value: bigint | undefined, scale: bigint | unde
 /** Draws every figure of the totals, in the order in which clerks type them in. */
 export function totalsHtml(texts: Texts, sheet: CountingSheet, totals: PaperTotals): Html {
   const t = texts.paperTotals
-  const figures = listPaperFigures(sheet, totals)
+  const figures = putBlankLast(sheet, listPaperFigures(sheet, totals))
   const cellsOf = (question: number | undefined): readonly LabelledNumbers[] =>
     figures
       .filter((figure) => figure.question === question)

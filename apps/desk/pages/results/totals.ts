@@ -30,17 +30,22 @@ import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { paragraph } from '../frame/components.ts'
+import { actions, link, type PageContent, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
-import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { fileKey, typingErrors, typingScreen } from './totals-form.ts'
-import { restartForm, signing, totalsStatusHtml } from './totals-parts.ts'
+import { restartForm, totalsStatusHtml } from './totals-parts.ts'
+import { answerSigning } from './totals-signing.ts'
+
+/** The pages that can show the progress of a signature under the totals. */
+const OUTCOMES = ['totals', 'paper', 'release']
 
 export const totalsPage: DeskPage = electionPage({
   path: 'totals',
-  show: screenOf,
+  show: showTotals,
   actions: { restart, sign, quietly },
   submit: takeTyped,
+  waitsFor: OUTCOMES,
 })
 
 /** An autosave and a button can send the form at the same time, and it changes a file for each paper. */
@@ -48,7 +53,7 @@ function inFormTurn<T>({ path }: DeskPageRequest['folder'], work: () => Promise<
   return inTurn(path, work)
 }
 
-async function screenOf(
+async function showTotals(
   request: DeskPageRequest,
   election: DeskElection,
   errors: FieldErrors = {},
@@ -74,7 +79,8 @@ async function screenOf(
     }
   }
   const open = papersToType(all)
-  if (open.length === 0 && all.some(({ step }) => step === 'sign')) return signing(request, election, all)
+  if (open.length === 0 && all.some(({ step }) => step === 'sign'))
+    return answerSigning(request, election, all)
   const stated = all.filter(({ step }) => step === 'stated')
   const areAgreed = open.length > 0 && open.every(({ record }) => agreedTotals(record) !== undefined)
   return {
@@ -84,9 +90,19 @@ async function screenOf(
     body: [
       open.length > 0 && typingScreen(request, election, open, errors),
       open.map((one) => hasEntries(one.typed) && restartForm(texts, election, one)),
+      open.length > 0 && drawOtherWays(request, election),
       stated.length > 0 && totalsStatusHtml(request, election, stated),
     ],
   }
+}
+
+/** Links to the counting sheet, and to the strikes of the ticked voters alone. */
+function drawOtherWays({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageContent {
+  const count = snapshot.files.paper?.waiting ?? 0
+  return actions(
+    link(linkTo('paper-forms', { election: uuid, sheet: 'yes' }), texts.paperTotals.printSheet),
+    count > 0 && link(linkTo('strike', { election: uuid }), texts.paper.goOn({ count })),
+  )
 }
 
 function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
@@ -132,7 +148,7 @@ async function takeTyped(request: DeskPageRequest, election: DeskElection, form:
   const errors = await inFormTurn(request.folder, async () =>
     saveForm(request, await papersSeen(request, election, form), form),
   )
-  return Object.keys(errors).length === 0 ? undefined : screenOf(request, election, errors)
+  return Object.keys(errors).length === 0 ? undefined : showTotals(request, election, errors)
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
@@ -196,6 +212,11 @@ async function filesIn(
 }
 
 async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+  // A second click can come between two acts, when the plan has changed.
+  const pages = OUTCOMES.map((path) => linkTo(path, { election: election.uuid }))
+  const goTo = pages.find((page) => request.work.at(page)?.state === 'running')
+  if (goTo !== undefined) return { goTo }
+
   const all = await countingsOf(request.folder, election.snapshot)
-  return all.some(({ step }) => step === 'sign') ? signing(request, election, all, form) : undefined
+  return all.some(({ step }) => step === 'sign') ? answerSigning(request, election, all, form) : undefined
 }

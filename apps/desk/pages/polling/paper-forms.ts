@@ -1,0 +1,88 @@
+/** The ballot papers to print, and with `sheet=yes` their counting sheets, which have the rows of the totals' form. */
+
+import { withdrawalLines } from '../../../../client/changes/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import { companionOf, type ElectionRecord, hasEndedWithoutResult } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { labelParts, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
+import { languageOf, votersTexts } from '../../languages.ts'
+import { recordsOf } from '../../model/members.ts'
+import { rowsLeft } from '../../model/paper/double-entry.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
+import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
+import { electionPage } from '../elections/election-page.ts'
+import {
+  actions,
+  heading,
+  link,
+  type PageContent,
+  paragraph,
+  stack,
+  subheading,
+} from '../frame/components.ts'
+import { type DeskPage, linkTo } from '../page.ts'
+import { type LabelledNumbers, numbersTable } from '../results/totals-tables.ts'
+
+/** The number of empty lines for different rankings on a counting sheet. */
+const RANKING_LINES = 12
+
+export const paperFormsPage: DeskPage = electionPage({
+  path: 'paper-forms',
+  show: async (request, election) => {
+    const isSheet = request.query.sheet === 'yes'
+    const texts = isSheet ? request.texts : await votersTexts(request, election.progress.letters)
+    const records = recordsOf(election).filter((record) => !hasEndedWithoutResult(record))
+    const forms = records.map(async (record) => {
+      const form = isSheet ? drawSheet(texts, record) : await drawBallot(texts, record)
+      const content = stack([heading(userText(record.draft.name)), form])
+      return html`<div class="sheet printout"${languageOf(texts)}>${content}</div>`
+    })
+
+    const t = request.texts.paperTotals
+    const title = isSheet ? t.printSheet : t.printBallot
+    const print = html`<button type="button" data-prints hidden>${title}</button>`
+    return { title, statesDeadline: true, body: [actions(print), await Promise.all(forms)] }
+  },
+})
+
+/** Draws the links to both forms. */
+export function drawFormLinks({ paperTotals: t }: Texts, election: string): Html {
+  return actions(
+    link(linkTo('paper-forms', { election }), t.printBallot),
+    link(linkTo('paper-forms', { election, sheet: 'yes' }), t.printSheet),
+  )
+}
+
+/** Draws the questions as the review shows them. The style sheet puts a box before each answer. */
+async function drawBallot(texts: Texts, record: ElectionRecord): Promise<PageContent> {
+  const withdrawn = withdrawalLines(record, await loadChangeLocale(texts, record))
+  return [
+    withdrawn.map((line) => paragraph(lineHtml(line))),
+    questionsHtml(await loadDraftLocale(texts), record.draft.questions, companionOf(record).rules),
+  ]
+}
+
+function drawSheet({ paperTotals: t }: Texts, record: ElectionRecord): PageContent {
+  const sheet = sheetOf(record)
+  const rows = rowsLeft(sheet, { settled: {} })
+  const drawRows = (question?: number): PageContent =>
+    rows
+      .filter((row) => row.question === question)
+      .map((row) => paragraph(listed(labelParts(sheet, row, t)), { class: 'count' }))
+  const lines = (answers: readonly string[]): readonly LabelledNumbers[] =>
+    Array.from({ length: RANKING_LINES }, () => ['x', ...answers.map(() => '')])
+
+  return [
+    drawRows(),
+    sheet.isWeighted && paragraph(t.byWeight),
+    sheet.questions.map((question, i) => [
+      subheading(userText(question.question)),
+      sheet.hasDetails &&
+        isNumbers(question) &&
+        numbersTable([t.equalBallots, ...question.answers.map(userText)], lines(question.answers)),
+      drawRows(i),
+    ]),
+  ]
+}

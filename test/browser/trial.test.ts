@@ -140,7 +140,7 @@ describe('the clerk who drafts an election', () => {
       await toStep('Details')
       await preview.getByText('You need the letter with your voting code.').waitFor()
       await toStep('Voters')
-      await page.locator('summary', { hasText: 'How do voters get access?' }).click()
+      await page.locator('summary', { hasText: 'More options' }).click()
       await page.getByLabel('They log in with an existing account').check()
       await toStep('Details')
       await preview.getByText('Your key is on this device.').waitFor()

@@ -55,7 +55,7 @@ describe('a clerk who has the desk open twice', () => {
         await sees(other, 'This was changed in another window.')
         assert.equal(await other.getByLabel('Name of the election').inputValue(), WRITTEN.name)
         await press(other, 'Continue')
-        await sees(other, 'Who votes?')
+        await sees(other, 'Quorum, for all questions')
 
         const publishing = await open('publish')
         for (const tab of publishing) await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)

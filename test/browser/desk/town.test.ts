@@ -86,7 +86,7 @@ async function hold(scene: TownScene): Promise<void> {
 
   await skipToClosing(town, uuids[0]!, skipTo)
   for (const uuid of uuids) await recordOnce(scene, uuid, awaitsCount)
-  await sitting(scene, { signatures: 6, files: 0 }, async () => {
+  await sitting(scene, { signatures: 5, files: 0 }, async () => {
     await step('type and sign the paper totals', countPaper)
     await step('release the count', release)
     for (const uuid of uuids) await recordOnce(scene, uuid, hasResult)

@@ -60,7 +60,7 @@ describe('writing a draft at the desk', () => {
         name: 'The board',
       }
       const saved = await browser.send('draft', { ...ranking, 'seats-1': '2', does: 'save' })
-      assert.match(saved.text, /everybody can see each of these ballots/)
+      assert.match(saved.text, /Each of these ballots becomes public/)
       const question = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'] }
       assert.deepEqual(draftIn(scene, ranking.election).questions, [{ ...question, method: 'stv', seats: 2 }])
       const grades: Record<string, string> = {

@@ -4,7 +4,6 @@ import { agreedTotals, undecidedStrikes, votersOnPaper } from '../../../core/led
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
-import { paperTotals } from '../../support/desk/ending.ts'
 import { aPaperElection, MAYOR } from '../../support/desk/paper-ballots.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
@@ -42,7 +41,9 @@ async function signAsSecond(scene: SparesScene, ...names: readonly string[]): Pr
   const station = await scene.save('station.csv', `Name\n${names.join('\n')}\n`)
   const register = ['--register', plainCodes(scene.folder, scene.uuid, 'register.csv')]
   succeeded(await scene.as('registrar 2', 'roll', 'strike', scene.uuid, station, ...register, '--yes'))
-  agreeOn(scene.chain, scene.uuid, { kind: 'totals', totals: paperTotals(1, 1) }, ['registrar 2'])
+  agreeOn(scene.chain, scene.uuid, { kind: 'totals', totals: { ballots: 2, counts: [[1n, 1n]] } }, [
+    'registrar 2',
+  ])
 }
 
 function tick({ browser, uuid: election }: SparesScene, name: string): Promise<DeskReply> {
@@ -55,7 +56,7 @@ async function count(scene: SparesScene, ...names: readonly string[]): Promise<D
   await browser.send('unlock', { passphrase, next: 'elections' })
   for (const name of names) await tick(scene, name)
   const form = formFields((await browser.open(`totals?election=${election}`)).text)
-  const totals = { ballots: '2', 'votes-1-1': '1', 'votes-1-2': '1', 'invalid-1': '0' }
+  const totals = { ballots: '2', 'votes-1-1': '1', 'votes-1-2': '1' }
   return browser.post('totals', { ...form, ...totals, does: 'type' })
 }
 

@@ -13,6 +13,11 @@ import type { PagesTown } from './town.ts'
 
 export const PASSPHRASE = 'five green apples'
 
+interface PageView {
+  readonly path: string
+  readonly words: readonly string[]
+}
+
 /** A desk that runs, and the browser window in which a clerk uses it. */
 export interface BrowserClerk {
   readonly page: Page
@@ -21,6 +26,8 @@ export interface BrowserClerk {
   readonly effort: { clicks: number; fields: number }
   /** The passphrases typed, the signatures given, and the files opened from other registrars. */
   readonly counts: { passphrases: number; signatures: number; files: number }
+  /** The pages on which the clerk has acted, by the times of their loading. */
+  readonly views: ReadonlyMap<number, PageView>
   /**
    * Presses a button or follows a link. Before that, axe finds no fault in the page, unless the clerk is in a
    * hurry.
@@ -76,6 +83,7 @@ export async function aClerk(
   await page.goto(url)
   const effort = { clicks: 0, fields: 0 }
   const counts = { passphrases: 0, signatures: 0, files: 0 }
+  const views = new Map<number, PageView>()
   const shown = (all: Locator): Locator => all.filter({ visible: true }).first()
   const reach = async (name: string | RegExp): Promise<Locator> => {
     effort.clicks++
@@ -89,6 +97,7 @@ export async function aClerk(
     complaints,
     effort,
     counts,
+    views,
     click: async (name) => {
       await (await reach(name)).click()
       await clerk.unlock()
@@ -104,6 +113,9 @@ export async function aClerk(
     sees: (text) => shown(page.getByText(text)).waitFor(),
     look: async () => {
       await inspect?.(page)
+      await page.waitForLoadState()
+      const { loadedAt, ...view } = await page.evaluate(readPage)
+      if (view.words.length >= (views.get(loadedAt)?.words.length ?? 0)) views.set(loadedAt, view)
       if (!isInHurry)
         assert.deepEqual(await newViolationsOf(page), [], `${page.url()}: faults that axe finds`)
     },
@@ -131,6 +143,26 @@ export async function aClerk(
     },
   }
   return clerk
+}
+
+/** Runs in a page, and returns its visible words without typed text. A drop-down list shows only its chosen line. */
+function readPage(): PageView & { readonly loadedAt: number } {
+  const main = document.querySelector('main') ?? document.body
+  const texts = [...main.querySelectorAll('*')]
+    .filter(
+      (one) =>
+        one.checkVisibility() && !one.closest('.heard, textarea') && !one.matches('details:not([open])'),
+    )
+    .flatMap((one) =>
+      one instanceof HTMLSelectElement
+        ? [one.selectedOptions[0]?.text]
+        : [...one.childNodes].map((node) => (node instanceof Text ? node.data : '')),
+    )
+  const words = texts
+    .join(' ')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word))
+  return { loadedAt: performance.timeOrigin, path: location.pathname.replace(/.*\//, ''), words }
 }
 
 /** Opens a page of the desk in a new tab, with the cookie of a browser without scripts. */

@@ -192,8 +192,8 @@ export async function countPaper(
     for (const [answer, number] of Object.entries(votes)) await clerk.type(answer, `${number}`)
     await clerk.click(name)
   }
-  await clerk.sign(`Sign the totals of ${ballots} paper ballot`)
-  await clerk.sees(/^You have signed these totals|^The registrars agree/)
+  await clerk.sign(new RegExp(`^Sign the totals (?:of ${ballots} paper ballot|and release)`))
+  await clerk.sees(/^You have signed|^The registrars agree/)
 }
 
 /** Goes from the tasks to a signing page whose button has the task's name, and signs. */

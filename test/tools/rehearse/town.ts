@@ -123,10 +123,9 @@ async function hold(scene: Scene): Promise<void> {
     await toTasks(desk, NAME)
     await countPaper(desk, scene.paper, { Blank: 0, Yes: yes, No: scene.paper - yes })
   }
-  for (const desk of [clerk, registrar]) {
-    await toTasks(desk, NAME)
-    await signTask(desk, 'Release the count')
-  }
+  // The second signature under the totals has included that registrar's release.
+  await toTasks(clerk, NAME)
+  await signTask(clerk, 'Release the count')
   await network.client.waitFor(uuid, hasResult, PATIENCE_MS)
   say('the trustees have opened the sum')
   for (const desk of [clerk, registrar]) {
@@ -185,8 +184,8 @@ async function strike({ clerk, registrar, voters, paper }: Scene): Promise<void>
   const names = Array.from({ length: paper }, (_, i) => `Voter ${voters - i}`)
   await toTasks(clerk, NAME)
   await clerk.click(/^(?:Next: )?Strike off voters who vote on paper/)
-  await clerk.type('Name of the voter', names[0]!)
-  await clerk.click('Find')
+  await clerk.type('Name of the voter', names[0]!.slice(1))
+  await clerk.click('Tick off a voter')
   await clerk.click(names[0]!)
   await clerk.page.getByText('Tick off a whole list').click()
   await clerk.type('Or paste the list here', names.slice(1).join('\n'))

@@ -328,7 +328,7 @@ function waitingHtml(
   const t = texts.paper
   const { uuid } = election
   const waiting = waitingIn(file)
-  if (waiting.length === 0) return undefined
+  if (waiting.length === 0) return paragraph(t.nobodyWaiting)
 
   const latest = waiting.slice(-LATEST).toReversed()
   const unchecked = uncheckedAmong(latest, people)

@@ -9,7 +9,7 @@ import { TELEPHONE } from '../screens.ts'
 import { choose, opened, resume } from './clicks.ts'
 import { COUNTED, HADDAD, LOTS, MISSPELT, VOSS, VOTES } from './millbrook.ts'
 
-/** Each registrar types the counting sheets once. */
+/** Each registrar types the counting sheets once. The second signature also releases the count. */
 export async function countPaper({ pat, sam }: TownScene): Promise<void> {
   for (const clerk of [pat, sam]) {
     const { page } = clerk
@@ -23,16 +23,14 @@ export async function countPaper({ pat, sam }: TownScene): Promise<void> {
           .and(page.locator(`[name^=p${i + 1}-]`))
           .fill(text)
     await clerk.click('Check the totals')
-    await clerk.sign('Sign these totals')
+    await clerk.sign(clerk === pat ? 'Sign these totals' : 'Sign the totals and release the count')
   }
 }
 
-export async function release({ pat, sam }: TownScene): Promise<void> {
-  for (const clerk of [sam, pat]) {
-    await resume(clerk, 'Release the count')
-    await clerk.page.getByRole('heading', { level: 1, name: 'Release the count' }).waitFor()
-    await clerk.sign('Release the count')
-  }
+export async function release({ pat }: TownScene): Promise<void> {
+  await resume(pat, 'Release the count')
+  await pat.page.getByRole('heading', { level: 1, name: 'Release the count' }).waitFor()
+  await pat.sign('Release the count')
 }
 
 export async function deleteCodes({ pat }: TownScene): Promise<void> {

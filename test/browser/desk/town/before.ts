@@ -50,11 +50,15 @@ export async function publish({ pat }: TownScene, list: string): Promise<string>
 }
 
 /** Pat makes the codes, and Sam compares them with a list of his own. */
-export async function signRoll({ pat, sam }: TownScene, list: string): Promise<void> {
+export async function signRoll(
+  { pat, sam }: TownScene,
+  list: string,
+  voters: number = VOTERS.length,
+): Promise<void> {
   await pat.sign(/publish the list$/)
   const file = await saveHandover(pat)
   await resume(sam, 'Import the list of voters')
-  await importList(sam, list, VOTERS.length)
+  await importList(sam, list, voters)
   await openHandover(sam, file, 'Open and compare')
   await sam.sign(/^Sign the list$/)
 }
@@ -66,7 +70,10 @@ export interface PrintedLetters {
   readonly spares: readonly string[]
 }
 
-export async function printLetters({ pat }: TownScene): Promise<PrintedLetters> {
+export async function printLetters(
+  { pat }: TownScene,
+  voters: number = VOTERS.length,
+): Promise<PrintedLetters> {
   const print = async (link: string): Promise<readonly string[]> => {
     const tab = await opened(pat, link)
     return codesIn(tab).finally(() => tab.close())
@@ -75,7 +82,7 @@ export async function printLetters({ pat }: TownScene): Promise<PrintedLetters> 
   await pat.click('Make the letters')
   const letters = { codes: await print('Print letters 1'), spares: await print('Open the spare letters') }
   await pat.click('I have printed them')
-  assert.deepEqual([letters.codes.length, letters.spares.length], [VOTERS.length, 5])
+  assert.deepEqual([letters.codes.length, letters.spares.length], [voters, 5])
   return letters
 }
 

@@ -1,6 +1,6 @@
 /**
- * A made network that stays in `~/.cache/psephos-bench` with its spare ballots, because ballots with
- * randomness of their own take minutes to make. Each run gets a copy of the homes, with the ports that were
+ * A made network that stays in `~/.cache/psephos-bench` with its spare ballots, because many ballots
+ * take minutes to make. Each run gets a copy of the homes, with the ports that were
  * free when they were made. Each build has its own network, so that both can run at once.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'

@@ -5,11 +5,17 @@ import { purposeOf } from '../../../apps/cli/load/prepare.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { type Certificate, statementBytes } from '../../../consensus/index.ts'
 import { assert, fromHex, unwrap } from '../../../core/base/index.ts'
-import { createSigner, GENERATOR, type Point, pointsToHex } from '../../../core/crypto/index.ts'
+import {
+  arithmetic,
+  createSigner,
+  GENERATOR,
+  GENERATOR_EIGHTH,
+  type Point,
+  pointsToHex,
+} from '../../../core/crypto/index.ts'
 import type { Ballot, Election, Question } from '../../../core/election/index.ts'
 import {
   accelerateBallot,
-  createBallot,
   createCredential,
   createUuid,
   credentialSecret,
@@ -61,8 +67,8 @@ export interface MadeNetworkPlan {
   /** Changes the election's draft. Ballots can only be made for the default question. */
   readonly draft?: (plain: AccompaniedDraft) => AccompaniedDraft
   /**
-   * Whether each ballot has randomness of its own, as compression sees. By default, ballots are made much
-   * faster and share it.
+   * Whether compression sees ballots that differ: their randomness then repeats only after `DISTINCT_BALLOTS`.
+   * By default, all share it.
    */
   readonly areDistinct?: boolean
   /** Blocks before the election is drafted, and the time that they span. */
@@ -109,6 +115,8 @@ const BLOCK_MS = 200
 /** As many as fit, because a block has at most 1,024 points. */
 const CHUNKS_A_BLOCK = 2
 const PROGRESS_MS = 5000
+/** About a full block, and far more than any compression in a node looks back. */
+const DISTINCT_BALLOTS = 2048
 
 /**
  * Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election.
@@ -251,7 +259,8 @@ async function makeChain(
     assert(record?.phase === 'open' && election !== undefined, 'the election is open')
     const { electionHash } = purposeOf(record, networkId)
 
-    const make = ballotMaker(election, credentials, areDistinct)
+    const cycle = areDistinct ? DISTINCT_BALLOTS : 2
+    const make = ballotMaker(election, credentials, cycle)
     let toldAt = performance.now()
     for (let at = 0; at < ballots; at += perBlock) {
       const count = Math.min(perBlock, ballots - at)
@@ -261,7 +270,7 @@ async function makeChain(
       progress(`${at + count} of ${ballots} ballots on the chain`)
     }
     await downgradeStoredTurnouts(store)
-    const offered = Array.from({ length: spare }, (_, i) => offer(election, make(ballots + i)))
+    const offered = offerAll(election, make, { from: ballots, count: spare, cycle })
     const { height, id } = chain.state().head
     return {
       head: { height, id: Buffer.from(id).toString('hex') },
@@ -293,19 +302,41 @@ export function offer(election: Election, ballot: Ballot): OfferedTransaction {
   return { bytes: encodeTransaction({ kind: 'ballot', ballot }), accelerator }
 }
 
-/** Returns a function that makes the ballot of a voter. Every second voter votes yes. */
+/**
+ * Makes the ballots of consecutive voters, with their accelerators. Ballots with the same randomness have the
+ * same accelerator, apart from its first point, which is the eighth of the credential.
+ */
+function offerAll(
+  election: Election,
+  make: (voter: number) => Ballot,
+  { from, count, cycle }: { readonly from: number; readonly count: number; readonly cycle: number },
+): readonly OfferedTransaction[] {
+  const shared: Uint8Array[] = []
+  return listMultiples(GENERATOR_EIGHTH, count === 0 ? 0 : from + count)
+    .slice(from)
+    .map((eighth, i) => {
+      const ballot = make(from + i)
+      shared[i % cycle] ??= unwrap(accelerateBallot(election, ballot))
+      const accelerator = shared[i % cycle]!.slice()
+      accelerator.set(arithmetic().coordinates(eighth)!)
+      return { bytes: encodeTransaction({ kind: 'ballot', ballot }), accelerator }
+    })
+}
+
+/**
+ * Returns a function that makes the ballot of a voter. Every second voter votes yes, and the randomness repeats
+ * after `cycle` voters.
+ */
 function ballotMaker(
   election: Election,
   credentials: readonly Uint8Array[],
-  areDistinct: boolean,
+  cycle: number,
 ): (voter: number) => Ballot {
-  let quick: ReturnType<typeof quickBallots> | undefined
+  const makers: ReturnType<typeof quickBallots>[] = []
   return (voter) => {
-    quick ??= quickBallots(election, systemRandom)
-    const [secret, isYes] = [BigInt(voter + 1), voter % 2 === 1]
-    return areDistinct
-      ? unwrap(createBallot(election, secret, [[isYes ? 1 : 0]], systemRandom))
-      : quick(secret, credentials[voter]!, isYes)
+    const pair = Math.floor((voter % cycle) / 2)
+    makers[pair] ??= quickBallots(election, systemRandom)
+    return makers[pair](BigInt(voter + 1), credentials[voter]!, voter % 2 === 1)
   }
 }
 
@@ -317,15 +348,20 @@ const BATCH = 1000
  * of a million in seconds.
  */
 export function fillingCredentials(count: number): readonly Uint8Array[] {
-  const credentials: Uint8Array[] = []
-  let next = GENERATOR
-  while (credentials.length < count) {
+  return listMultiples(GENERATOR, count)
+}
+
+/** Returns the encodings of the first multiples of a point, from 1 on. */
+function listMultiples(point: Point, count: number): readonly Uint8Array[] {
+  const multiples: Uint8Array[] = []
+  let next = point
+  while (multiples.length < count) {
     const points: Point[] = []
-    for (let i = Math.min(BATCH, count - credentials.length); i > 0; i--) {
+    for (let i = Math.min(BATCH, count - multiples.length); i > 0; i--) {
       points.push(next)
-      next = next.add(GENERATOR)
+      next = next.add(point)
     }
-    for (const text of pointsToHex(points)) credentials.push(fromHex(text, text.length / 2)!)
+    for (const text of pointsToHex(points)) multiples.push(fromHex(text, text.length / 2)!)
   }
-  return credentials
+  return multiples
 }

@@ -53,9 +53,14 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 2000 },
     load: () => import('./hall.ts'),
   },
-  'network-vs-etcd': {
-    what: 'ballots that four daemons finalise a second, beside the release and the writes of etcd',
+  batches: {
+    what: 'the cost of ballots that are sent in batches, beside the release',
     options: { rate: 1000, seconds: 30, rounds: 3 },
+    load: async () => ({ run: (await import('./network-vs-etcd.ts')).runBatches }),
+  },
+  'network-vs-etcd': {
+    what: 'the most ballots a second that four daemons keep up for a minute, beside the writes of etcd',
+    options: { rate: 6000, rounds: 3 },
     load: () => import('./network-vs-etcd.ts'),
   },
   age: {

@@ -3,11 +3,13 @@
  * machine, one after the other, and both write to the disk before they answer. etcd replicates what it is
  * given; the daemons also verify each ballot, and need no trust in each other.
  *
- * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, after a warm-up at a lower rate.
- * This build and the release take turns, on new daemons in each of `--rounds`.
- * Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
- * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
- * has randomness of its own (`cached-network.ts`). Needs Debian's packages etcd-server and etcd-client.
+ * In each of `--rounds`, both run for a minute at the highest rate that they keep up. etcd's own measurement
+ * finds its rate (`etcdctl check perf --load=xl`: 1,000 clients, at most 15,000 writes a second). New daemons are
+ * offered `--rate`, after a warm-up. If they fall behind, other new daemons are offered a little less than the
+ * first ones finalised, and so on. Needs Debian's
+ * packages etcd-server and etcd-client.
+ *
+ * `batches` offers a fixed rate for `--seconds`, to this build and the release in turn.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -28,24 +30,85 @@ const execute = promisify(execFile)
 const MEMBERS = 3
 const MISSING = 'etcd is missing: apt-get install etcd-server etcd-client'
 /** Seconds in which V8 compiles the daemons' code, and the share of the rate meanwhile. */
-const WARM_UP_S = 25
-const WARM_UP_RATE: number = 2 / 3
+const WARM_UP_S = 15
+const WARM_UP_RATE = 0.5
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
 const READY_TRIES = 60
-/** How much more than etcd's rate the daemons are offered to find their limit. */
-const BEYOND_ETCD = 1.15
+/** How long etcd's measurement runs. */
+const RACE_S = 60
+/** Daemons keep up a rate if they finalise this share of it, and 95% of the ballots within this time. */
+const KEPT_UP = { share: 0.98, p95Ms: 3000 } as const
 
 type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
 /** Prints `network-vs-etcd.*`. */
-export async function run(report: BenchReporter, { rate, seconds, rounds }: BenchOptions): Promise<void> {
+export async function run(report: BenchReporter, { rate, rounds }: BenchOptions): Promise<void> {
   await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
   await spareProcessors()
-  const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
-  const measured = ballotsNeeded({ rate, seconds, warmUp: LEAD_S })
-  const steady = await alternate(rounds, (build) => castOnNewDaemons(build, warming, { rate, seconds }))
-  const compare = createComparer(report, 'network-vs-etcd', steady)
+
+  const writes: number[] = []
+  const tries: Figures[] = []
+  for (let round = 0; round < rounds; round++) {
+    writes.push(await withEtcd(writesPerSecond))
+    for await (const figures of lowerRateUntilKeptUp(rate)) tries.push(figures)
+  }
+
+  const kept = tries.filter(hasKeptUp)
+  const middle = (read: (figures: Figures) => number): number => median(kept.map(read))
+  const isHighest = kept.every((figures) => figures.rate < rate)
+  report(
+    'network-vs-etcd.most',
+    middle((figures) => figures.window.finalisedPerSecond),
+    'a second',
+    {
+      against: ["etcd's writes", median(writes)],
+      note: `for ${RACE_S} s${isHighest ? '' : '; a higher --rate may be kept up, too'}`,
+    },
+  )
+  report(
+    'network-vs-etcd.p95',
+    middle((figures) => figures.window.fromDue.p95 ?? Number.NaN),
+    'ms',
+  )
+  report(
+    'network-vs-etcd.cpu',
+    middle((figures) => figures.daemonMs),
+    'ms',
+    {
+      note: `a ballot and daemon; the client took ${middle((figures) => figures.clientMs).toFixed(3)} ms a ballot`,
+    },
+  )
+  const total = (count: 'missing' | 'offered'): number =>
+    tries.reduce((sum, figures) => sum + figures[count], 0)
+  report('network-vs-etcd.lost', total('missing'), 'ballots', { note: `of ${total('offered')}` })
+}
+
+async function* lowerRateUntilKeptUp(first: number): AsyncGenerator<Figures> {
+  for (let rate = first; rate > 0; ) {
+    const figures = await castOnNewDaemons('own', { rate, seconds: RACE_S })
+    const { finalisedPerSecond, fromDue } = figures.window
+    progress(
+      `${finalisedPerSecond.toFixed(0)} of ${rate} a second became final; p95 ${fromDue.p95?.toFixed(0)} ms`,
+    )
+    yield figures
+    if (hasKeptUp(figures)) return
+    rate = Math.floor(KEPT_UP.share * Math.min(rate, finalisedPerSecond))
+  }
+}
+
+function hasKeptUp({ rate, window: { finalisedPerSecond, fromDue } }: Figures): boolean {
+  return finalisedPerSecond >= KEPT_UP.share * rate && (fromDue.p95 ?? Infinity) <= KEPT_UP.p95Ms
+}
+
+/** Prints `batches.*`. */
+export async function runBatches(
+  report: BenchReporter,
+  { rate, seconds, rounds }: BenchOptions,
+): Promise<void> {
+  await spareProcessors()
+  const steady = await alternate(rounds, (build) => castOnNewDaemons(build, { rate, seconds }))
+  const compare = createComparer(report, 'batches', steady)
   compare.rate(rate, ({ window }) => window.finalisedPerSecond)
   compare.figure(
     'p95',
@@ -60,28 +123,17 @@ export async function run(report: BenchReporter, { rate, seconds, rounds }: Benc
     ({ daemonMs }) => daemonMs,
     `of a core, a ballot and daemon; the client took ${clientMs} ms a ballot`,
   )
-
-  const writes = await withEtcd(writesPerSecond)
-  const faster = Math.max(rate, Math.ceil(BEYOND_ETCD * writes))
-  // The same ballots are due in less time.
-  const due = { rate: faster, seconds: Math.max(1, Math.floor(measured / faster) - LEAD_S) }
-  const most = await castOnNewDaemons('own', warming, due)
-  report('network-vs-etcd.most', most.window.finalisedPerSecond, 'a second', {
-    against: ["etcd's writes", writes],
-    note: `of ${due.rate} that were due for ${due.seconds} s; p95 ${most.window.fromDue.p95?.toFixed(0)} ms`,
-  })
-  const total = (count: 'missing' | 'offered'): number =>
-    [...steady.own, most].reduce((sum, figures) => sum + figures[count], 0)
-  report('network-vs-etcd.lost', total('missing'), 'ballots', { note: `of ${total('offered')}` })
 }
 
 /** The figures of one load. The counts include the warm-up. */
 interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'clientMs'> {
+  readonly rate: number
   readonly offered: number
   readonly missing: number
 }
 
-function castOnNewDaemons(build: Build, warming: Due, { rate, seconds }: Due): Promise<Figures> {
+function castOnNewDaemons(build: Build, { rate, seconds }: Due): Promise<Figures> {
+  const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
   const due = { rate, seconds, warmUp: LEAD_S }
   const first = ballotsNeeded({ ...warming, warmUp: 0 })
   const measure = async (daemons: BenchDaemons, ballots: BallotList): Promise<Figures> => {
@@ -95,7 +147,7 @@ function castOnNewDaemons(build: Build, warming: Due, { rate, seconds }: Due): P
     })
     const offered = warmed.fates.offered + fates.offered
     const missing = offered - warmed.fates.finalised - fates.finalised
-    return { window, daemonMs, clientMs, offered, missing }
+    return { rate, window, daemonMs, clientMs, offered, missing }
   }
   return withCachedNetwork(first + ballotsNeeded(due), (network, ballots) =>
     withDaemons(network, (daemons) => measure(daemons, ballots), programOf(build)),
@@ -159,7 +211,7 @@ async function stopped(child: ChildProcess): Promise<void> {
 
 async function writesPerSecond(endpoints: string): Promise<number> {
   progress('etcd writes for a minute')
-  const args = ['--endpoints', endpoints, 'check', 'perf', '--load=l']
+  const args = ['--endpoints', endpoints, 'check', 'perf', '--load=xl']
   // It ends with an error if the cluster is slower than its authors recommend for this load, which no small
   // machine reaches.
   const output = await execute('etcdctl', args, ENVIRONMENT).then(

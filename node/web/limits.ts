@@ -36,6 +36,8 @@ export interface ConnectionLimits {
   readonly maxConnections: number
   /** Maximum number of connections before idle ones are closed. With TLS, each needs about 110 kB. */
   readonly crowdedConnections: number
+  /** Maximum number of idle connections that will hardly be used again, beyond `crowdedIdleMs`. */
+  readonly maxSpent: number
   /** Maximum number of requests beside the first of each connection, over all connections. */
   readonly maxParallelCalls: number
   /** How long an idle connection stays open: while a voter reads, and less than routers remember it. */
@@ -61,6 +63,7 @@ export interface ConnectionLimits {
 export const CONNECTION_LIMITS: ConnectionLimits = {
   maxConnections: MAX_CONNECTIONS,
   crowdedConnections: 2048,
+  maxSpent: 64,
   maxParallelCalls: 4096,
   idleMs: 180_000,
   crowdedIdleMs: 2000,

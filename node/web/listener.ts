@@ -46,7 +46,9 @@ export async function startHttpListener(
   handler: CallHandler,
   overrides: Partial<ConnectionLimits> = {},
 ): Promise<WebListener> {
-  const limits = { ...CONNECTION_LIMITS, ...overrides }
+  // Without TLS, a connection is cheap, and belongs to a proxy that uses it again.
+  const maxSpent = certificate === undefined ? Number.POSITIVE_INFINITY : CONNECTION_LIMITS.maxSpent
+  const limits = { ...CONNECTION_LIMITS, maxSpent, ...overrides }
   const { host, port } = parseListenAddressOrThrow(address)
   const options = {
     maxHeaderSize: MAX_HEADER_BYTES,

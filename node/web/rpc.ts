@@ -47,6 +47,8 @@ type QueueName = keyof typeof RPC_QUEUES
 const SHARED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
+/** A page's last query on the connection of its files, and on its other one. */
+const LAST_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['election', 'elections', 'cast'])
 const LONG_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>([
   'archive',
   'blocks',
@@ -199,6 +201,8 @@ export class WebRpc {
   /** Returns the response in frames, ready to send, or undefined if the queue is too long. */
   async #fetchWholeResponse(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, host, body, call } = query
+    call.isLast = LAST_PROTOCOLS.has(protocol)
+
     const isShared = SHARED_PROTOCOLS.has(protocol) || isSingleTransactionQuery(query)
     const cacheKey = isShared ? `${protocol} ${toHex(body)}` : undefined
     const cached = cacheKey === undefined ? undefined : this.#sharedResponses.get(cacheKey)
@@ -219,7 +223,6 @@ export class WebRpc {
       const { answer, cancel } = this.#bridge.askWhole(protocol, host, body)
       call.onClose(cancel)
       call.hasBallot = QUEUE_BY_PROTOCOL[protocol] === 'ballots'
-      call.endsVisit = protocol === 'cast'
       return encodeBufferedRpcResponse(protocol, await answer)
     } finally {
       call.hasBallot = false

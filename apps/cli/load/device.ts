@@ -54,6 +54,8 @@ export class SimulatedBrowser {
   /** Bytes of HTTP, in both directions. */
   bytes = 0
   isClosed = false
+  /** Whether requests with a body use the connection for files, as a page's first question does. */
+  sendsCookies = false
   readonly #options: DeviceOptions
   readonly #open = new Set<Connection>()
 
@@ -72,10 +74,12 @@ export class SimulatedBrowser {
     const keepsReply = body !== undefined || this.#options.keepsFiles === true
     const by = (send: (request: DeviceRequest) => void): Promise<DeviceResponse> =>
       new Promise((resolve) => send({ path: node.pathname + path, body, contentType, keepsReply, resolve }))
-    const session = this.#freeSession(node, body === undefined)
+    const isForFiles = body === undefined || this.sendsCookies
+    const session = this.#freeSession(node, isForFiles)
     let reply = session === undefined ? FAILED : await by((request) => session.send(request))
     // As browsers do, also try a new connection if the node has just closed an idle one.
-    if (reply === FAILED && !this.isClosed) reply = await by((request) => this.#connect(node, request))
+    if (reply === FAILED && !this.isClosed)
+      reply = await by((request) => this.#connect(node, isForFiles, request))
     if (reply === FAILED && !this.isClosed) this.#options.onFailure?.(node)
     return reply
   }
@@ -92,7 +96,7 @@ export class SimulatedBrowser {
     return undefined
   }
 
-  #connect(node: URL, first: DeviceRequest): void {
+  #connect(node: URL, isForFiles: boolean, first: DeviceRequest): void {
     const onData = (bytes: Buffer): void => {
       this.bytes += bytes.length
       connection.session?.receive(bytes)
@@ -106,7 +110,7 @@ export class SimulatedBrowser {
       connection.session.send(first)
     }
     const { socket, send } = openSocket(node, this.#options, { onData, onSecure })
-    const connection: Connection = { node, socket, isForFiles: first.body === undefined }
+    const connection: Connection = { node, socket, isForFiles }
     socket.setNoDelay(true)
     socket.on('error', () => undefined)
     socket.on('close', () => {

@@ -2,6 +2,9 @@
  * Sends the page's first requests while the client library is still loading. On a phone, loading the library
  * takes longer than these requests do. Once the client has loaded, it is given the responses and verifies
  * them as usual.
+ *
+ * These questions are public, so at the page's own node they use the connection of its files, with the same
+ * cookies. That saves the first screen a handshake, and the node a connection while the voter reads it.
  */
 
 import { OWN_HOST, type SiteSettings } from '../../../client/site.ts'
@@ -43,7 +46,11 @@ export function prefetchElection(
   for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
     const url = `${normaliseWebAddress(new URL(host, base).href)}${path}`
     const asking = new AbortController()
-    const answer = send(url, { ...buildPostOptions(question), signal: asking.signal })
+    const answer = send(url, {
+      ...buildPostOptions(question),
+      credentials: 'same-origin',
+      signal: asking.signal,
+    })
     answer.catch(() => undefined)
     asked.set(url, { question, answer, asking })
   }

@@ -43,8 +43,8 @@ export class HttpCall {
   hasBallot = false
   /** A handler sets this if the response waits for a change. A server that stops refuses it at once. */
   isWatch = false
-  /** A handler sets this if a client usually asks nothing after this response. */
-  endsVisit = false
+  /** A handler sets this if a client usually asks nothing more on this connection. */
+  isLast = false
   readonly #wire: CallWire
   readonly #closeListeners = new Set<() => void>()
   #isClosed = false

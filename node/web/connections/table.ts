@@ -2,10 +2,10 @@
  * Keeps all connections of a port, and limits their sum. A connection lasts while its voter reads, because a
  * handshake costs more than all of a voter's requests. But it needs memory, so the table makes room:
  *
- * 1. A crowded port closes idle connections. First go those that last carried a file or a receipt: browsers
- *    have one connection for files and one for requests without cookies, and a loaded page needs only the
- *    second. Then go those that have been idle for long, and then those that have just become idle. If the
- *    longest idle always went, each voter of a crowd would lose the connection just before the next request.
+ * 1. Browsers have one connection for the files and the election, and one without cookies for the code and the
+ *    ballot. A connection is *spent* after these, and the table keeps only a few spent ones. A crowded port
+ *    closes those too, then those that have been idle for long, and then those that have just become idle. If
+ *    the longest idle always went, each voter of a crowd would lose the connection just before the next request.
  * 2. A full port takes a connection from the host that has most.
  * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
  *
@@ -135,7 +135,7 @@ export class ConnectionTable {
       calls.delete(call)
       if (calls.size > 0) return this.#addParallelCalls(entry, -1)
 
-      const expectsMore = call.method === 'POST' && !call.endsVisit
+      const expectsMore = call.method === 'POST' && !call.isLast
       const idle = expectsMore ? this.#recent : this.#spent
       idle.set(connection, performance.now())
     })
@@ -148,9 +148,9 @@ export class ConnectionTable {
 
   /** Applies rule 1. */
   #closeLongIdleConnections(now: number): void {
-    const { crowdedUnusedMs, crowdedIdleMs, crowdedReadingMs } = this.#limits
+    const { crowdedUnusedMs, crowdedIdleMs, crowdedReadingMs, maxSpent } = this.#limits
     this.#closeExpired(this.#unused, crowdedUnusedMs, now)
-    this.#closeExpired(this.#spent, crowdedIdleMs, now)
+    this.#closeExpired(this.#spent, crowdedIdleMs, now, maxSpent)
     this.#closeExpired(this.#reading, crowdedReadingMs, now)
     this.#closeExpired(this.#recent, crowdedIdleMs, now)
 
@@ -161,12 +161,12 @@ export class ConnectionTable {
     }
   }
 
-  /** Closes a list's connections after `idleMs`, or after `crowdedMs` as long as the port is crowded. */
-  #closeExpired(idle: IdleList, crowdedMs: number, now: number): void {
+  /** Closes a list's connections after `idleMs`, or after `crowdedMs` while it or the port is crowded. */
+  #closeExpired(idle: IdleList, crowdedMs: number, now: number, maxIdle = Number.POSITIVE_INFINITY): void {
     const { maxConnections, crowdedConnections, idleMs } = this.#limits
     const maxUncrowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
     for (const [connection, since] of idle) {
-      const isCrowded = this.#connections.size - this.#closing.size > maxUncrowded
+      const isCrowded = idle.size > maxIdle || this.#connections.size - this.#closing.size > maxUncrowded
       if (now - since < (isCrowded ? crowdedMs : idleMs)) break
 
       idle.delete(connection)

@@ -94,6 +94,12 @@ describe("a voter's whole visit", () => {
     const [asked, real] = await inChromium('en')
     assert.equal(pathsOf(asked).length, 7, pathsOf(asked).join(' '))
     assert.ok(real.bytes <= BYTES_MAX, `${real.bytes} bytes`)
+    const withFiles = asked.filter(({ body, connection }) => body && connection === asked[0]!.connection)
+    assert.match(
+      pathsOf(withFiles).join(' '),
+      /^\S+\/election\/\S+$/,
+      'the code and the ballot travel without cookies',
+    )
     const device = new NotingDevice({ startTls: deviceOf(0).startTls })
     const site = { networkId: stage.networkId, nodes: [stage.node] }
     const [end, imitated] = await counted(() =>

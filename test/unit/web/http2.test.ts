@@ -45,8 +45,8 @@ describe('HTTP/2 at the port of the pages', () => {
     const handler = (call: HttpCall): void => {
       calls.push(call)
       call.hasBallot = call.url === '/cast'
-      call.endsVisit = call.url === '/receipt'
-      if (call.url === '/' || call.endsVisit) call.send(200, {})
+      call.isLast = call.url === '/receipt'
+      if (call.url === '/' || call.isLast) call.send(200, {})
       if (call.url === '/file') call.send(200, {}, FILE)
       if (call.url === '/long') void call.stream({}, Readable.from([FILE, FILE]))
       if (call.url === '/echo') void buffer(call.body).then((body) => call.send(200, {}, body))
@@ -197,6 +197,18 @@ describe('HTTP/2 at the port of the pages', () => {
       [await casting.isAlive(), await arriving.isAlive(), listener.takeRefusedCount()],
       [true, true, 0],
     )
+  })
+
+  it('keeps only a few spent connections, although the port has room', async () => {
+    await start({ maxSpent: 2, crowdedIdleMs: 0 })
+    const reading = await aClient(1, '/', 'POST')
+    const [oldest, older] = [await aClient(1, '/'), await aClient(1, '/receipt', 'POST')]
+    await aClient(1, '/')
+    assert.ok(await oldest.isAlive())
+
+    await aClient(0)
+    assert.ok(await oldest.receives(FRAME.goAway))
+    assert.deepEqual([await older.isAlive(), await reading.isAlive()], [true, true])
   })
 
   it('ends the busiest connection without a ballot if too many requests run in parallel', async () => {

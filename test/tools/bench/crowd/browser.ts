@@ -18,6 +18,8 @@ export interface CrowdRequest {
   readonly path: string
   /** Undefined for a file. */
   readonly body: Uint8Array | undefined
+  /** Chromium's number for the connection. */
+  readonly connection?: number | undefined
 }
 
 /** Starts a Chromium that trusts the servers' key. If it only ignored errors, it would open more connections. */
@@ -51,6 +53,13 @@ export async function requestsOfVote(
       const body = request.method() === 'POST' ? (request.postDataBuffer() ?? new Uint8Array()) : undefined
       if (protocol.startsWith('http')) requests.push({ node: origin, path: pathname.slice(1), body })
     })
+    const connections = new Map<string, number>()
+    const devTools = await context.newCDPSession(page)
+    devTools.on('Network.responseReceived', ({ response }) =>
+      connections.set(response.url, response.connectionId),
+    )
+    await devTools.send('Network.enable')
+
     await page.goto(letterLink(node.href, uuid, code))
     const press = (name: string): Promise<void> => page.getByRole('button', { name }).click()
     await press(texts.start)
@@ -59,7 +68,10 @@ export async function requestsOfVote(
     await press(texts.next)
     await press(texts.cast)
     await page.getByRole('heading', { name: texts.done }).waitFor()
-    return requests
+    return requests.map((request) => ({
+      ...request,
+      connection: connections.get(`${request.node}/${request.path}`),
+    }))
   } finally {
     await context.close()
   }

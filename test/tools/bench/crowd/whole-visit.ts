@@ -16,6 +16,8 @@ const FILES_AT_ONCE = 6
 export interface PageFiles {
   readonly first: readonly string[]
   readonly later: readonly string[]
+  /** Whether the first question uses the connection of the files. */
+  readonly carryQuestion: boolean
 }
 
 export interface VisitScript {
@@ -29,7 +31,9 @@ export interface VisitScript {
 export function filesIn(requests: readonly CrowdRequest[]): PageFiles {
   const code = requests.findIndex(({ path }) => path.includes('/voter/'))
   const files = (some: readonly CrowdRequest[]) => some.flatMap(({ path, body }) => (body ? [] : [path]))
-  return { first: files(requests.slice(0, code)), later: files(requests.slice(code)) }
+  const carryQuestion =
+    requests.find(({ body }) => body !== undefined)?.connection === requests[0]?.connection
+  return { first: files(requests.slice(0, code)), later: files(requests.slice(code)), carryQuestion }
 }
 
 /** Visits the page until it shows the receipt. Returns `final`, or the code of what went wrong. */
@@ -46,7 +50,9 @@ export async function wholeVisit(
   }
   const page = new PageSession(device, site)
   if (!(await load(files.first.slice(0, 1))) || !(await load(files.first.slice(1)))) return 'file-missing'
+  device.sendsCookies = files.carryQuestion
   if (!(await page.readElection(ballot))) return 'no-peer'
+  device.sendsCookies = false
   onStep?.('opened')
   await sleep(2 * readingMs)
   if (!(await page.lookUp(ballot))) return 'no-peer'

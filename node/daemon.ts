@@ -159,6 +159,7 @@ export async function startDaemon(options: {
       validators: () => validatorsForGossip(genesis.validators),
       validatorNameOf: (peer: string) => genesis.validators.find((one) => isPeerOfValidator(one, peer))?.name,
       isResting: () => node?.isResting() === true,
+      isBusy: () => node?.isBusy() === true,
       scrub: {
         onDamagedTable: (table) => {
           logger.error('a file of the database is damaged: check the disk', { table })
@@ -244,7 +245,7 @@ export async function startDaemon(options: {
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
   chain.onCommit(({ state }) => keepHeapSmallForLargeShuffle(state))
-  chain.onCommit(() => web?.afterCommit())
+  chain.onCommit(() => web?.afterCommit(running.isBusy()))
 
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
@@ -312,6 +313,7 @@ interface DaemonState {
   validators(): GossipValidators
   validatorNameOf(peer: string): string | undefined
   isResting(): boolean
+  isBusy(): boolean
 }
 
 type DaemonPorts = NodePorts &
@@ -328,7 +330,7 @@ type DaemonPorts = NodePorts &
  */
 async function openNodeAdapters(
   home: Home,
-  { clock, socketShare, addresses, validators, validatorNameOf, isResting, scrub }: DaemonState,
+  { clock, socketShare, addresses, validators, validatorNameOf, isResting, isBusy, scrub }: DaemonState,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
@@ -375,7 +377,7 @@ async function openNodeAdapters(
 
     const { verifierThreads: threads } = applyDefaultSettings(home.settings)
     const meter = metrics?.meter ?? NO_METER
-    const verifier = createVerifierPool({ threads, logger, onFailure, meter })
+    const verifier = createVerifierPool({ threads, logger, onFailure, meter, isBusy })
     const machine = await startDiskAndLagMonitor(home.directory, clock, isResting)
     const decryptions = openDecryptionRecords(home.directory, files)
     const system = {

@@ -140,6 +140,8 @@ export interface NodePorts {
 export interface RunningNode extends MonitoredNode {
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
+  /** Whether the node's processors need rare blocks, and batches of ballots (`consensus/block-pacing.ts`). */
+  isBusy(): boolean
   /** Whether verified blocks show that the node is behind. */
   readonly isProvenBehind: () => boolean
   /** Returns the light block at a height that the chain has reached. */
@@ -209,6 +211,7 @@ async function assembleAndStartNode(
     diagnostics,
     vitals,
     isResting: () => parts.rest.isResting,
+    isBusy: () => parts.consensus.isBusy,
     isProvenBehind: () => parts.sync.isProvenBehind,
     chain,
     mempool,

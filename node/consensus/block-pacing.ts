@@ -4,11 +4,16 @@
  * time keeps advancing, or when a rest ends (`./idle/rest-scheduler.ts`). At most one height begins in each
  * block interval.
  *
- * The interval grows with the size of the last blocks. Every height costs each validator tens of messages,
- * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
- * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
- * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same
- * time.
+ * Every height costs each validator tens of messages, signatures and durable writes. That is most of the cost
+ * of a small block, so a busy network makes fewer, larger blocks. There are two intervals:
+ *
+ * - The *longest interval* grows with the size of the last blocks, and so is the same on all validators. After
+ *   it, each of them begins the height and starts the timer of its round.
+ * - A node's *own interval* follows from the processor time that its last blocks cost, and is never longer.
+ *   The proposer begins after it, and the others begin with its proposal [R3].
+ *
+ * So a fast machine never starts a timer that a slow proposer could miss. A fast quorum could still leave a
+ * slow validator behind, so a proposer begins early only while all validators keep up.
  */
 import { memoize } from '../../core/base/index.ts'
 import {
@@ -26,15 +31,18 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import {
   BATCH_LEAD_MS,
+  BLOCK_ALLOWANCE_MS,
   BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_CLOSING_MS,
   BLOCK_INTERVAL_CROWD_MS,
   BLOCK_INTERVAL_MAX_MS,
   BLOCK_INTERVAL_TRANSACTION_MS,
+  BUSY_SHARE,
   CALM_BALLOTS,
   CLOSING_HURRY_MS,
   COMMIT_PAUSE_MS,
   FULL_BLOCK_SHARE,
+  LAG_LOOK_MS,
   RECENT_BALLOTS_MS,
 } from './limits.ts'
 
@@ -48,6 +56,8 @@ export interface BlockPacerDependencies {
    * call `beginHeightWhenDue` when that changes.
    */
   readonly idleMs: () => number | undefined
+  /** Whether all validators that take part have voted at this height. */
+  readonly haveAllReached: (height: number) => boolean
   readonly onWork: (height: number) => void
 }
 
@@ -58,15 +68,27 @@ const electionsDueAt = memoize((state: State): number => {
   return Math.min(sumLiveElectionAgendas(state).turnAt, findNextOpeningOrClosing(active))
 })
 
+interface RecentBlock {
+  readonly ballots: number
+  /** The time from the start of the height before to the start of this one. Infinite if unknown. */
+  readonly intervalMs: number
+  /** The monotonic clock and `Clock.busy` when the block became final. */
+  readonly at: number
+  readonly busyMs: number | undefined
+}
+
 export class BlockPacer {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: BlockPacerDependencies
   #awaitedHeight = 0
+  #isProposer = false
   #workDueAt = 0
   #timer: Timer | undefined
-  #intervalMs: number
-  /** The number of ballots in each recent block, and when it became final by the monotonic clock. */
-  #recentBlocks: readonly { readonly at: number; readonly ballots: number }[] = []
+  #longestIntervalMs: number
+  #ownIntervalMs: number
+  /** The shortest interval before any recent block. */
+  #shortestIntervalMs = 0
+  #recentBlocks: readonly RecentBlock[] = []
   /**
    * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
    * in that height.
@@ -82,14 +104,15 @@ export class BlockPacer {
   ) {
     this.#parameters = parameters
     this.#dependencies = dependencies
-    this.#intervalMs = parameters().blockIntervalMs
+    this.#longestIntervalMs = this.#ownIntervalMs = parameters().blockIntervalMs
   }
 
   /**
-   * Sets the interval before the next height. `begunAt` is when the committed block's height began on this
-   * node. The interval counts from then, so it includes the time spent agreeing on that block.
+   * Sets the intervals before the next height. `begunAt` is when the committed block's height began on this
+   * node. The intervals count from then, so they include the time spent agreeing on that block.
    */
   afterCommit({ block }: Pick<CommittedBlock, 'block'>, begunAt?: number): void {
+    const intervalMs = (begunAt ?? Number.POSITIVE_INFINITY) - (this.#lastBegunAt ?? Number.NEGATIVE_INFINITY)
     this.#lastBegunAt = begunAt
     this.#begunAt = 0
 
@@ -99,17 +122,33 @@ export class BlockPacer {
     const transactions = isFull ? [] : block.transactions
     const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
 
-    const now = this.#dependencies.clock.monotonic()
+    const { clock } = this.#dependencies
+    const now = clock.monotonic()
     this.#recentBlocks = [
       ...this.#recentBlocks.filter(({ at }) => at > now - RECENT_BALLOTS_MS),
-      { at: now, ballots },
+      { ballots, intervalMs, at: now, busyMs: clock.busy?.() },
     ]
     const recentBallots = isFull ? 0 : this.#recentBlocks.reduce((sum, recent) => sum + recent.ballots, 0)
-    this.#intervalMs = computeBlockIntervalMs(transactions.length, this.#parameters(), recentBallots)
+    const parameters = this.#parameters()
+    this.#longestIntervalMs = computeBlockIntervalMs(transactions.length, parameters, recentBallots)
+    this.#shortestIntervalMs = Math.min(...this.#recentBlocks.map((recent) => recent.intervalMs))
+
+    const affordableMs = Math.ceil((computeMeanBusyMs(this.#recentBlocks) - BLOCK_ALLOWANCE_MS) / BUSY_SHARE)
+    this.#ownIntervalMs = Math.min(
+      this.#longestIntervalMs,
+      Math.max(parameters.blockIntervalMs, affordableMs),
+    )
   }
 
-  setAwaitedHeight(height: number): void {
+  /** Whether this node's processors need rare blocks. It then also handles ballots in batches. */
+  get isBusy(): boolean {
+    return this.#ownIntervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
+  }
+
+  /** `isProposer` says whether this node proposes in the height's first round. */
+  setAwaitedHeight(height: number, isProposer = false): void {
     this.#awaitedHeight = height
+    this.#isProposer = isProposer
     this.beginHeightWhenDue()
   }
 
@@ -120,7 +159,7 @@ export class BlockPacer {
 
   /** Begins the awaited height if it is due, or else sets a timer. Call it again when new work arrives. */
   beginHeightWhenDue(): void {
-    const { clock, chain, workDueAt, onWork } = this.#dependencies
+    const { clock, chain, workDueAt, haveAllReached, onWork } = this.#dependencies
     const heartbeatMs = this.#dependencies.idleMs()
     this.#timer?.cancel()
     this.#timer = undefined
@@ -137,10 +176,16 @@ export class BlockPacer {
     const idleMs = Math.min(heartbeatMs - sinceCommitMs, dueMs)
 
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
-    const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - sinceCommitMs
-    const earliestAt =
-      (this.#lastBegunAt ?? chain.lastCommittedAt()) + this.#capIntervalNearDeadline(blockTime)
-    const waitMs = Math.max(pauseMs, earliestAt - clock.monotonic(), idleMs)
+    const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#longestIntervalMs) - sinceCommitMs
+    const sinceBeginMs = clock.monotonic() - (this.#lastBegunAt ?? chain.lastCommittedAt())
+    const computeWaitMs = (intervalMs: number): number =>
+      Math.max(pauseMs, this.#capIntervalNearDeadline(intervalMs, blockTime) - sinceBeginMs, idleMs)
+
+    let waitMs = computeWaitMs(this.#longestIntervalMs)
+    if (this.#isProposer) {
+      const lagMs = haveAllReached(chain.height() - 1) ? 0 : LAG_LOOK_MS
+      waitMs = Math.min(waitMs, Math.max(lagMs, computeWaitMs(this.#ownIntervalMs)))
+    }
 
     if (waitMs > 0) {
       this.#timer = clock.setTimer(waitMs, () => this.beginHeightWhenDue())
@@ -155,25 +200,26 @@ export class BlockPacer {
 
   /**
    * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
-   * ballots have stretched the interval, and also before a closing and on a node that did not vote.
+   * the node is busy, and also before a closing and on a node that did not vote.
    */
   computeHarmlessBallotDelayMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
-    const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs
-    const isStretched = this.#intervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
-    if (isTurnNear || !isStretched || this.#lastBegunAt === undefined) return 0
+    const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#ownIntervalMs
+    if (isTurnNear || !this.isBusy || this.#lastBegunAt === undefined) return 0
 
     // Once a height has begun, its block is built, and the ballot can only reach the one after it.
     const begunAt = Math.max(this.#lastBegunAt, this.#begunAt)
-    return Math.max(0, begunAt + this.#intervalMs - BATCH_LEAD_MS - clock.monotonic())
+    // Other proposers may be faster than this node.
+    const intervalMs = Math.min(this.#ownIntervalMs, this.#shortestIntervalMs)
+    return Math.max(0, begunAt + intervalMs - BATCH_LEAD_MS - clock.monotonic())
   }
 
-  #capIntervalNearDeadline(blockTime: number): number {
+  #capIntervalNearDeadline(intervalMs: number, blockTime: number): number {
     const leftMs = electionsDueAt(this.#dependencies.chain.state()) - blockTime
     const isTurnNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
-    const longestMs = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
-    return isTurnNear ? Math.min(this.#intervalMs, longestMs) : this.#intervalMs
+    const hurriedMs = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
+    return isTurnNear ? Math.min(intervalMs, hurriedMs) : intervalMs
   }
 
   stop(): void {
@@ -182,8 +228,15 @@ export class BlockPacer {
   }
 }
 
+/** Returns how long the process kept the machine busy from one block to the next. Infinite if unknown. */
+function computeMeanBusyMs(blocks: readonly RecentBlock[]): number {
+  const [first, last] = [blocks[0]?.busyMs, blocks.at(-1)?.busyMs]
+  if (first === undefined || last === undefined || blocks.length < 2) return Number.POSITIVE_INFINITY
+  return (last - first) / (blocks.length - 1)
+}
+
 /**
- * Returns the milliseconds between the starts of two heights, after a block with this many transactions.
+ * Returns the longest interval between the starts of two heights, after a block with this many transactions.
  * `ballots` counts the ballots of recent blocks. The result is never longer than `heartbeatMs`.
  */
 export function computeBlockIntervalMs(

@@ -18,7 +18,12 @@ import { signingSlotOf } from '../chain/validators/consensus-message.ts'
 import type { ValidatorSets } from '../chain/validators/validator-sets.ts'
 import { decodeWalRecord } from '../chain/validators/wal-record.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
+import {
+  LAGGING_VALIDATOR_MS,
+  LATE_VOTE_INTERVAL_MS,
+  MAX_HEIGHTS_AHEAD,
+  RECALLED_CERTIFICATES,
+} from './limits.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {
@@ -56,6 +61,12 @@ export class LatestVotes {
    */
   lastHeardByValidator(): ReadonlyMap<string, LastHeard> {
     return this.#heard
+  }
+
+  /** Whether each validator that was heard lately has voted at this height, or at a later one. */
+  haveAllReached(height: number): boolean {
+    const since = this.#clock.monotonic() - LAGGING_VALIDATOR_MS
+    return [...this.#heard.values()].every((heard) => heard.height >= height || heard.at < since)
   }
 
   /** Records a statement whose signature was verified. */
@@ -108,15 +119,15 @@ export class LatestVotes {
 
   /**
    * Whether a statement for a height that is already final is still worth verifying. It is if it could show
-   * that a recently silent validator is alive. `head` is the height of our last block.
+   * that a validator is alive, or has reached a further height. `head` is the height of our last block.
    */
   isNewSignOfLife(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false
 
     const heard = this.#heard.get(this.#validatorSets.signerKeyOf(signed) ?? '')
-    if (heard === undefined) return true
-    const isNewer = height > heard.height || (height === heard.height && round > heard.round)
+    if (heard === undefined || height > heard.height) return true
+    const isNewer = height === heard.height && round > heard.round
     return isNewer && this.#clock.monotonic() - heard.at >= LATE_VOTE_INTERVAL_MS
   }
 }

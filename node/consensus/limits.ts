@@ -23,14 +23,24 @@ export const BLOCK_DELAY_GROWTH = 4
  */
 export const CLOCK_LOOK_MS = 500
 /**
- * Milliseconds added to the interval before the next block, for each transaction in the last block.
+ * The share of its machine that a node may use before it proposes less often. It is small, so that a sudden
+ * crowd finds room, and several nodes can share a machine.
+ */
+export const BUSY_SHARE = 0.08
+/**
+ * How long each block may keep the machine busy beyond that share: most of the fixed cost of a block.
+ * So a node with little other work proposes at once, and then uses up to twice its share.
+ */
+export const BLOCK_ALLOWANCE_MS = 8
+/**
+ * Milliseconds added to the longest interval between blocks, for each transaction in the last block.
  * Processing one transaction takes about this long when four nodes share two CPU cores.
  */
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
  * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond
- * `CALM_BALLOTS`. So from about five ballots a second on, blocks are rare, and the processors are free for
- * the voters' requests.
+ * `CALM_BALLOTS`. So from about five ballots a second on, a busy proposer may make blocks rare. All validators
+ * need the same numbers here, because they start their timers by them.
  */
 export const BLOCK_INTERVAL_BALLOT_MS = 100
 export const RECENT_BALLOTS_MS = 3000
@@ -39,6 +49,8 @@ export const CALM_BALLOTS = 6
 export const BLOCK_INTERVAL_CROWD_MS = 900
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
 export const BLOCK_INTERVAL_MAX_MS = 1000
+/** How often a proposer looks whether a slow validator has caught up. */
+export const LAG_LOOK_MS = 20
 /** How long before a height a node verifies and gossips the ballots that it has held. */
 export const BATCH_LEAD_MS = 200
 /**
@@ -78,10 +90,12 @@ export const MIN_PROPOSED_TRANSACTIONS = 64
  */
 export const MAX_HEIGHTS_AHEAD = 3
 /**
- * Minimum interval between verifying two late votes from the same validator. A late vote is one for a height
- * that is already final. It only serves to show that the validator is alive.
+ * Minimum interval between verifying two late votes of the same validator and height. A late vote is one for
+ * a height that is already final. It only serves to show that the validator is alive and keeps up.
  */
 export const LATE_VOTE_INTERVAL_MS = 1000
+/** How long a silent validator counts as slow rather than as down. Proposers wait for a slow one. */
+export const LAGGING_VALIDATOR_MS = 30_000
 /** Maximum number of one validator's messages for future heights: 4 kinds × 2 rounds × 3 heights. */
 export const MAX_INBOX_PER_VALIDATOR = 24
 /**

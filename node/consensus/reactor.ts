@@ -44,7 +44,7 @@ import { isShortRoundChange, usesShortRoundChanges } from './short-round-change.
 import { SignerRateLimits } from './signer-rate-limits.ts'
 
 export interface ConsensusReactorDependencies
-  extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence'> {
+  extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence' | 'haveAllReached'> {
   readonly mempool: Mempool
   readonly sync: BlockSync
   readonly transport: Transport
@@ -118,6 +118,7 @@ export class ConsensusReactor {
       ...dependencies,
       proposer: new Proposer(() => validatorSets.currentAmendedGenesis().parameters, dependencies),
       onEvidence: (evidence) => this.#onEvidence(evidence),
+      haveAllReached: (height) => this.#latestVotes.haveAllReached(height),
     })
   }
 
@@ -339,6 +340,10 @@ export class ConsensusReactor {
 
   computeHarmlessBallotDelayMs(): number {
     return this.#runner.computeHarmlessBallotDelayMs()
+  }
+
+  get isBusy(): boolean {
+    return this.#runner.isBusy
   }
 
   highestOwnVote(): Statement | undefined {

@@ -5,7 +5,7 @@
  */
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
-import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
+import { MAX_HEIGHT, preparesFor, proposerOf, type Signed } from '../../consensus/index.ts'
 import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
@@ -15,7 +15,7 @@ import type { ConsensusOptions } from '../chain/validators/validator-sets.ts'
 import { hasDoNotVoteWalRecord } from '../chain/validators/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../system/meter.ts'
-import { BlockPacer } from './block-pacing.ts'
+import { BlockPacer, type BlockPacerDependencies } from './block-pacing.ts'
 import { BlockTimes } from './block-times.ts'
 import { FutureMessages } from './future-messages.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
@@ -26,6 +26,7 @@ import { usesShortRoundChanges } from './short-round-change.ts'
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
   readonly mempool: Pick<Mempool, 'nextBlockNeededAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
+  readonly haveAllReached: BlockPacerDependencies['haveAllReached']
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -55,12 +56,13 @@ export class ConsensusRunner {
     this.#dependencies = dependencies
     this.#blockTimes = new BlockTimes(dependencies)
 
-    const { clock, chain, mempool, rest } = dependencies
+    const { clock, chain, mempool, rest, haveAllReached } = dependencies
     this.#pacer = new BlockPacer(() => options.validatorSets.currentAmendedGenesis().parameters, {
       clock,
       chain,
       workDueAt: () => mempool.nextBlockNeededAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
+      haveAllReached,
       onWork: (height) => this.#signalBlockIsDue(height),
     })
 
@@ -101,6 +103,10 @@ export class ConsensusRunner {
 
   computeHarmlessBallotDelayMs(): number {
     return this.#pacer.computeHarmlessBallotDelayMs()
+  }
+
+  get isBusy(): boolean {
+    return this.#pacer.isBusy
   }
 
   get isVotingAllowed(): boolean {
@@ -260,7 +266,8 @@ export class ConsensusRunner {
     if (run === undefined || run.isOver) return
     await run.startVoting()
 
-    this.#pacer.setAwaitedHeight(run.height)
+    const { height, n, self } = run.state
+    this.#pacer.setAwaitedHeight(height, self === proposerOf(height, 0, n))
     for (const { message, block } of this.#futureMessages.takeForHeight(run.height)) {
       await run.processInput({ type: 'message', message }, block)
     }

@@ -55,8 +55,8 @@ export interface RunningWeb {
   countRefusedConnections(): number
   /** Changes the checkpoint, and the other nodes that the pages ask. */
   setValidators(validators: SiteValidators): void
-  /** Ends the responses that all clients share. Call it after each block. */
-  afterCommit(): void
+  /** Ends the responses that all clients share. Call it after each block, with `RunningNode.isBusy`. */
+  afterCommit(isBusy: boolean): void
   /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended or is overdue. */
   stop(graceMs?: number): Promise<void>
 }
@@ -136,7 +136,7 @@ export async function startWebServer(options: WebOptions): Promise<RunningWeb> {
       if (!hasSameHostsAndCheckpoint(next, validators)) thread?.send({ kind: 'validators', ...next })
       validators = next
     },
-    afterCommit: () => thread?.send({ kind: 'block' }),
+    afterCommit: (isBusy) => thread?.send({ kind: 'block', isBusy }),
     stop: async (graceMs = STOP_GRACE_MS) => {
       stopping.abort()
       thread?.stop(graceMs)

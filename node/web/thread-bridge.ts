@@ -145,16 +145,17 @@ export interface BridgeCall {
   readonly cancel: () => void
 }
 
-/** The queries of which a crowd makes one for each voter. */
-const BATCHED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
+/** The queries of which a crowd makes one for each voter, beside the ballot. */
+const BATCHED_PROTOCOLS: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'watch'])
 const CANCELLED = new NetworkError('aborted', 'the client has left')
 
 /** Gets the next piece of a response, or undefined if the query is cancelled. */
 type PieceReceiver = (piece: BridgeResponse | undefined) => void
 
-/** Creates the web thread's end of the bridge. */
+/** Creates the web thread's end of the bridge. A ballot waits for a batch only if the node is busy. */
 export function createThreadBridgeClient(
   outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'sendWithBatchDelay'>,
+  isNodeBusy: () => boolean = () => true,
 ): BridgeClient {
   /** The receiver of each running query. */
   const receivers = new Map<number, PieceReceiver>()
@@ -164,7 +165,8 @@ export function createThreadBridgeClient(
     const id = nextId++
     const body = new Uint8Array(request)
     const message: BridgeRequest = { kind: 'ask', id, protocol, from, body }
-    if (BATCHED_PROTOCOLS.has(protocol)) outbox.sendWithBatchDelay(message, body)
+    const mayWait = protocol === 'cast' ? isNodeBusy() : BATCHED_PROTOCOLS.has(protocol)
+    if (mayWait) outbox.sendWithBatchDelay(message, body)
     else outbox.send(message, body)
     return id
   }

@@ -61,7 +61,7 @@ export interface SiteValidators extends Pick<WebThreadOptions, 'checkpoint'> {
 /** Messages from the node to the thread. `block` says that a further block is final. */
 export type ToThread =
   | BridgeResponse
-  | { readonly kind: 'block' }
+  | { readonly kind: 'block'; readonly isBusy: boolean }
   | { readonly kind: 'stop'; readonly graceMs: number }
   | ({ readonly kind: 'validators' } & SiteValidators)
 

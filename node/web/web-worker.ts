@@ -51,7 +51,8 @@ let handleMessage = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
 
 async function startServingPages(options: WebThreadOptions): Promise<void> {
   const { directory, settings, networkId, genesis, checkpoint } = options
-  const bridge = createThreadBridgeClient(outbox)
+  let isNodeBusy = false
+  const bridge = createThreadBridgeClient(outbox, () => isNodeBusy)
   const rpc = new WebRpc(bridge)
   const requestCounts = new Map<string, number>()
   const isProxied = settings.certificate === undefined && settings.acme === undefined
@@ -81,8 +82,11 @@ async function startServingPages(options: WebThreadOptions): Promise<void> {
   }
   handleMessage = (message) => {
     if (message.kind === 'piece') bridge.handlePiece(message)
-    else if (message.kind === 'block') rpc.clearSharedResponses()
-    else reloadPages(message)
+    else if (message.kind === 'validators') reloadPages(message)
+    else {
+      isNodeBusy = message.isBusy
+      rpc.clearSharedResponses()
+    }
   }
 
   const ports = await openWebPorts(options, isProxied, (call) => route(call))

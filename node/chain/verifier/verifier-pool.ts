@@ -49,6 +49,8 @@ export interface VerifierPoolOptions {
   readonly threads: number
   readonly logger: Logger
   readonly onFailure: (error: unknown) => void
+  /** Whether small batches should wait for more ballots. By default, they do. */
+  readonly isBusy?: () => boolean
   readonly maxJobs?: number
   readonly meter?: Meter
   /** Replaces the program that the threads run. Only for tests. */
@@ -203,9 +205,9 @@ class VerifierPool implements BallotVerifier {
     else this.#dispatchBatches()
   }
 
-  /** Separate voters come a few at a time. If they keep coming, waits a moment for a cheaper batch. */
+  /** Separate voters come a few at a time. If they keep coming, a busy node waits for a cheaper batch. */
   #gatherSmallBatch(now: number): void {
-    const isCrowd = now - this.#lastSmallCallAt < CROWD_GAP_MS
+    const isCrowd = now - this.#lastSmallCallAt < CROWD_GAP_MS && this.#options.isBusy?.() !== false
     this.#lastSmallCallAt = now
     if (!isCrowd) {
       // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.

@@ -14,10 +14,10 @@ export const RESTS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: '    this.#pacer.setAwaitedHeight(run.height)',
+        find: '    const { height, n, self } = run.state',
         replace: `    const { rest, proposer } = this.#dependencies
     if (rest.isResting) proposer.held = await proposer.buildBlock()
-    this.#pacer.setAwaitedHeight(run.height)`,
+    const { height, n, self } = run.state`,
       },
       {
         file: 'node/consensus/proposer.ts',

@@ -35,6 +35,7 @@ async function aPace(): Promise<Paced> {
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
     idleMs: () => on.genesis.parameters.heartbeatMs,
+    haveAllReached: () => true,
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.lastCommittedAt()]),
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))

@@ -182,6 +182,16 @@ class DatabaseChainStore implements ChainStore {
     return id.length === ID_BYTES ? this.#readTransactionLocations(transactionIndexRangeOf(id), id) : []
   }
 
+  async findUnindexedIds(
+    height: number,
+    ids: readonly (readonly [index: number, id: Uint8Array])[],
+  ): Promise<readonly Uint8Array[]> {
+    const keys = buildTransactionIndexKeys(ids, encodeUint64(height))
+    const found = await (this.#database.hasMany?.(keys) ??
+      Promise.all(keys.map(async (key) => (await this.#database.get(key)) !== undefined)))
+    return ids.filter((_, i) => !found[i]).map(([, id]) => id)
+  }
+
   async findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]> {
     assert(prefix.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
     const from = buildBucketKey(BUCKET.transaction, prefix)
@@ -261,13 +271,9 @@ function buildBlockAppendWrites(finalised: FinalisedHeight): BatchOperation[] {
     ...buildBlockAndCertificateWrites(height, finalised),
   ]
 
-  for (const key of buildTransactionIndexKeys(finalised.transactionIds, height))
+  const ids = [...finalised.transactionIds.entries(), ...(finalised.otherIds ?? [])]
+  for (const key of buildTransactionIndexKeys(ids, height))
     operations.push({ type: 'put', key, value: NO_VALUE })
-  for (const [index, id] of finalised.otherIds ?? []) {
-    assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const key = buildBucketKey(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, encodeUint32(index))
-    operations.push({ type: 'put', key, value: NO_VALUE })
-  }
 
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
@@ -287,14 +293,17 @@ function buildStateChangeWrite({ key, value }: FinalisedHeight['changes'][number
  * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
  * arrays would each need their own buffer allocated when they are passed to LevelDB.
  */
-function buildTransactionIndexKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
+function buildTransactionIndexKeys(
+  ids: readonly (readonly [index: number, id: Uint8Array])[],
+  height: Uint8Array,
+): readonly Uint8Array[] {
   const template = buildBucketKey(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, encodeUint32(0))
   const keys = new Uint8Array(ids.length * template.length)
   const view = new DataView(keys.buffer)
 
-  return ids.map((id, index) => {
+  return ids.map(([index, id], at) => {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const [from, to] = [index * template.length, (index + 1) * template.length]
+    const [from, to] = [at * template.length, (at + 1) * template.length]
     keys.set(template, from)
     for (let i = 0; i < INDEXED_BYTES; i++) keys[from + 1 + i] = id[i]!
     view.setUint32(to - 4, index)

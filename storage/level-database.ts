@@ -84,6 +84,11 @@ class LevelDatabase implements Database, DatabaseMaintenance {
     return value === undefined ? undefined : toPlainBytes(value)
   }
 
+  async hasMany(keys: readonly Uint8Array[]): Promise<readonly boolean[]> {
+    for (const key of keys) assertDatabaseKey(key)
+    return this.#level.hasMany([...keys]).catch(this.#fail)
+  }
+
   async write(batch: readonly BatchOperation[]): Promise<void> {
     assertDatabaseBatch(batch)
     try {

@@ -30,6 +30,8 @@ export interface DatabaseRange {
  */
 export interface Database {
   get(key: Uint8Array): Promise<Uint8Array | undefined>
+  /** Says for each key whether it exists. Absent if that would be no faster than calling `get` for each. */
+  hasMany?(keys: readonly Uint8Array[]): Promise<readonly boolean[]>
   /**
    * Applies a batch atomically. Operations apply in order, so the last one on a key wins. The batch is
    * durable when the promise resolves.
@@ -132,6 +134,11 @@ export interface ChainStore {
    * a prefix of each id.
    */
   findTransactionLocations(id: Uint8Array): Promise<readonly TransactionLocation[]>
+  /** Returns the ids that the index lacks at their place in this block. Each id follows its index in the block. */
+  findUnindexedIds(
+    height: number,
+    ids: readonly (readonly [index: number, id: Uint8Array])[],
+  ): Promise<readonly Uint8Array[]>
   /**
    * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
    * in ascending order.

@@ -81,7 +81,8 @@ export function verifyCertifiedBlock(
   return ok({ height, id, bytes: certified.block, certificate: certificate.value, isEmpty })
 }
 
-function verifyCertifiedHeader(
+/** Checks that a quorum of this network's validators signed a header, and returns the decoded certificate. */
+export function verifyCertifiedHeader(
   header: BlockHeader,
   encoded: Uint8Array,
   { validatorSets, networkId, pin }: BlockImportOptions,

@@ -14,8 +14,10 @@ import {
   amendmentsIn,
   areElectionListsEvicted,
   type Block,
+  beleniosElection,
   blockId,
   decodeBlock,
+  decodeLazilyWithId,
   decodeWholeBlock,
   type Genesis,
   genesisAt,
@@ -31,9 +33,14 @@ import {
   subjectsOf,
   validatorKeysOf,
   validatorsRoot,
+  type WholeBlock,
 } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
-import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-import.ts'
+import {
+  type BlockImportOptions,
+  verifyCertifiedBlock,
+  verifyCertifiedHeader,
+} from '../chain/block-import.ts'
 import { matchesTransactionsRoot } from '../chain/chain.ts'
 import { NodeError } from '../system/error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
@@ -106,19 +113,14 @@ export async function checkStoredChain(
   /** The id of the previous block, or undefined if that block was not read. */
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
   for (let current = from; current <= height; current++) {
-    const expectedParent: Uint8Array | undefined = parent
-    const header = (await tryCheck(() => loadCheckedBlock(store, current)))?.header
-    parent = header && blockId(header)
-    if (header !== undefined) {
-      await tryCheck(async () => {
-        if (
-          header.height !== current ||
-          (expectedParent !== undefined && !equalBytes(header.parent, expectedParent))
-        )
-          throw createDatabaseDamageError(`block ${current} does not follow block ${current - 1}`)
-      })
-      await checkCertificateAndIndexes(store, current, sets?.rules, tryCheck)
+    const stored = await tryCheck(() => loadWholeBlock(store, current, loaded))
+    if (stored !== undefined) {
+      await tryCheck(async () => checkPlaceInChain(stored.block, current, parent))
+      // Without the validator sets there is no check of signatures. That fault is reported above.
+      if (sets !== undefined) await tryCheck(async () => checkCertificate(stored, current, sets))
+      await checkIndexes(store, stored.block, current, tryCheck)
     }
+    parent = stored && blockId(stored.block.header)
     onHeight?.(current, height)
   }
 
@@ -151,37 +153,48 @@ async function loadCheckedBlock(store: ChainStore, height: number): Promise<Bloc
   return block.value
 }
 
-async function checkCertificateAndIndexes(
+interface StoredBlock {
+  readonly block: WholeBlock
+  readonly certificate: Uint8Array
+}
+
+/** Loads a block whose transactions match its header. With a state, the ids of its ballots cost less. */
+async function loadWholeBlock(
   store: ChainStore,
   height: number,
-  rules: BlockImportOptions | undefined,
+  state: State | undefined,
+): Promise<StoredBlock> {
+  const stored = await store.loadBlock(height)
+  const block =
+    stored &&
+    decodeWholeBlock(stored.block, (uuid) => state && beleniosElection(state, uuid), decodeLazilyWithId)
+  if (stored === undefined || !block?.ok) throw createDatabaseDamageError(`block ${height} cannot be read`)
+  return { block: block.value, certificate: stored.certificate }
+}
+
+function checkPlaceInChain({ header }: WholeBlock, height: number, parent: Uint8Array | undefined): void {
+  if (header.height !== height || (parent !== undefined && !equalBytes(header.parent, parent)))
+    throw createDatabaseDamageError(`block ${height} does not follow block ${height - 1}`)
+}
+
+function checkCertificate({ block, certificate }: StoredBlock, height: number, { rules }: StoredSets): void {
+  if (!verifyCertifiedHeader(block.header, certificate, rules).ok)
+    throw createDatabaseDamageError(`no quorum signed block ${height} as it is stored`)
+}
+
+async function checkIndexes(
+  store: ChainStore,
+  { transactions }: WholeBlock,
+  height: number,
   tryCheck: TryCheck,
 ): Promise<void> {
-  const stored = await store.loadBlock(height)
-  await tryCheck(async () => {
-    // Skip the signature check if the validator sets could not be loaded. `checkStoredChain` has already reported
-    // that fault.
-    if (stored === undefined || (rules !== undefined && !verifyCertifiedBlock(stored, rules).ok))
-      throw createUnsignedBlockError(height)
-  })
-
-  const block = stored && decodeWholeBlock(stored.block)
-  await tryCheck(async () => {
-    if (!block?.ok) throw createDatabaseDamageError(`block ${height} cannot be read`)
-  })
-  if (!block?.ok) return
-
-  const { transactions } = block.value
-  for (const [index, hash] of [
+  const ids = [
     ...transactions.map(({ hash }) => hash).entries(),
     ...listReplacingBallotBeleniosIds(transactions),
-  ])
+  ]
+  for (const id of (await tryCheck(() => store.findUnindexedIds(height, ids))) ?? [])
     await tryCheck(async () => {
-      const locations = await store.findTransactionLocations(hash)
-      if (!locations.some((location) => location.height === height && location.index === index))
-        throw createDatabaseDamageError(
-          `the index does not have transaction ${toHex(hash)} of block ${height}`,
-        )
+      throw createDatabaseDamageError(`the index does not have transaction ${toHex(id)} of block ${height}`)
     })
 
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
@@ -226,10 +239,6 @@ const PREFIX = 'the database does not add up: '
 
 function createDatabaseDamageError(what: string): NodeError {
   return new NodeError('storage-damaged', `${PREFIX}${what}`)
-}
-
-function createUnsignedBlockError(height: number): NodeError {
-  return createDatabaseDamageError(`no quorum signed block ${height} as it is stored`)
 }
 
 export interface StoredSets {

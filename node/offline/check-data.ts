@@ -18,6 +18,7 @@ import { openAndMigrateChainStore } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { deriveLastSignedFromWal, describeLastSignedSlot, type Signatory } from '../safety/signed-slots.ts'
+import { tryEnableNativeHasher } from '../system/process/native-hasher.ts'
 import { type CheckedChain, checkStoredChain, findDamageMessage, type OnHeight } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
 import { hashAndCompareChainHistory } from './verified-history.ts'
@@ -87,6 +88,8 @@ export async function checkDatabase(
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await isDirectoryEmptyOrMissing(path)) return NO_DATABASE
+
+  await tryEnableNativeHasher()
 
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()

@@ -8,8 +8,8 @@
  *   shows its list of elections.
  * - Receipts: how soon a ballot a second is final on four daemons, while one client checks a receipt of each
  *   of the 100 largest old elections in turn.
- * - Backup: the processor time of a second backup, beside copying, syncing and hashing the database's files.
- *   The network has run between the two backups.
+ * - Backups: the processor time of a first and a second backup, beside copying, syncing and hashing the
+ *   database's files. The node has run before each.
  */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -37,37 +37,68 @@ const PAGE_TIMEOUT_MS = 180_000
 
 type Figures = Readonly<Record<string, readonly [value: number, unit: string]>>
 
-export async function run(
-  report: BenchReporter,
-  { scale, seconds }: BenchOptions,
-  hasBackups = true,
-): Promise<void> {
+export async function run(report: BenchReporter, { scale, seconds }: BenchOptions): Promise<void> {
   const young = await withAgedNetwork(0, (network) => measure(network, seconds))
-  await withAgedNetwork(Math.ceil((HALF_YEARS * scale) / 100), async (network) => {
-    const { old, nodes, directory } = network
+  await withAgedNetwork(halfYearsOf(scale), async (network) => {
+    const { old } = network
     report('age/elections', old.length, 'ended', {
       note: `${old.reduce((sum, { voters }) => sum + voters, 0)} entries on their rolls`,
     })
-    const backUp = () => measured(['backup', '--home', nodes[0]!.home, '--into', join(directory, 'backups')])
-    if (hasBackups) report('age/first-backup', (await backUp()).cpuMs, 'ms of processor')
-    for (const [name, [value, unit]] of Object.entries(await measure(network, seconds)))
-      report(`age/${name}`, value, unit, young[name] && { against: ['a new network', young[name][0]] })
+    reportBesideNew(report, await measure(network, seconds), young)
+
     const starts = await alternate(STARTS, (build) => startOnce(network, build))
     const compare = createComparer(report, 'age', starts)
     compare.figure('start', 'ms of processor', ({ cpuMs }) => cpuMs)
     compare.figure('memory', 'MB', ({ own }) => own)
-    if (!hasBackups) return
-    const { cpuMs, peak } = await backUp()
-    const against = ['copying and hashing', await copyAndHashMs(network)] as const
-    report('age/second-backup', cpuMs, 'ms of processor', {
-      against,
-      note: `${Math.round(peak)} MB at the peak`,
-    })
   })
 }
 
-export function runWithoutBackups(report: BenchReporter, options: BenchOptions): Promise<void> {
-  return run(report, options, false)
+/** Measures only the receipts. */
+export async function runReceipts(report: BenchReporter, { scale, seconds }: BenchOptions): Promise<void> {
+  const measureOnly = async (network: AgedNetwork): Promise<Figures> => {
+    // The first start of a home writes its start cache.
+    await withProcesses(network.nodes, async () => undefined)
+    return withWorkingDaemons(network, (daemons) => measureReceipts(network, daemons, seconds))
+  }
+  const young = await withAgedNetwork(0, measureOnly)
+  reportBesideNew(report, await withAgedNetwork(halfYearsOf(scale), measureOnly), young)
+}
+
+export function runBackups(report: BenchReporter, { scale }: BenchOptions): Promise<void> {
+  return withAgedNetwork(halfYearsOf(scale), async (network) => {
+    const { nodes, directory } = network
+    for (const name of ['first', 'second']) {
+      await withProcesses(nodes.slice(0, 1), async () => undefined)
+      const { cpuMs, peak } = await measured([
+        'backup',
+        '--home',
+        nodes[0]!.home,
+        '--out',
+        join(directory, name),
+      ])
+      report(`age/${name}-backup`, cpuMs, 'ms of processor', {
+        against: ['copying and hashing', await copyAndHashMs(network, `${name}-copy`)],
+        note: `${Math.round(peak)} MB at the peak`,
+      })
+    }
+  })
+}
+
+function halfYearsOf(scale: number): number {
+  return Math.ceil((HALF_YEARS * scale) / 100)
+}
+
+function reportBesideNew(report: BenchReporter, old: Figures, young: Figures): void {
+  for (const [name, [value, unit]] of Object.entries(old))
+    report(`age/${name}`, value, unit, young[name] && { against: ['a new network', young[name][0]] })
+}
+
+/** Runs `use` once a first ballot is final, which waits until the daemons have found each other. */
+function withWorkingDaemons<T>(network: AgedNetwork, use: (daemons: BenchDaemons) => Promise<T>): Promise<T> {
+  return withDaemons(network, async (daemons) => {
+    await cast(daemons, { ballots: network.spare.slice(0, 1), rate: 1, warmUp: 0, seconds: 1 })
+    return use(daemons)
+  })
 }
 
 async function measure(network: AgedNetwork, seconds: number): Promise<Figures> {
@@ -78,9 +109,7 @@ async function measure(network: AgedNetwork, seconds: number): Promise<Figures> 
     const pages = { listen: `127.0.0.1:${port}`, hosts: relays.toSpliced(i, 1).map(({ address }) => address) }
     await appendFile(join(network.nodes[i]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
   }
-  return withDaemons(network, async (daemons) => {
-    // The first ballot waits until the daemons have found each other.
-    await cast(daemons, { ballots: network.spare.slice(0, 1), rate: 1, warmUp: 0, seconds: 1 })
+  return withWorkingDaemons(network, async (daemons) => {
     return {
       ...start,
       'voter-bytes': [await kilobytesOf(relays, () => openPage(relays[0]!.address)), 'kB'],
@@ -214,8 +243,8 @@ async function measureReceipts(
   }
 }
 
-async function copyAndHashMs({ directory, nodes }: AgedNetwork): Promise<number> {
-  const [from, to] = [dataPaths(nodes[0]!.home).database, join(directory, 'plain-copy')]
+async function copyAndHashMs({ directory, nodes }: AgedNetwork, folder: string): Promise<number> {
+  const [from, to] = [dataPaths(nodes[0]!.home).database, join(directory, folder)]
   await mkdir(to)
   const before = process.cpuUsage()
   for (const name of await readdir(from)) {

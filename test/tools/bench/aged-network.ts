@@ -5,27 +5,19 @@
  * Each election has a real key ceremony of three out of four trustees, valid ballots and a real count. Its
  * ballots share their randomness, and the chain has no empty blocks between elections.
  */
-import { copyFile, cp, link, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
-import { homedir } from 'node:os'
-import { basename, join } from 'node:path'
-import { deserialize, serialize } from 'node:v8'
 import { assert } from '../../../core/base/index.ts'
 import { ballotId, createUuid } from '../../../core/election/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import type { Chain } from '../../../node/chain/chain.ts'
-import { dataPaths } from '../../../node/home/home.ts'
 import { systemRandom } from '../../../node/index.ts'
-import { openLevelDatabase } from '../../../storage/index.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import * as build from '../../support/ledger/ledger-builders.ts'
-import { prepareHome } from './daemons.ts'
+import { withKeptNetwork } from './kept-network.ts'
 import { type Certify, fillingCredentials, type MadeNetwork, withNetwork, YES_OR_NO } from './made-network.ts'
 import { progress } from './report.ts'
 
 const DAY_MS = 86_400_000
 const HALF_YEAR_MS = 182 * DAY_MS
-/** A network is made anew after this time, well before its open election closes. */
-const KEPT_MS = 20 * DAY_MS
 const SPARE_BALLOTS = 1000
 /** The elections of half a year. Twenty of these have 2,000 elections, 5,000,000 entries and 500,040 ballots. */
 const HALF_YEAR = [
@@ -46,45 +38,14 @@ export interface OldBallot {
 
 export interface AgedNetwork extends MadeNetwork {
   readonly old: readonly OldBallot[]
-  readonly madeAt: number
 }
 
 /** Runs `use` on a copy of the network of this age, whose homes are ready to start. */
-export async function withAgedNetwork<T>(
-  halfYears: number,
-  use: (network: AgedNetwork) => Promise<T>,
-): Promise<T> {
-  const kept = join(homedir(), '.cache', 'psephos-bench', `age-${halfYears}`)
-  const known: AgedNetwork | undefined = await readFile(join(kept, 'about')).then(
-    deserialize,
-    () => undefined,
-  )
-  const made = known && Date.now() - known.madeAt < KEPT_MS ? known : await make(kept, halfYears)
-  const directory = await mkdtemp(join(kept, 'run-'))
-  try {
-    const { database } = dataPaths(made.nodes[0]!.home)
-    await cp(made.directory, directory, { recursive: true, filter: (path) => path !== database })
-    const nodes = made.nodes.map((node) => ({ ...node, home: join(directory, basename(node.home)) }))
-    for (const node of nodes) {
-      await copyDatabase(database, dataPaths(node.home).database)
-      await prepareHome({ ...made, nodes: [node] }, node)
-    }
-    return await use({ ...made, directory, nodes })
-  } finally {
-    await rm(directory, { recursive: true, force: true })
-  }
+export function withAgedNetwork<T>(halfYears: number, use: (network: AgedNetwork) => Promise<T>): Promise<T> {
+  return withKeptNetwork(`age-${halfYears}`, (directory) => make(directory, halfYears), use)
 }
 
-/** Links the tables instead of copying them, because LevelDB never changes a table. */
-async function copyDatabase(from: string, to: string): Promise<void> {
-  await mkdir(to, { recursive: true, mode: 0o700 })
-  for (const name of await readdir(from))
-    await (name.endsWith('.ldb') ? link : copyFile)(join(from, name), join(to, name))
-}
-
-async function make(kept: string, halfYears: number): Promise<AgedNetwork> {
-  await rm(kept, { recursive: true, force: true })
-  await mkdir(kept, { recursive: true })
+async function make(directory: string, halfYears: number): Promise<AgedNetwork> {
   const old: OldBallot[] = []
   const write = async (chain: Chain, certify: Certify): Promise<void> => {
     const credentials = fillingCredentials(halfYears === 0 ? 0 : HALF_YEAR[0].voters)
@@ -92,22 +53,16 @@ async function make(kept: string, halfYears: number): Promise<AgedNetwork> {
     for (let done = 1; done <= halfYears; done++) {
       for (const size of HALF_YEAR) old.push(...(await holdElections(chain, extend, size, credentials)))
       await extend([], chain.state().genesis.time + done * HALF_YEAR_MS)
-      progress(`${done} of ${halfYears} half years are in ${kept}`)
+      progress(`${done} of ${halfYears} half years are in ${directory}`)
     }
   }
   const plan = {
     validators: 4,
     spare: SPARE_BALLOTS,
-    directory: join(kept, 'homes'),
+    directory,
     history: { ms: halfYears * HALF_YEAR_MS, write },
   }
-  const network = await withNetwork(plan, async (made) => ({ ...made, old, madeAt: Date.now() }))
-  // A real database has had years to merge its files.
-  const database = await openLevelDatabase(dataPaths(network.nodes[0]!.home).database)
-  await database.compact()
-  await database.close()
-  await writeFile(join(kept, 'about'), serialize(network))
-  return network
+  return withNetwork(plan, async (made) => ({ ...made, old }))
 }
 
 /** Adds as many blocks as the transactions need, and at least one. */

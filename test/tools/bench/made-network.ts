@@ -64,6 +64,8 @@ export interface MadeNetworkPlan {
   /** Ballots that are made and not on the chain yet. */
   readonly spare?: number
   readonly abstaining?: number
+  /** Returns further public credentials for the roll of the election with this uuid. */
+  readonly credentials?: (uuid: string) => Promise<readonly Uint8Array[]>
   /** Changes the election's draft. Ballots can only be made for the default question. */
   readonly draft?: (plain: AccompaniedDraft) => AccompaniedDraft
   /**
@@ -212,6 +214,7 @@ async function makeChain(
     history,
     areDistinct = false,
     draft: own,
+    credentials: more,
   }: MadeNetworkPlan,
 ): Promise<Pick<MadeNetwork, keyof typeof NO_CHAIN>> {
   const { networkId } = trust
@@ -243,10 +246,13 @@ async function makeChain(
     })
     const draft = own?.(plain) ?? plain
     const code = createCredential(systemRandom)
-    const roll = [...credentials, publicCredential(credentialSecret(draft.uuid, code))].map((credential) => ({
-      credential,
-      weight: 1n,
-    }))
+    const others = (await more?.(draft.uuid)) ?? []
+    const roll = [...credentials, ...others, publicCredential(credentialSecret(draft.uuid, code))].map(
+      (credential) => ({
+        credential,
+        weight: 1n,
+      }),
+    )
     const prepared = aPreparation(networkId, draft, roll)
     await extend([prepared.draft])
     await extend(prepared.keys)

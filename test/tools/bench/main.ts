@@ -64,14 +64,29 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./network-vs-etcd.ts'),
   },
   age: {
-    what: 'start, memory, pages, old receipts and backups after ten years, beside a new network',
+    what: 'start, memory, pages and old receipts after ten years, beside a new network',
     options: { scale: 100, seconds: 10 },
     load: () => import('./age.ts'),
   },
-  'age-no-backups': {
-    what: 'the same without the backups, which take longest',
+  'age-receipts': {
+    what: 'only the old receipts',
     options: { scale: 100, seconds: 10 },
-    load: async () => ({ run: (await import('./age.ts')).runWithoutBackups }),
+    load: async () => ({ run: (await import('./age.ts')).runReceipts }),
+  },
+  'age-backups': {
+    what: 'the first two backups after ten years, beside copying and hashing',
+    options: { scale: 100 },
+    load: async () => ({ run: (await import('./age.ts')).runBackups }),
+  },
+  exports: {
+    what: "a daemon's memory during two exports at once, beside its memory before",
+    options: { ballots: 12_500, rounds: 3 },
+    load: () => import('./exports.ts'),
+  },
+  strikes: {
+    what: 'the plan to strike off a tenth of the voters, beside a script that only joins the two lists',
+    options: { voters: 140_000, rounds: 3 },
+    load: () => import('./strikes.ts'),
   },
   validators: {
     what: 'what a block costs each of many daemons, beside four daemons',

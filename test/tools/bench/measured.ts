@@ -38,8 +38,10 @@ if (isMainThread) process.on('exit', () => {
 })`
 
 /** Runs a command to its end. Fails if the command does. */
-export async function measured<T = unknown>(args: readonly string[]): Promise<Measured<T>> {
-  const [executable = '', ...program] = PSEPHOS
+export async function measured<T = unknown>(
+  args: readonly string[],
+  [executable = '', ...program]: readonly string[] = PSEPHOS,
+): Promise<Measured<T>> {
   const hook = ['--import', `data:text/javascript,${encodeURIComponent(AT_END)}`]
   const began = performance.now()
   const child = spawn(executable, [...hook, ...program, ...args, '--json'], {

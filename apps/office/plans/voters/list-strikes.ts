@@ -7,7 +7,7 @@ import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
 import { fetchCodeGroup, isPaperGroup } from '../../reading/chain/papers.ts'
 import { type AddedVoter, hasAdditions, singleRegister } from '../../register/codes/changes/added.ts'
-import { requireUnbrokenSeal } from '../../register/codes/register.ts'
+import { createRegisterReader, requireUnbrokenSeal } from '../../register/codes/register.ts'
 import {
   credentialIn,
   loadVoterRegister,
@@ -56,17 +56,18 @@ export async function findListedVoters(
   options: RegisterOptions,
 ): Promise<ListedVoters> {
   const { client, key, reporter } = session
+  const readRegister = createRegisterReader()
   const check = async (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> => {
-    const doubts = await checkRegisters(session, read, key, { ...options, register })
+    const doubts = await checkRegisters(session, read, key, { ...options, register, readRegister })
     // A register that this registrar has compared at the signing needs no seal.
     if (doubts.length > 0 && !options.despiteRegister)
-      for (const path of register) await requireUnbrokenSeal(read.record.draft.uuid, path)
+      for (const path of register) await requireUnbrokenSeal(read.record.draft.uuid, path, readRegister)
     return doubts
   }
   const findIn = (registers: readonly string[], added: readonly AddedVoter[]) => {
     const count = added.filter(({ isSeen }) => !isSeen).length
     if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
-    return file.findVoters(registers, { ...options, added })
+    return file.findVoters(registers, { ...options, added, readRegister })
   }
 
   const group = await fetchCodeGroup(client, id)

@@ -48,7 +48,7 @@ import {
   heldExchanges,
 } from '../../register/codes/fixed-registers.ts'
 import { canUndoStrikes } from '../../register/codes/older-elections.ts'
-import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
+import { linesIn, type RegisterReader, readRegisterFile } from '../../register/codes/register.ts'
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -218,7 +218,13 @@ export async function checkRegisters(
     key,
     register: files = [],
     despiteRegister = false,
-  }: { readonly key: string; readonly register?: readonly string[]; readonly despiteRegister?: boolean },
+    readRegister = readRegisterFile,
+  }: {
+    readonly key: string
+    readonly register?: readonly string[]
+    readonly despiteRegister?: boolean
+    readonly readRegister?: RegisterReader
+  },
   advice: string = STRIKE_ADVICE,
 ): Promise<readonly string[]> {
   if (files.length === 0) return []
@@ -235,7 +241,7 @@ export async function checkRegisters(
         'With a newer one, its maker chooses whose ballots are taken out.',
     ]
   for (const file of files)
-    if (!fixed.has(fingerprintOf(linesIn(await readRegisterFile(record.draft.uuid, file)), registrar)))
+    if (!fixed.has(fingerprintOf(linesIn(await readRegister(record.draft.uuid, file)), registrar)))
       throw new OfficeError(
         'register-differs',
         `${file} is not the register that you compared when you signed the roll, ${advice}`,

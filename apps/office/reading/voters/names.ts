@@ -9,6 +9,9 @@ import { asciiDigits } from '../tables/numbers.ts'
  */
 const UNSEEN = /[\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff\u00ad]/g
 
+/** Matches a text of Latin-1 in which only spaces and case can differ, as in most names and numbers. */
+const PLAIN = /^[ -_a-~À-Þà-ÿ]*$/
+
 /** Normalises a name: trims and collapses whitespace, composes accents (NFC) and removes invisible marks. */
 export function cleanName(name: string): string {
   return normalised(name, 'NFC').replace(UNSEEN, '').replace(/\s+/gu, ' ').trim()
@@ -29,6 +32,7 @@ export function hasReversedText(name: string): boolean {
  * the way accents are encoded, and the style of apostrophes and dashes.
  */
 export function nameKey(name: string): string {
+  if (PLAIN.test(name)) return name.replaceAll(' ', '').toLowerCase()
   return normalised(cleanName(name), 'NFKC')
     .replace(/[\s\u200c\u200d]+/gu, '')
     .replace(/[‘’ʼ`´]/g, "'")

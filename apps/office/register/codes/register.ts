@@ -18,7 +18,12 @@ import { OfficeError, ofFile } from '../../error.ts'
 import { readBytesAs, readInput } from '../../files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
-import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'
+import {
+  type CredentialHolder,
+  type PrivateCredential,
+  readCredentials,
+  readHolders,
+} from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
 import { isPerson, SPARE_CODES_FILE, type SpareCode, spareIn } from './spare-lines.ts'
@@ -60,6 +65,8 @@ export function linesIn({ people, spares }: RegisterFile): readonly RegisterEntr
 /** The size of a public credential in bytes. */
 export const CREDENTIAL_BYTES = 32
 
+const PROOF = /(?<![\da-f])[\da-f]{128}/i
+
 /** Reads the voters in a register, in file order. `uuid` is empty if the election is not known. */
 export async function readRegister(uuid: string, file: string): Promise<readonly RegisterEntry[]> {
   return (await readRegisterFile(uuid, file)).people
@@ -71,12 +78,13 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
   const text = readTextBytes(bytes)
   const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
-  const entries = readEnrolments(bytes)
+  // Each entry has a proof, so a long register need not be parsed twice.
+  const entries = !text.ok || isJson || PROOF.test(text.value.text) ? readEnrolments(bytes) : undefined
   // Parse a file of voters' entries exactly as `credentials collect` does. A different parser could find a
   // different name or credential in the same file.
   const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
     enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
-  if (isJson || (entries.ok && isEntry(entries.value[0]!))) {
+  if (entries && (isJson || (entries.ok && isEntry(entries.value[0]!)))) {
     const all = ofFile(file, entries)
     const people = all.map(({ place, enrolment }) => {
       if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
@@ -87,17 +95,37 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   }
   const holders = readHolders(bytes)
   if (!holders.ok) throw invalid(holders.error.detail)
-  const all = holders.value.map(({ line, credential, columns: _, ...person }): RegisterEntry => {
-    const known = fromHex(credential, CREDENTIAL_BYTES)
+  const all = holders.value.map((holder) => {
+    const entry = toRegisterEntry(uuid, holder)
     // Do not put the cell into the error, because it may be a private credential.
-    if (known === undefined && !isCredential(credential))
-      throw invalid(`line ${line}: there is no valid credential`)
-    if (known !== undefined) return { ...person, credentialOf: () => known }
-    let derived: Uint8Array | undefined
-    const credentialOf = (): Uint8Array => (derived ??= publicCredential(credentialSecret(uuid, credential)))
-    return { ...person, credentialOf, isSecret: true }
+    if (entry === undefined) throw invalid(`line ${holder.line}: there is no valid credential`)
+    return entry
   })
-  const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
+  return toRegisterFile(all, holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN])
+}
+
+/** Returns undefined if the line has no valid credential. The entry holds nothing else of the file. */
+function toRegisterEntry(
+  uuid: string,
+  { name, id, email, credential }: CredentialHolder,
+): RegisterEntry | undefined {
+  const isSecret = fromHex(credential, CREDENTIAL_BYTES) === undefined
+  if (isSecret && !isCredential(credential)) return undefined
+
+  let derived: Uint8Array | undefined
+  const credentialOf = isSecret
+    ? (): Uint8Array => (derived ??= publicCredential(credentialSecret(uuid, credential)))
+    : (): Uint8Array => fromHex(credential, CREDENTIAL_BYTES)!
+  return {
+    name,
+    credentialOf,
+    ...(id !== undefined && { id }),
+    ...(email !== undefined && { email }),
+    ...(isSecret && { isSecret }),
+  }
+}
+
+function toRegisterFile(all: readonly RegisterEntry[], seal: string | undefined): RegisterFile {
   const lines = (): readonly SealedLine[] => all.map((one) => sealedLine(one, one.credentialOf()))
   const spares = all.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
   let sealed: SealedFor | undefined
@@ -107,9 +135,26 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   return { people: all.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
 }
 
+export type RegisterReader = typeof readRegisterFile
+
+/** Returns a reader that reads each register once, so that a plan uses the very lines that it has checked. */
+export function createRegisterReader(): RegisterReader {
+  const files = new Map<string, Promise<RegisterFile>>()
+  return (uuid, file) => {
+    const key = `${uuid} ${file}`
+    const read = files.get(key) ?? readRegisterFile(uuid, file)
+    files.set(key, read)
+    return read
+  }
+}
+
 /** Fails if a register has a seal that does not fit its lines. */
-export async function requireUnbrokenSeal(uuid: string, file: string): Promise<void> {
-  const { hasSeal, proven } = await readRegisterFile(uuid, file)
+export async function requireUnbrokenSeal(
+  uuid: string,
+  file: string,
+  read: RegisterReader = readRegisterFile,
+): Promise<void> {
+  const { hasSeal, proven } = await read(uuid, file)
   if (hasSeal && proven() === undefined)
     throw new OfficeError(
       'register-differs',

@@ -56,6 +56,8 @@ export function electorateWithMissing<T extends ListedPerson>(
   registered: readonly T[],
   missing: readonly ListedVoter[],
 ): PaperElectorate<T & RegisteredPerson> {
+  if (missing.length === 0) return { people: registered, absent: [] }
+
   const find = finderOf(missing)
   // Treat two records as one person only if both the voter number and the e-mail address are equal. If a
   // missing voter later gets a credential by letter, the new register copies both values from `missing.csv`,
@@ -333,12 +335,19 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
     ...absent.map((listed) => candidateOf(listed, listed)),
   ]
   const lookupBy = (keys: (one: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
-    const groups = new Map<string, Candidate<T>[]>()
-    for (const one of all)
-      for (const key of new Set(keys(one)))
-        if (groups.has(key)) groups.get(key)!.push(one)
-        else groups.set(key, [one])
-    return (text) => groups.get(keyOf(text)) ?? []
+    // Most lists need only some of the lookups.
+    let groups: Map<string, Candidate<T> | Candidate<T>[]> | undefined
+    return (text) => {
+      groups ??= groupByKeys(all, keys)
+      const key = keyOf(text)
+      const found = groups.get(key) ?? []
+      if (Array.isArray(found)) return found
+
+      // A key must always give the same array, because `either` caches by it.
+      const group = [found]
+      groups.set(key, group)
+      return group
+    }
   }
   const byWords = lookupBy(({ unordered }) => unordered.filter((key) => key !== ''), unorderedKey)
   return {
@@ -359,6 +368,22 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
   }
 }
 
+/** Groups people by each of their keys. A key of one person has no array, because most keys are such. */
+function groupByKeys<T>(
+  all: readonly Candidate<T>[],
+  keys: (one: Candidate<T>) => readonly string[],
+): Map<string, Candidate<T> | Candidate<T>[]> {
+  const groups = new Map<string, Candidate<T> | Candidate<T>[]>()
+  for (const one of all)
+    for (const key of keys(one)) {
+      const group = groups.get(key)
+      if (group === undefined) groups.set(key, one)
+      else if (!Array.isArray(group)) groups.set(key, group === one ? one : [group, one])
+      else if (group.at(-1) !== one) group.push(one)
+    }
+  return groups
+}
+
 /** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
 function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   type Group = ReturnType<Lookup<T>>
@@ -370,8 +395,12 @@ function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
   }
 }
 
+const NO_KEYS: readonly string[] = []
+
 function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
-  return texts.map((text = '') => nameKey(text)).filter((key) => key !== '')
+  const keys = texts.map((text) => (text ? nameKey(text) : '')).filter((key) => key !== '')
+  // The result of `filter` has room for 17 keys, which adds up in an index.
+  return keys.length === 0 ? NO_KEYS : keys.slice()
 }
 
 const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()

@@ -25,7 +25,12 @@ import { profileColumn } from '../../reading/voters/proposal/shapes.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
 import { cellsOf, labelOf } from '../codes/compare.ts'
-import { CREDENTIAL_BYTES, type RegisterEntry, readRegister } from '../codes/register.ts'
+import {
+  CREDENTIAL_BYTES,
+  type RegisterEntry,
+  type RegisterReader,
+  readRegisterFile,
+} from '../codes/register.ts'
 import type { ColumnOptions } from './matched-columns.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
@@ -104,6 +109,8 @@ export interface PaperOptions {
   readonly votersMapping?: string
   /** The voters who were added after the registers were made. */
   readonly added?: readonly RegisterEntry[]
+  /** The reader with which the registers were checked. */
+  readonly readRegister?: RegisterReader
 }
 
 /** Looks up scanned paper codes in the registers. Returns each voter once. */
@@ -343,17 +350,19 @@ interface Found extends RegisterEntry {
 async function readRegisters(
   uuid: string,
   files: readonly string[],
-  { added = [] }: PaperOptions,
+  { added = [], readRegister = readRegisterFile }: PaperOptions,
 ): Promise<readonly Found[]> {
   const people: Found[] = added.map((person) => ({ ...person, others: [] }))
   const known = new Map<string, Found>()
-  for (const file of files) {
-    const own: Found[] = (await readRegister(uuid, file)).map((person) => ({ ...person, others: [] }))
+  for (const [i, file] of files.entries()) {
+    const own: Found[] = (await readRegister(uuid, file)).people.map((person) => ({ ...person, others: [] }))
     for (const person of own) {
-      const before = known.get(keyOf(person))
+      const before = known.size === 0 ? undefined : known.get(keyOf(person))
       if (before === undefined) people.push(person)
       else before.others.push(person)
     }
+    if (i === files.length - 1) break
+
     for (const person of own)
       if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
   }

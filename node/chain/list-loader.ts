@@ -1,6 +1,6 @@
 /**
- * Loads the lists of evicted elections for answers, and checks them against their records. No block waits for
- * it: a load runs in slices of about a millisecond.
+ * Loads the lists of evicted elections for answers, and checks them against their records. A load runs in
+ * slices of about a millisecond. Only if it pushes large lists out of the cache, the node pauses to free them.
  *
  * One small and one large election load at a time, so a meeting's past motions do not wait for a city's roll.
  * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long
@@ -20,6 +20,7 @@ import {
 import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { JobLanes } from '../system/job-lanes.ts'
+import { collectGarbageIfCountLarge } from '../system/process/garbage-collection.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
 import { ListCache } from './list-cache.ts'
@@ -119,7 +120,8 @@ export class ListLoader {
       },
     )
     if (loaded.ok) {
-      this.cache.add(loaded.value)
+      // Dropped lists are old, so V8 would let several of them pile up before it frees them.
+      await collectGarbageIfCountLarge(this.cache.add(loaded.value))
       return loaded.value
     }
 

@@ -28,7 +28,6 @@ import {
   type HashedChunk,
   rollEntryAt,
   type StoredRoll,
-  unpackVoterWeight,
 } from '../state/roll.ts'
 import {
   decodeNamedTicket,
@@ -48,6 +47,9 @@ import {
 } from './image-parts.ts'
 import { rebuildMixnet, rebuildVoterMixnetCiphertexts } from './load-mixnet.ts'
 import { buildMerkleListInSlices, SLICE_VALUES, type SlicedWork } from './slices.ts'
+
+/** Size of the weight, with which a packed entry of a roll ends. */
+const WEIGHT_BYTES = 8
 
 /** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
 export function* rebuildElectionLists(
@@ -121,8 +123,9 @@ function validateStoredRollChunk(
     throwDamagedState(`chunk ${index} of ${count} of a roll has ${length} bytes`)
 
   const maxWeight = isWeighted ? MAX_TOTAL_WEIGHT : 1n
-  for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
-    const weight = unpackVoterWeight(bytes, entry)
+  const view = new DataView(bytes.buffer, bytes.byteOffset, length)
+  for (let end = ENTRY_BYTES; end <= length; end += ENTRY_BYTES) {
+    const weight = view.getBigUint64(end - WEIGHT_BYTES, true)
     if (weight < 1n || weight > maxWeight) throwDamagedState(`a weight of ${weight} on a roll`)
   }
 }

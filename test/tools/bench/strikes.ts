@@ -39,10 +39,10 @@ const SYLLABLES = [
 ]
 
 const JOIN = `
-const [register, list] = process.argv.slice(1, 3).map((path) =>
-  require('node:fs').readFileSync(path, 'utf8').trim().split(/\\r?\\n/).slice(1).map((line) => line.split(',')))
-const byNumber = new Map(register.flatMap((cells) => cells.filter((cell) => /^V\\d+$/.test(cell)).map((id) => [id, cells])))
-console.log(JSON.stringify({ voters: list.filter(([name, id]) => byNumber.get(id).includes(name)).length }))`
+const [register, list] = process.argv.slice(1, 3).map((path) => fs.readFileSync(path, 'utf8').trim().split('\\n'))
+const byNumber = new Map(register.map((line) => [/V\\d{6}/.exec(line)?.[0], line]))
+const found = list.map((line) => line.split(',')).filter(([name, id]) => byNumber.get(id)?.includes(name))
+console.log(JSON.stringify({ voters: found.length }))`
 
 interface StrikeNetwork extends MadeNetwork {
   /** The register's fingerprint, as the registrar has saved it. */

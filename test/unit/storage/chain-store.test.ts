@@ -46,6 +46,8 @@ describe('the chain store', () => {
     assert.deepEqual(await store.findTransactionLocations(id(3)), [{ height: 2, index: 0 }])
     assert.deepEqual(await store.findTransactionLocations(id(4)), [])
     assert.deepEqual(await store.findTransactionLocations(bytes(1)), [])
+    const places = [id(1), id(2), id(3)].map((one, index) => [index, one] as const)
+    assert.deepEqual(await store.findUnindexedIds(1, [...places, [0, id(2)]]), [id(3), id(2)])
     assert.deepEqual(await stateOf(store), ['b=1', 'c=3'])
   })
 

@@ -5,6 +5,7 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { openPaperFile } from '../../../../apps/cli/roll/strike.ts'
 import { orFail } from '../../../../apps/office/error.ts'
+import { nameKey } from '../../../../apps/office/reading/voters/names.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
@@ -146,6 +147,15 @@ const LISTS: Readonly<Record<string, readonly Row[]>> = {
     ['Jina\n13\nv3@town.example\n', {}, 'Jina,Soma'],
   ],
 }
+
+describe('the key of a name', () => {
+  it('is the same for each Latin letter, with or without an invisible mark beside it', () => {
+    for (let code = 0; code < 0x180; code++) {
+      const name = `A ${String.fromCharCode(code)}b`
+      assert.equal(nameKey(name), nameKey(`${name}\u200b`), name)
+    }
+  })
+})
 
 describe('lists of a polling station', () => {
   for (const [title, rows] of Object.entries(LISTS))

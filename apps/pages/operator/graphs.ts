@@ -24,12 +24,14 @@ export function createGraphs(): Graphs {
 
   const draw: Graphs['draw'] = (snapshot, isCurrent) => {
     if (snapshot === undefined) return
+
     const { history, receivedAt } = snapshot
     const start = timeText(receivedAt - history.uptimeMs)
     const span = history.uptimeMs < HOUR_MS ? `Since the start at ${start}` : 'The last hour'
     heading.textContent = isCurrent ? span : `Old figures, up to ${timeText(receivedAt)}`
     section.hidden = false
     section.classList.toggle('old', !isCurrent)
+
     for (const figure of figures) figure.draw(snapshot)
   }
   return { section, draw }
@@ -46,7 +48,7 @@ function createFigure(graph: Graph): { readonly figure: HTMLElement; draw(snapsh
     area,
   )
 
-  const plot = new uPlot(optionsOf(graph, pointed), [[]], area)
+  const plot = new uPlot(buildPlotOptions(graph, pointed), [[]], area)
   new ResizeObserver(() => plot.setSize({ width: area.clientWidth, height: HEIGHT })).observe(area)
 
   const draw = ({ history: { samples, uptimeMs }, receivedAt }: NodeSnapshot): void => {
@@ -62,7 +64,7 @@ function createFigure(graph: Graph): { readonly figure: HTMLElement; draw(snapsh
 }
 
 /** `pointed` gets the values under the pointer. */
-function optionsOf({ lines, format, minTop }: Graph, pointed: HTMLElement): uPlot.Options {
+function buildPlotOptions({ lines, format, minTop }: Graph, pointed: HTMLElement): uPlot.Options {
   const colour = (name: string) => (): string => getComputedStyle(pointed).getPropertyValue(name)
   const axis = { font: FONT, stroke: colour('--quiet'), ticks: { show: false }, gap: 4 }
   const showPointed = ({ cursor: { idx }, data: [times, ...values] }: uPlot): void => {
@@ -103,7 +105,7 @@ function optionsOf({ lines, format, minTop }: Graph, pointed: HTMLElement): uPlo
         width: 1.5,
         stroke: colour(i === 0 ? '--accent' : '--ink'),
         ...(i === 0 ? { fill: colour('--area') } : { dash: [4, 4] }),
-        points: { show: false, size: 4, width: 0, fill: colour('--accent'), filter: lonePoints },
+        points: { show: false, size: 4, width: 0, fill: colour('--accent'), filter: findLonePoints },
       })),
     ],
     hooks: { setCursor: [showPointed] },
@@ -111,7 +113,7 @@ function optionsOf({ lines, format, minTop }: Graph, pointed: HTMLElement): uPlo
 }
 
 /** Returns the indexes of values without a neighbour. They make no line, as with the rare blocks of a rest. */
-function lonePoints({ data }: uPlot, series: number): number[] {
+function findLonePoints({ data }: uPlot, series: number): number[] {
   const values = Array.from(data[series] ?? [], (value) => typeof value === 'number')
   return values.flatMap((isThere, i) => (isThere && !values[i - 1] && !values[i + 1] ? [i] : []))
 }

@@ -19,16 +19,16 @@ export interface Graph {
   readonly describe: (samples: Samples) => string
 }
 
-const finality = ratio('consensusMs', 'blocks')
+const finality = divideGrowth('consensusMs', 'blocks')
 
 export const GRAPHS: readonly Graph[] = [
   {
     title: 'Ballots a second',
-    lines: { ballots: ratio('ballots', 'uptimeMs', 1000) },
+    lines: { ballots: divideGrowth('ballots', 'uptimeMs', 1000) },
     format: countText,
     minTop: 1,
     describe: (samples) =>
-      `${countText(growth(samples, 'ballots'))} in this graph, ${countText(samples.at(-1)?.ballots ?? 0)} in all elections`,
+      `${countText(measureGrowth(samples, 'ballots'))} in this graph, ${countText(samples.at(-1)?.ballots ?? 0)} in all elections`,
   },
   {
     title: 'Time to finality',
@@ -42,26 +42,29 @@ export const GRAPHS: readonly Graph[] = [
   },
   {
     title: 'Rounds a block',
-    lines: { rounds: ratio('rounds', 'blocks') },
+    lines: { rounds: divideGrowth('rounds', 'blocks') },
     format: countText,
     minTop: 2,
     describe: (samples) =>
-      `${countText(growth(samples, 'rounds'))} rounds, ${countText(growth(samples, 'blocks'))} blocks`,
+      `${countText(measureGrowth(samples, 'rounds'))} rounds, ${countText(measureGrowth(samples, 'blocks'))} blocks`,
   },
-  gauge('Mempool', 'mempool', countText, 4),
+  defineGauge('Mempool', 'mempool', countText, 4),
   {
     title: 'Traffic with peers, a second',
-    lines: { in: ratio('receivedBytes', 'uptimeMs', 1000), out: ratio('sentBytes', 'uptimeMs', 1000) },
+    lines: {
+      in: divideGrowth('receivedBytes', 'uptimeMs', 1000),
+      out: divideGrowth('sentBytes', 'uptimeMs', 1000),
+    },
     format: bytesText,
     minTop: 1000,
     describe: (samples) =>
-      `${bytesText(growth(samples, 'receivedBytes'))} in, ${bytesText(growth(samples, 'sentBytes'))} out (dashed)`,
+      `${bytesText(measureGrowth(samples, 'receivedBytes'))} in, ${bytesText(measureGrowth(samples, 'sentBytes'))} out (dashed)`,
   },
-  gauge('Memory', 'memoryBytes', bytesText, 1000),
-  gauge('Free disk space', 'diskFreeBytes', bytesText, 1000),
+  defineGauge('Memory', 'memoryBytes', bytesText, 1000),
+  defineGauge('Free disk space', 'diskFreeBytes', bytesText, 1000),
 ]
 
-function gauge(title: string, field: Metric, format: Graph['format'], minTop: number): Graph {
+function defineGauge(title: string, field: Metric, format: Graph['format'], minTop: number): Graph {
   const describe = (samples: Samples): string => {
     const values = samples.flatMap((sample) => sample[field] ?? [])
     const last = values.at(-1)
@@ -77,7 +80,7 @@ function gauge(title: string, field: Metric, format: Graph['format'], minTop: nu
  * Divides the growth of two counters. While the divisor stands still, the growth waits for a later sample. A node
  * that catches up has no value, because its counters then grow by old blocks.
  */
-function ratio(dividend: Counter, divisor: Counter, factor = 1): Line {
+function divideGrowth(dividend: Counter, divisor: Counter, factor = 1): Line {
   return (samples) => {
     let base: HistorySample | undefined
     return samples.map((sample) => {
@@ -91,7 +94,7 @@ function ratio(dividend: Counter, divisor: Counter, factor = 1): Line {
   }
 }
 
-function growth(samples: Samples, counter: Counter): number {
+function measureGrowth(samples: Samples, counter: Counter): number {
   return (samples.at(-1)?.[counter] ?? 0) - (samples[0]?.[counter] ?? 0)
 }
 

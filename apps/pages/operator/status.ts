@@ -13,6 +13,7 @@ export function drawFacts(status: NodeStatus): HTMLElement {
   const others = Object.entries<number>(statuses)
     .filter(([name, count]) => name !== 'open' && count > 0)
     .map(([name, count]) => `${countText(count)} ${name}`)
+
   const facts = [
     ['Validators up', `${status.isCatchingUp ? '?' : up} of ${validators.length}`, `${quorum} needed`],
     ['Last block', countText(height), height === 0 ? 'none yet' : `${durationText(now - blockTime)} ago`],
@@ -53,7 +54,7 @@ export function drawTasks({ tasks }: NodeStatus): readonly HTMLElement[] {
 export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
   const validators = status.validators
     .toSorted((a, b) => Number(b.isSilent) - Number(a.isSilent))
-    .map((validator) => validatorCells(validator, status))
+    .map((validator) => drawValidatorCells(validator, status))
   const others = status.peers
     .filter(({ validator }) => validator === undefined)
     .map(({ id, addresses: [address], height, release }) => [
@@ -68,7 +69,7 @@ export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
   ]
 }
 
-function validatorCells(
+function drawValidatorCells(
   validator: NodeStatus['validators'][number],
   { height, isCatchingUp }: NodeStatus,
 ): ElementChild[] {
@@ -76,6 +77,7 @@ function validatorCells(
   const agoMs = pulseAgoMs ?? lastHeard?.agoMs
   const heard = agoMs === undefined ? 'never' : `${durationText(agoMs)} ago`
   const block = isSelf ? height : standsAt
+
   // A node that catches up does not follow the others' votes.
   const presence = isCatchingUp && !isSelf ? 'unknown' : isSilent ? 'down' : 'up'
   const state = element(
@@ -88,6 +90,7 @@ function validatorCells(
     contradiction &&
       element('p', { class: 'mistake' }, `contradicted itself at block ${contradiction.height}`),
   )
+
   return [
     userText(name),
     state,

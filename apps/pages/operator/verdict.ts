@@ -13,7 +13,7 @@ const SIGNS = { ok: '✓', warn: '!', fail: '✕', unknown: '?' } as const
 
 export const ASKING: Verdict = { state: 'unknown', title: 'Asking the node…', reasons: [] }
 
-export function verdictOf({
+export function judgeStatus({
   waiting,
   situations,
   checks,
@@ -46,7 +46,7 @@ export function verdictOf({
 }
 
 /** `lastAt` is the time of the last answer, if there was one. */
-export function noAnswer(error: unknown, lastAt: number | undefined): Verdict {
+export function judgeNoAnswer(error: unknown, lastAt: number | undefined): Verdict {
   const isRefused = error instanceof RefusalError
   const why = isRefused ? error.message : 'It has stopped, or the connection to it is cut.'
   const since = lastAt === undefined ? '' : ` Its last answer came at ${timeText(lastAt)}.`

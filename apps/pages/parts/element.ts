@@ -22,14 +22,15 @@ export function element<K extends keyof HTMLElementTagNameMap>(
   attributes: ElementAttributes = {},
   ...children: readonly ElementChild[]
 ): HTMLElementTagNameMap[K] {
-  const made = document.createElement(tag)
+  const created = document.createElement(tag)
   for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined || value === false) continue
-    if (typeof value === 'function') made.addEventListener(name.slice(2), value as EventListener)
-    else made.setAttribute(name, value === true ? '' : String(value))
+    if (typeof value === 'function') created.addEventListener(name.slice(2), value as EventListener)
+    else created.setAttribute(name, value === true ? '' : String(value))
   }
-  made.append(...present(children))
-  return made
+
+  created.append(...present(children))
+  return created
 }
 
 /** Returns the children without `undefined` and `false`. */
@@ -37,7 +38,7 @@ export function present(children: readonly ElementChild[]): readonly (Node | str
   return children.filter((child) => child !== undefined && child !== false)
 }
 
-interface ForeignOptions {
+interface UserTextOptions {
   /** Makes the content of the original and of its translation. */
   readonly draw?: (text: string) => readonly ElementChild[]
   readonly tag?: 'span' | 'div'
@@ -52,11 +53,12 @@ interface ForeignOptions {
  */
 export function userText(
   text: string,
-  { draw = (plain) => [plain], tag = 'span', translations }: ForeignOptions = {},
+  { draw = (plain) => [plain], tag = 'span', translations }: UserTextOptions = {},
 ): HTMLElement {
   const original = element(tag, { dir: 'auto', translate: 'no' }, ...draw(inOrder(text)))
   const translation = translationOf(text, translations)
   if (translation === undefined) return original
+
   original.className = 'original'
   const translated = element(
     tag,

@@ -30,7 +30,7 @@ export function codeOf(error: unknown): PsephosErrorCode | undefined {
 }
 
 /** Returns the browser's own message if an error looks as if the browser lacks a function or some syntax. */
-function lackIn(error: unknown): string | undefined {
+function findBrowserLack(error: unknown): string | undefined {
   const cause = error instanceof PageError ? error.cause : undefined
   // The client's errors do not count, because they can quote a peer.
   const message = String(codeOf(error) === undefined ? error : cause)
@@ -41,7 +41,8 @@ function lackIn(error: unknown): string | undefined {
 /** Returns the text for an error: what happened, then what to do. */
 export function errorText(error: unknown, texts: CommonTexts): string {
   const code = codeOf(error)
-  if (lackIn(error) !== undefined) return joinSentences([texts.browserLacks, texts.browserNeeded])
+  if (findBrowserLack(error) !== undefined) return joinSentences([texts.browserLacks, texts.browserNeeded])
+
   // To a voter, a damaged checkpoint means the same as a damaged genesis file.
   const text =
     (code && texts.errors[code === 'checkpoint-invalid' ? 'genesis-invalid' : code]) ?? texts.unknownError
@@ -54,7 +55,7 @@ export function errorText(error: unknown, texts: CommonTexts): string {
  * addresses and numbers.
  */
 export function errorDetails(error: unknown, texts: CommonTexts): HTMLElement {
-  const message = lackIn(error) ?? (error instanceof Error ? error.message : String(error))
+  const message = findBrowserLack(error) ?? (error instanceof Error ? error.message : String(error))
   return element(
     'details',
     {},
@@ -83,6 +84,7 @@ export function errorSummary(heading: string, { text, field }: FieldError): HTML
     event.preventDefault()
     document.getElementById(field)?.focus()
   }
+
   return element(
     'section',
     { id: ERROR_SUMMARY_ID, class: 'mistakes', 'aria-labelledby': 'mistakes-heading' },

@@ -77,20 +77,24 @@ export function createFrame(
     await onLanguage(list.value as Language).catch(() => undefined)
     redraw()
   }
+
   let letterhead: PageLetterhead | undefined
   let election: Election | undefined
-  let drawn: Language | undefined
+  let drawnLanguage: Language | undefined
   let warning: (() => string) | undefined
+
   const drawWarning = (): void => {
     footer.querySelector('.panel')?.remove()
     if (warning !== undefined) footer.prepend(element('p', { class: 'panel' }, warning()))
   }
+
   const drawFrame = (): void => {
     const tag = language()
-    if (tag === drawn) return
-    drawn = tag
+    if (tag === drawnLanguage) return
+    drawnLanguage = tag
     document.documentElement.lang = tag
     document.documentElement.dir = LANGUAGES[tag].direction
+
     const texts = commonTexts(tag)
     practice.textContent = texts.practice
     header.replaceChildren(
@@ -101,12 +105,14 @@ export function createFrame(
           { dir: 'auto', translate: 'no' },
           letterhead ? userText(letterhead.name) : site.office?.name,
         ),
-        Object.keys(LANGUAGES).length > 1 && languageList(texts.language, tag, (event) => void choose(event)),
+        Object.keys(LANGUAGES).length > 1 &&
+          drawLanguageList(texts.language, tag, (event) => void choose(event)),
       ]),
     )
-    footer.replaceChildren(...present([help(site.office, election, tag)]))
+    footer.replaceChildren(...present([drawHelp(site.office, election, tag)]))
     drawWarning()
   }
+
   const draw = (): PageScreen => {
     const screen = current()
     drawFrame()
@@ -118,23 +124,25 @@ export function createFrame(
     arrangeNotices()
     return screen
   }
+
   const redraw = (): void => {
     const focused = document.activeElement?.id
     draw()
     if (focused) focusOn(document.getElementById(focused))
   }
+
   document.body.replaceChildren(header, main, status, footer)
   return {
     setLetterhead: (next) => {
       if (next === letterhead) return
       letterhead = next
-      drawn = undefined
+      drawnLanguage = undefined
       for (const name of COLOURS)
         document.documentElement.style.setProperty(`--own-${name}`, next?.colours?.[name] ?? null)
     },
     setHelp: (next) => {
       election = next
-      drawn = undefined
+      drawnLanguage = undefined
     },
     show: (next) => {
       current = next
@@ -164,7 +172,7 @@ function focusOn(target: HTMLElement | null): void {
   target?.focus({ preventScroll: true })
 }
 
-function languageList(label: string, chosen: Language, onchange: (event: Event) => void): HTMLElement {
+function drawLanguageList(label: string, chosen: Language, onchange: (event: Event) => void): HTMLElement {
   const options = Object.entries(LANGUAGES).map(([tag, { name }]) =>
     element('option', { value: tag, lang: tag, selected: tag === chosen }, name),
   )
@@ -177,7 +185,7 @@ function languageList(label: string, chosen: Language, onchange: (event: Event) 
 }
 
 /** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */
-function help(
+function drawHelp(
   office: SiteSettings['office'],
   election: Election | undefined,
   language: Language,
@@ -186,11 +194,13 @@ function help(
   const telephone = election?.telephone ?? office?.telephone
   const link = (href: string, text: string): HTMLElement =>
     element('p', {}, element('a', { href, dir: 'ltr' }, text))
+
   const hasNumbers = election?.provisions?.returnCodes
   const call = hasNumbers
     ? element('p', {}, texts.useLetter)
     : telephone && link(`tel:${telephone.replace(/[^+\d]/g, '')}`, telephone)
   if (!call && !office) return undefined
+
   return element(
     'section',
     { 'aria-labelledby': 'help' },

@@ -3,7 +3,7 @@ import { accentsOf } from '../../../client/drawing/index.ts'
 import type { Picture } from '../../../core/election/files/index.ts'
 import type { ElectionOrganiser } from '../../../core/election/rules/index.ts'
 import type { PageLetterhead } from './frame.ts'
-import { paint, pictureCanvas } from './picture.ts'
+import { createCanvas, paint } from './picture.ts'
 
 /** The last logo, so that a page that refreshes does not fetch it again. */
 let last: { readonly hash: string; readonly place: HTMLCanvasElement } | undefined
@@ -11,17 +11,21 @@ let last: { readonly hash: string; readonly place: HTMLCanvasElement } | undefin
 type LoadLogo = () => Promise<Picture | undefined>
 
 /** Returns a letterhead at once. Its logo appears when it has loaded; without it, the name is enough. */
-export function letterheadOf({ name, colour, logo }: ElectionOrganiser, loadLogo: LoadLogo): PageLetterhead {
+export function createLetterhead(
+  { name, colour, logo }: ElectionOrganiser,
+  loadLogo: LoadLogo,
+): PageLetterhead {
   return {
     name,
-    logo: logo && logoPlace(logo.pieces.join(), loadLogo),
+    logo: logo && drawLogo(logo.pieces.join(), loadLogo),
     colours: colour === undefined ? undefined : { stripe: colour, ...accentsOf(colour) },
   }
 }
 
-function logoPlace(hash: string, load: LoadLogo): HTMLElement {
+function drawLogo(hash: string, load: LoadLogo): HTMLElement {
   if (last?.hash === hash) return last.place
-  const canvas = pictureCanvas('logo')
+
+  const canvas = createCanvas('logo')
   last = { hash, place: canvas }
   load()
     .then((picture) => picture && paint(canvas, picture))

@@ -22,11 +22,12 @@ export interface LoadedSite extends SiteSettings {
 
 /** Loads the site's settings. Throws if the file is missing or damaged. */
 export async function loadSite(): Promise<LoadedSite> {
-  const response = await fetched(SITE_FILE)
+  const response = await fetchFile(SITE_FILE)
   const aheadMs = Date.now() - Date.parse(response.headers.get('date') ?? '')
   const json = await response.json()
   const site = parseSite(json)
   if (site === undefined) throw new Error(`${SITE_FILE} is damaged`)
+
   const genesis = typeof json.genesis === 'string' ? json.genesis : undefined
   return { ...site, genesis, isClockRight: Math.abs(aheadMs) <= CLOCKS_AGREE_MS }
 }
@@ -37,18 +38,19 @@ export function ownNodeOf({ hosts, isClockRight }: LoadedSite, base: string): Pi
 }
 
 /** Returns the options for a client that queries the site's hosts. */
-export async function clientOptions({
+export async function loadClientOptions({
   network,
   hosts,
   hasCheckpoint,
   genesis: text,
 }: SiteSettings): Promise<OpenOptions & { readonly genesis: Uint8Array }> {
-  const bytesOf = async (name: string): Promise<Uint8Array> =>
-    new Uint8Array(await (await fetched(name)).arrayBuffer())
+  const fetchBytes = async (name: string): Promise<Uint8Array> =>
+    new Uint8Array(await (await fetchFile(name)).arrayBuffer())
   const [genesis, checkpoint] = await Promise.all([
-    text === undefined ? bytesOf('genesis.json') : new TextEncoder().encode(text),
-    hasCheckpoint && bytesOf(CHECKPOINT_FILE),
+    text === undefined ? fetchBytes('genesis.json') : new TextEncoder().encode(text),
+    hasCheckpoint && fetchBytes(CHECKPOINT_FILE),
   ])
+
   const peers = hosts.map((host) => new URL(host, document.baseURI).href)
   return { genesis, ...(checkpoint && { checkpoint }), network, peers, store: STORE }
 }
@@ -85,7 +87,7 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
  * Fetches one of the site's files. The `fetch` options must match the preload link in `page.html`, or the
  * browser downloads the file twice.
  */
-async function fetched(name: string): Promise<Response> {
+async function fetchFile(name: string): Promise<Response> {
   const response = await fetch(name).catch((cause: unknown) => {
     throw new PageError('no-peer', `${name} did not arrive`, cause)
   })

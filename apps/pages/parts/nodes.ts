@@ -22,16 +22,18 @@ const ROLES: Readonly<Record<string, string>> = {
 }
 
 /** Creates the nodes of a drawing. `outer` is the namespace of the element around them. */
-export function nodesOf(drawing: Drawing, outer: string = HTML): DomNodes {
+export function createNodes(drawing: Drawing, outer: string = HTML): DomNodes {
   if (typeof drawing === 'string') return [drawing]
   if ('foreign' in drawing) return [userText(drawing.foreign)]
-  if (!('tag' in drawing)) return drawing.flatMap((part) => nodesOf(part, outer))
+  if (!('tag' in drawing)) return drawing.flatMap((part) => createNodes(part, outer))
+
   const { tag, attributes, children } = drawing
   const namespace = tag === 'svg' ? SVG : outer
-  const made = document.createElementNS(namespace, tag)
+  const created = document.createElementNS(namespace, tag)
   const role = ROLES[attributes.scope ?? tag]
-  if (role !== undefined) made.setAttribute('role', role)
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value)
-  made.append(...nodesOf(children, namespace))
-  return [made]
+  if (role !== undefined) created.setAttribute('role', role)
+  for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, value)
+
+  created.append(...createNodes(children, namespace))
+  return [created]
 }

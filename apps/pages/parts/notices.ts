@@ -11,11 +11,12 @@ export function notice(rank: Rank, ...content: readonly ElementChild[]): HTMLEle
 
 /** Leaves the most urgent notice in place, moves the others below the main button, and folds background. */
 export function arrangeNotices(): void {
-  const shown = (selector: string): readonly HTMLElement[] => [
+  const findShown = (selector: string): readonly HTMLElement[] => [
     ...document.querySelectorAll<HTMLElement>(`main ${selector}:not(details *)`),
   ]
-  const notices = shown('[data-rank]').map((content) => ({ rank: content.dataset.rank as Rank, content }))
+  const notices = findShown('[data-rank]').map((content) => ({ rank: content.dataset.rank as Rank, content }))
   const { others, background } = sortNotices(notices, ['voter'])
-  shown('.actions')[0]?.after(...others.map(({ content }) => content))
+
+  findShown('.actions')[0]?.after(...others.map(({ content }) => content))
   document.querySelector('#security > summary')?.after(...background.map(({ content }) => content))
 }

@@ -30,9 +30,9 @@ export function translationOf(
   among: Translations = known,
 ): { readonly language: string; readonly text: string } | undefined {
   const texts = Object.hasOwn(among, language) ? among[language] : undefined
-  const found = texts !== undefined && Object.hasOwn(texts, text) ? texts[text] : undefined
-  const isShown = found !== undefined && found !== text && found.length <= maxLengthFor(text)
-  return isShown ? { language, text: found } : undefined
+  const translated = texts !== undefined && Object.hasOwn(texts, text) ? texts[text] : undefined
+  const isShown = translated !== undefined && translated !== text && translated.length <= maxLengthFor(text)
+  return isShown ? { language, text: translated } : undefined
 }
 
 /**

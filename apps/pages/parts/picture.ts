@@ -6,7 +6,7 @@ import type { Picture } from '../../../core/election/files/index.ts'
 import { element } from './element.ts'
 
 /** Creates an empty place for a picture. Screen readers skip it, because a name always stands beside it. */
-export function pictureCanvas(kind: 'logo' | 'portrait'): HTMLCanvasElement {
+export function createCanvas(kind: 'logo' | 'portrait'): HTMLCanvasElement {
   return element('canvas', { class: kind, width: 1, height: 1, 'aria-hidden': 'true' })
 }
 
@@ -15,6 +15,7 @@ export async function paint(canvas: HTMLCanvasElement, { type, bytes }: Picture)
   const bitmap = await createImageBitmap(new Blob([bytes.slice()], { type })).catch(() => undefined)
   const pen = canvas.getContext('2d')
   if (bitmap === undefined || pen === null) return
+
   canvas.width = bitmap.width
   canvas.height = bitmap.height
   // Transparent pictures are made for white paper.

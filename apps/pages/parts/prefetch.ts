@@ -21,7 +21,7 @@ const HOSTS = 2
 const CURRENT_ELECTIONS = Uint8Array.of(0, 0, 0, 0, 2, 0, 0, 0)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
-interface Asked {
+interface EarlyRequest {
   readonly question: Uint8Array
   readonly answer: Promise<Response>
   readonly asking: AbortController
@@ -37,12 +37,13 @@ export function prefetchElection(
   send: Fetch = fetch,
   base: string = document.baseURI,
 ): Fetch {
-  const asked = new Map<string, Asked>()
+  const earlyRequests = new Map<string, EarlyRequest>()
   const question = election === undefined ? CURRENT_ELECTIONS : new TextEncoder().encode(election)
   const path = buildProtocolPathFromTag(
     network.slice(0, 16),
     election === undefined ? 'elections' : 'election',
   )
+
   for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
     const url = `${normaliseWebAddress(new URL(host, base).href)}${path}`
     const asking = new AbortController()
@@ -52,16 +53,18 @@ export function prefetchElection(
       signal: asking.signal,
     })
     answer.catch(() => undefined)
-    asked.set(url, { question, answer, asking })
+    earlyRequests.set(url, { question, answer, asking })
   }
+
   return async (url, request) => {
-    const found = asked.get(url)
+    const early = earlyRequests.get(url)
     // `String` turns bytes into comma-separated numbers, which is enough to compare them.
-    if (found === undefined || String(request.body) !== String(buildPostOptions(found.question).body))
+    if (early === undefined || String(request.body) !== String(buildPostOptions(early.question).body))
       return send(url, request)
+
     // Use each early response only once, because its body cannot be read twice.
-    asked.delete(url)
-    request.signal?.addEventListener('abort', () => found.asking.abort(), { once: true })
-    return found.answer.catch(() => send(url, request))
+    earlyRequests.delete(url)
+    request.signal?.addEventListener('abort', () => early.asking.abort(), { once: true })
+    return early.answer.catch(() => send(url, request))
   }
 }

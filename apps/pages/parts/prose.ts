@@ -2,26 +2,29 @@
 import { type Drawing, drawLinked, drawProse, tidyLines } from '../../../client/drawing/index.ts'
 import type { Translations } from '../../../client/index.ts'
 import { userText } from './element.ts'
-import { type DomNodes, nodesOf } from './nodes.ts'
+import { createNodes, type DomNodes } from './nodes.ts'
 
 /** Shows a description or a statement, with its paragraphs, lists and links. */
 export function prose(text: string, translations?: Translations): HTMLElement {
-  return userText(text, { draw: versionsOf(text, drawProse), tag: 'div', translations })
+  return userText(text, { draw: createVersionDrawer(text, drawProse), tag: 'div', translations })
 }
 
 /** Shows a question with its lines, and links each web address. */
 export function linked(text: string): HTMLElement {
-  const made = userText(text, { draw: versionsOf(text, drawLinked) })
-  made.classList.add('prose')
-  return made
+  const question = userText(text, { draw: createVersionDrawer(text, drawLinked) })
+  question.classList.add('prose')
+  return question
 }
 
 /** Returns a function that draws the original or its translation. */
-function versionsOf(original: string, draw: (text: string) => Drawing): (version: string) => DomNodes {
-  const heightOf = (text: string): number => tidyLines(text).split('\n').length
+function createVersionDrawer(
+  original: string,
+  draw: (text: string) => Drawing,
+): (version: string) => DomNodes {
+  const countLines = (text: string): number => tidyLines(text).split('\n').length
   return (version) => {
     // A translation with many more lines could push the original out of sight.
-    const isTall = heightOf(version) > 2 * heightOf(original)
-    return nodesOf(draw(isTall ? version.replaceAll('\n', ' ') : version))
+    const isTall = countLines(version) > 2 * countLines(original)
+    return createNodes(draw(isTall ? version.replaceAll('\n', ' ') : version))
   }
 }

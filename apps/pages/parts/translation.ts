@@ -36,7 +36,7 @@ interface Table<T> {
   in(language: Language): T
 }
 
-function tableOf<T>(english: T, load: Load<T>): Table<T> {
+function createTable<T>(english: T, load: Load<T>): Table<T> {
   const known = new Map<Language, T>([['en', english]])
   return {
     load: async (language) => {
@@ -47,7 +47,7 @@ function tableOf<T>(english: T, load: Load<T>): Table<T> {
 }
 
 /** The texts that all pages share. */
-const common = tableOf(ENGLISH, loadCommonTexts)
+const common = createTable(ENGLISH, loadCommonTexts)
 
 /** Returns the texts that all pages share. They are in English until `language` has been loaded. */
 export function commonTexts(language: Language): CommonTexts {
@@ -60,21 +60,23 @@ export function commonTexts(language: Language): CommonTexts {
  */
 export async function openTranslation<T>(english: T, load: Load<T>): Promise<PageTranslation<T>> {
   let language: Language = 'en'
-  const own = tableOf(english, load)
-  const tables: { load(language: Language): Promise<void> }[] = [common, own]
+  const pageTable = createTable(english, load)
+  const tables: { load(language: Language): Promise<void> }[] = [common, pageTable]
   const change = async (next: Language): Promise<void> => {
     await Promise.all(tables.map((table) => table.load(next)))
     language = next
     setLanguage(next)
   }
+
   const named = new URLSearchParams(location.search).get('lang')
   // If loading fails, the page still works in English.
   await change(bestLanguage([...(named === null ? [] : [named]), ...navigator.languages])).catch(
     () => undefined,
   )
+
   return {
     language: () => language,
-    texts: () => own.in(language),
+    texts: () => pageTable.in(language),
     choose: async (next) => {
       await change(next)
       const address = new URL(location.href)
@@ -82,7 +84,7 @@ export async function openTranslation<T>(english: T, load: Load<T>): Promise<Pag
       history.replaceState(history.state, '', address)
     },
     add: async (more, loadMore) => {
-      const table = tableOf(more, loadMore)
+      const table = createTable(more, loadMore)
       tables.push(table)
       await table.load(language).catch(() => undefined)
       return () => table.in(language)

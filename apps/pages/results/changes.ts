@@ -13,7 +13,7 @@ import { type ElementChild, element } from '../parts/element.ts'
 import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 
 /** Links to an election's series, its original and its copy, and from an exchange to its election. */
-export function originParts(
+export function drawOrigin(
   { texts, plans }: ObserverLocale,
   record: ElectionRecord,
 ): readonly ElementChild[] {
@@ -33,7 +33,7 @@ export function originParts(
  * Lists the provisions, the registrars' acts and the standstills. Requests that lack signatures are left out, so that one
  * registrar cannot put a notice on the page.
  */
-export function changeSections(
+export function drawChanges(
   { texts, plans, format }: ObserverLocale,
   record: ElectionRecord,
   genesis: CertifiedGenesis,
@@ -44,6 +44,7 @@ export function changeSections(
     const signed = texts.signedBy({ names: format.all(names) })
     return element('li', {}, text, names.length > 0 && element('span', { class: 'quiet' }, signed))
   })
+
   return [
     section(headings.provisions, bullets(provisionLines(record, plans))),
     section(

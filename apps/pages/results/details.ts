@@ -25,37 +25,39 @@ import {
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { type ElementChild, element, userText } from '../parts/element.ts'
-import { changeSections } from './changes.ts'
+import { drawChanges } from './changes.ts'
 import { type ObserverLocale, section, table } from './parts.ts'
-import { drawnLater } from './verdict/lazy-drawer.ts'
+import { drawLater } from './verdict/lazy-drawer.ts'
 
 /** Draws the dates, changes and safeguards of an election. */
-export function historyParts(
+export function drawHistory(
   locale: ObserverLocale,
   read: CertifiedElection,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
   const { texts } = locale
   return [
-    datesSection(locale, read.record),
-    ...changeSections(locale, read.record, genesis),
-    section(texts.key, ...keyHolders(locale, read, genesis)),
-    section(texts.committee, ...committee(locale, read, genesis)),
+    drawDates(locale, read.record),
+    ...drawChanges(locale, read.record, genesis),
+    section(texts.key, ...drawKeyHolders(locale, read, genesis)),
+    section(texts.committee, ...drawRegistrars(locale, read, genesis)),
   ]
 }
 
 /** Shows the times that apply after all changes. None apply to a cancelled election. */
-function datesSection({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
+function drawDates({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
   const { draft, course } = record
   if (statusOf(record) === 'cancelled') return undefined
-  const [from, to] = [format.timeWithZone(openingOf(record)), format.timeWithZone(closingOf(record))]
+
+  const from = format.timeWithZone(openingOf(record))
+  const to = format.timeWithZone(closingOf(record))
   if (exchangeIn(draft.questions) !== undefined)
-    return section(texts.dates, times([[texts.exchange, `${from} – ${to}`]]))
+    return section(texts.dates, drawTimes([[texts.exchange, `${from} – ${to}`]]))
   const end = [texts.ends, to] as const
-  return section(texts.dates, times(course?.awaitsOpening ? [end] : [[texts.begins, from], end]))
+  return section(texts.dates, drawTimes(course?.awaitsOpening ? [end] : [[texts.begins, from], end]))
 }
 
-function times(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
+function drawTimes(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
   const items = rows.map(([name, time]) =>
     element('div', {}, element('dt', {}, name), element('dd', {}, time)),
   )
@@ -63,41 +65,44 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */
-export function questionParts(
+export function drawQuestions(
   locale: ObserverLocale,
   { questions, rules }: ElectionFigures,
 ): readonly ElementChild[] {
   const { texts } = locale
-  const choiceOf = (question: AnyQuestion): ElementChild => {
+  const drawChoiceRule = (question: AnyQuestion): ElementChild => {
     if (isNumbers(question) || isLists(question)) return undefined
     const { min, max, blank } = question
     return element('p', {}, texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
   }
+
   return questions.flatMap((question, i) => [
     element('h3', {}, userText(question.question)),
-    choiceOf(question),
+    drawChoiceRule(question),
     (isNumbers(question) || rules !== undefined) &&
-      drawnLater(locale, (drawer) => drawer.rule(question, rules, i)),
+      drawLater(locale, (drawer) => drawer.rule(question, rules, i)),
     element(
       'ul',
       {},
-      ...question.answers.flat().map((answer, at) => answerItem(locale, answer, at, rules?.questions[i])),
+      ...question.answers
+        .flat()
+        .map((answer, answerIndex) => drawAnswer(locale, answer, answerIndex, rules?.questions[i])),
     ),
   ])
 }
 
 /** Draws an answer, with its cost if it is a project of a budget. */
-function answerItem(
+function drawAnswer(
   { format }: ObserverLocale,
   answer: string,
-  at: number,
+  answerIndex: number,
   rule: QuestionRule | undefined,
 ): ElementChild {
-  const cost = costText(at, rule, { format })
+  const cost = costText(answerIndex, rule, { format })
   return element('li', {}, userText(answer), cost && ` (${cost})`)
 }
 
-function keyHolders(
+function drawKeyHolders(
   { texts, custody }: ObserverLocale,
   read: CertifiedElection,
   genesis: CertifiedGenesis,
@@ -107,14 +112,16 @@ function keyHolders(
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
   const holders = custodyOf(read, genesis)
   const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
+
   const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, index) => {
-    const now = [
+    const states = [
       ...(hasShuffled ? [texts.hasShuffled] : []),
       ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
     ]
-    const done = now.map((what) => element('div', {}, element('strong', {}, what)))
+    const done = states.map((state) => element('div', {}, element('strong', {}, state)))
     return [names[index], element('div', {}, parts[role], ...done)]
   })
+
   const { facts } = custodyLines(holders, custody)
   const isVote = exchangeIn(draft.questions) === undefined
   const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
@@ -125,17 +132,18 @@ function keyHolders(
   ]
 }
 
-function committee(
+function drawRegistrars(
   { texts, format }: ObserverLocale,
   { record }: CertifiedElection,
   genesis: CertifiedGenesis,
 ): readonly ElementChild[] {
   const { draft, roll, rolls } = record
-  const signers = roll?.signers ?? rolls.flatMap((one) => one.signers)
+  const signers = roll?.signers ?? rolls.flatMap((candidate) => candidate.signers)
   const holders = registrarsOf(record)
   const names = registrarNames(holders, genesis)
   // A registrar who has signed the roll keeps its row after it has got a successor.
   const former = signers.filter((signer) => registrarSeatOf(record, signer) < 0)
+
   const rows = [...holders, ...former].map((key) => {
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
     return [
@@ -143,6 +151,7 @@ function committee(
       hasSigned ? texts.hasSigned : texts.hasNotSigned,
     ]
   })
+
   const rule = texts.committeeRule({
     needed: format.number(draft.registrarThreshold),
     all: format.number(names.length),

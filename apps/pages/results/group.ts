@@ -25,15 +25,15 @@ import { type ElementChild, element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { prose } from '../parts/prose.ts'
-import { originParts } from './changes.ts'
-import { historyParts, questionParts } from './details.ts'
+import { drawOrigin } from './changes.ts'
+import { drawHistory, drawQuestions } from './details.ts'
 import { blockLink } from './keepers/link.ts'
 import { fold, linkTo, type ObserverLocale, section, votingAddress, ways } from './parts.ts'
-import { dangerLines, dateLines, listStates, noteLines, shortageLines, votesIn } from './standing.ts'
-import { translationsSection } from './translations.ts'
-import { drawTurnoutBar, quorumPart, turnoutParts } from './turnout.ts'
+import { describeDates, describeShortages, listDangers, listNotes, listStates, votesIn } from './standing.ts'
+import { drawTranslations } from './translations.ts'
+import { drawQuorum, drawTurnout, drawTurnoutBar } from './turnout.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
-import { drawnLater } from './verdict/lazy-drawer.ts'
+import { drawLater } from './verdict/lazy-drawer.ts'
 
 export interface GroupScreen extends PageScreen {
   /** The state and main figure of a vote, if `body` begins with them. A warning above then gets only one line. */
@@ -59,7 +59,7 @@ interface GroupView {
 }
 
 /** Draws the page of a group. */
-export function groupScreen(
+export function drawGroup(
   locale: ObserverLocale,
   group: GroupResult,
   genesis: CertifiedGenesis,
@@ -70,13 +70,13 @@ export function groupScreen(
   const { contests, states, only } = view
 
   const isOpen = currentRecords(group).some(takesBallots) && !isExchange(view)
-  const shortages = shortageLines(locale, group)
+  const shortages = describeShortages(locale, group)
   const overview = [
     element('p', { class: 'strap' }, states.join(' · ')),
-    ...dateLines(locale, group).map((line) => element('p', { class: 'when' }, line)),
+    ...describeDates(locale, group).map((line) => element('p', { class: 'when' }, line)),
     // Every vote begins with too few ballots, so they are a warning only after the closing.
     shortages.length > 0 &&
-      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, ...paragraphs(shortages)),
+      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, ...drawParagraphs(shortages)),
     drawMainFigure(view),
   ]
 
@@ -89,14 +89,14 @@ export function groupScreen(
     element(
       'div',
       { class: 'notes' },
-      ...paragraphs([...pollLines(view), ...noteLines(locale, group, genesis)]),
-      ...(only ? originParts(locale, only) : []),
+      ...drawParagraphs([...explainPollSum(view), ...listNotes(locale, group, genesis)]),
+      ...(only ? drawOrigin(locale, only) : []),
       !isExchange(view) && others.length === 0 && !!description && prose(description),
     ),
     group.kind === 'poll' && section(locale.texts.electoratesHeading, drawMembers(view)),
     drawFiguresFold(view),
     drawHistoryFold(view, genesis),
-    element('div', { class: 'notes' }, ...paragraphs(dangerLines(locale, group, genesis))),
+    element('div', { class: 'notes' }, ...drawParagraphs(listDangers(locale, group, genesis))),
     drawLinks(view),
     drawCertificate(view),
     ways(locale, votingId, isOpen),
@@ -107,11 +107,12 @@ export function groupScreen(
 function createView(locale: ObserverLocale, group: GroupResult): GroupView {
   const members = group.kind === 'poll' ? group.members.slice(0, 1) : votesIn(group)
   const contests = members.map((member): Contest => {
-    const own = recordFigures(member.read.record)
-    if (group.kind !== 'poll') return { member, figures: own }
-    const { result: _, ...uncounted } = own
+    const figures = recordFigures(member.read.record)
+    if (group.kind !== 'poll') return { member, figures }
+    const { result: _, ...uncounted } = figures
     return { member, figures: pollFigures(group) ?? uncounted }
   })
+
   return {
     locale,
     group,
@@ -126,7 +127,7 @@ function isExchange({ only }: GroupView): boolean {
   return only !== undefined && exchangeIn(only.draft.questions) !== undefined
 }
 
-function paragraphs(lines: readonly string[]): readonly HTMLElement[] {
+function drawParagraphs(lines: readonly string[]): readonly HTMLElement[] {
   return lines.map((line) => element('p', {}, line))
 }
 
@@ -135,11 +136,11 @@ function drawMainFigure(view: GroupView): ElementChild {
   const { locale, group, contests, isCounted } = view
   const figures = contests[0]?.figures
   if (figures !== undefined && isExchange(view))
-    return drawnLater(locale, (drawer) =>
+    return drawLater(locale, (drawer) =>
       isCounted ? drawer.result(figures) : figures.questions.flatMap((question) => drawer.rule(question)),
     )
 
-  if (isCounted) return drawnLater(locale, (drawer) => drawer.overview(listPapers(view)))
+  if (isCounted) return drawLater(locale, (drawer) => drawer.overview(listPapers(view)))
   if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
   const bar = drawTurnoutBar(locale, currentRecords(group))
   return bar.length > 0 && element('p', { class: 'turnout' }, ...bar)
@@ -189,7 +190,7 @@ function drawMembers({ locale, group, states }: GroupView): HTMLElement {
 }
 
 /** Says why the electorates of a poll have no sum, or why their sum may mislead. */
-function pollLines({ locale: { texts, format }, group }: GroupView): readonly string[] {
+function explainPollSum({ locale: { texts, format }, group }: GroupView): readonly string[] {
   const { otherQuestions, otherDescriptions } = group
   if (otherQuestions !== undefined) return [texts.otherQuestions({ names: format.all(otherQuestions) })]
   return otherDescriptions === undefined
@@ -229,19 +230,19 @@ function drawFiguresFold(view: GroupView): ElementChild {
     const heading = result === undefined ? texts.questions : texts.result
     const turnout =
       group.kind === 'poll' && result === undefined
-        ? [quorumPart(locale, figures)]
-        : turnoutParts(locale, figures, result !== undefined || hasTurnout(read.record))
+        ? [drawQuorum(locale, figures)]
+        : drawTurnout(locale, figures, result !== undefined || hasTurnout(read.record))
     return section(
       group.series === undefined ? heading : userText(name),
       ...(result === undefined
-        ? questionParts(locale, figures)
-        : [drawnLater(locale, (drawer) => drawer.result(figures))]),
+        ? drawQuestions(locale, figures)
+        : [drawLater(locale, (drawer) => drawer.result(figures))]),
       turnout.some(Boolean) && element('h3', {}, texts.turnout),
       ...turnout,
     )
   })
   const summary = isCounted ? texts.folds.figures : texts.folds.rules
-  return fold(`figures-${group.id}`, summary, ...sections, only && translationsSection(locale, only))
+  return fold(`figures-${group.id}`, summary, ...sections, only && drawTranslations(locale, only))
 }
 
 /** Folds the dates, changes and safeguards. Those of a larger group are on the pages of its members. */
@@ -254,7 +255,7 @@ function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedG
   })
   const roster = group.kind === 'meeting' ? currentRecords(group)[0] : undefined
   const parts = only
-    ? group.members.flatMap(({ read }) => historyParts(locale, read, genesis))
+    ? group.members.flatMap(({ read }) => drawHistory(locale, read, genesis))
     : [
         element(
           'ul',

@@ -10,7 +10,7 @@ import { linkTo, type ObserverLocale } from './parts.ts'
 const LATEST_MS: number = 7 * 86_400_000
 
 /** Returns the id of the counted vote that closed last, if that was shortly before `now`. */
-export function latestIn(entries: readonly ListedVote[], now: number): string | undefined {
+export function findLatest(entries: readonly ListedVote[], now: number): string | undefined {
   return entries
     .filter(({ group, leading }) => group === 'tallied' && now - closingOf(leading) < LATEST_MS)
     .sort((one, other) => closingOf(other.leading) - closingOf(one.leading))[0]?.id
@@ -25,6 +25,7 @@ export function withLatest(
 ): GroupScreen {
   const { title, overview } = vote
   if (overview === undefined) return list
+
   const more = element('p', {}, linkTo(id, texts.folds.figures))
   const latest = element(
     'section',

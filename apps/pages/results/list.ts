@@ -68,17 +68,18 @@ export interface ListedVote {
 }
 
 /** Draws the list of elections. `more` is the address of a longer list, if this one leaves some out. */
-export function listScreen(locale: ObserverLocale, listed: Listed, more?: string): PageScreen {
+export function drawList(locale: ObserverLocale, listed: Listed, more?: string): PageScreen {
   const { texts } = locale
   const keepersLink = element('p', {}, element('a', { href: '#keepers' }, texts.keepers))
   if (listed.elections.length === 0)
     return { title: texts.elections, body: [element('p', {}, texts.noElection), keepersLink] }
-  const entries = entriesOf(listed)
+
+  const entries = listEntries(listed)
   const headings = { ...texts.groups, ...locale.plans.changes.states }
   const lists = SHOWN.flatMap((group) => {
-    const some = entries.filter((entry) => entry.group === group)
-    if (some.length === 0) return []
-    const items = some.map((entry) => itemOf(locale, entry))
+    const groupEntries = entries.filter((entry) => entry.group === group)
+    if (groupEntries.length === 0) return []
+    const items = groupEntries.map((entry) => drawEntry(locale, entry))
     return element(
       'section',
       {},
@@ -86,9 +87,10 @@ export function listScreen(locale: ObserverLocale, listed: Listed, more?: string
       element('ul', { class: 'rows' }, ...items),
     )
   })
+
   const recountLink = element('p', {}, element('a', { href: '#recount' }, texts.recount.fileHeading))
   const earlier = more && element('p', {}, element('a', { id: 'earlier', href: more }, texts.earlier))
-  const search = entries.length >= SEARCHED_FROM && searchField(locale, lists)
+  const search = entries.length >= SEARCHED_FROM && drawSearch(locale, lists)
   return {
     title: texts.elections,
     body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink, keepersLink],
@@ -96,12 +98,12 @@ export function listScreen(locale: ObserverLocale, listed: Listed, more?: string
 }
 
 /** Returns the entries, newest first. An exchange is part of its election's entry. */
-export function entriesOf(listed: Listed): readonly ListedVote[] {
+export function listEntries(listed: Listed): readonly ListedVote[] {
   const { elections, administrators } = listed
   const series = seriesAmong(listed).filter(({ id }) => listed.series?.has(id))
-  const wholes = new Map<string, ListedGroup>()
-  for (const whole of [...series, ...pollsAmong(listed)])
-    for (const uuid of [...whole.members, ...whole.copies]) wholes.set(uuid, whole)
+  const groups = new Map<string, ListedGroup>()
+  for (const listedGroup of [...series, ...pollsAmong(listed)])
+    for (const uuid of [...listedGroup.members, ...listedGroup.copies]) groups.set(uuid, listedGroup)
 
   const byId = new Map<string, ElectionSummary[]>()
   const uuids = elections.map(({ uuid }) => uuid)
@@ -109,21 +111,30 @@ export function entriesOf(listed: Listed): readonly ListedVote[] {
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // The prefix prevents a clash with an ordinary election whose uuid equals the id of a poll or series.
-    const whole = wholes.get(election.uuid)
-    const key = whole === undefined ? election.uuid : `all ${whole.id}`
+    const listedGroup = groups.get(election.uuid)
+    const key = listedGroup === undefined ? election.uuid : `all ${listedGroup.id}`
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
+
   return [...byId.values()]
-    .map((all): ListedVote => {
-      const leading = leadingOf(all)
+    .map((elections): ListedVote => {
+      const leading = chooseLeading(elections)
       const { uuid, name } = leading
-      const own = exchanges.flatMap(([exchange, of]) =>
-        all.some((one) => one.uuid === of) ? [exchange] : [],
+      const ownExchanges = exchanges.flatMap(([exchange, of]) =>
+        elections.some((member) => member.uuid === of) ? [exchange] : [],
       )
-      const entry = { id: uuid, name, group: groupOf(leading), leading, electorates: 1, exchanges: own }
-      const whole = wholes.get(uuid)
-      if (whole === undefined) return entry
-      const { id, pollName, members } = whole
+      const entry = {
+        id: uuid,
+        name,
+        group: groupOf(leading),
+        leading,
+        electorates: 1,
+        exchanges: ownExchanges,
+      }
+
+      const listedGroup = groups.get(uuid)
+      if (listedGroup === undefined) return entry
+      const { id, pollName, members } = listedGroup
       if (pollName !== undefined) return { ...entry, id, name: pollName, electorates: members.length }
       const series = listed.series!.get(id)!
       const group = series.kind === 'meeting' && entry.group !== 'open' ? 'meetings' : entry.group
@@ -149,13 +160,13 @@ const ORDER: readonly Group[] = [
 ]
 
 /** Returns the election whose state comes first in `ORDER`; among those an undeclared one, and the last to close. */
-function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
+function chooseLeading(elections: readonly ElectionSummary[]): ElectionSummary {
   const rank = (election: ElectionSummary): number =>
     2 * ORDER.indexOf(groupOf(election)) + Number(statusOf(election) === 'declared')
-  return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
+  return [...elections].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
 }
 
-function timeText(
+function describeTime(
   { texts, format, plans }: ObserverLocale,
   { group, leading }: ListedVote,
 ): string | undefined {
@@ -175,15 +186,16 @@ function timeText(
   }
 }
 
-function itemOf(locale: ObserverLocale, entry: ListedVote): HTMLElement {
+function drawEntry(locale: ObserverLocale, entry: ListedVote): HTMLElement {
   const { texts, format, plans } = locale
   const { id, name, series, electorates, exchanges } = entry
   const papers =
     series?.kind === 'papers' && texts.series.papers({ names: format.all(series.papers.map(plans.name)) })
   const several = electorates > 1 && ` (${texts.electorates({ count: format.number(electorates) })})`
-  const time = timeText(locale, entry)
+  const time = describeTime(locale, entry)
   const { provisional, declared } = plans.changes.states
   const { ending } = entry.leading
+
   return element(
     'li',
     {},
@@ -211,7 +223,7 @@ function itemOf(locale: ObserverLocale, entry: ListedVote): HTMLElement {
 let searched = ''
 
 /** Creates a search field that hides the elections whose names do not contain the typed text. */
-function searchField({ texts }: ObserverLocale, lists: readonly HTMLElement[]): HTMLElement {
+function drawSearch({ texts }: ObserverLocale, lists: readonly HTMLElement[]): HTMLElement {
   const none = element('p', { role: 'status' })
   const search = (): void => {
     const wanted = searched.trim().toLocaleLowerCase()
@@ -223,10 +235,12 @@ function searchField({ texts }: ObserverLocale, lists: readonly HTMLElement[]): 
     }
     none.textContent = lists.every((list) => list.hidden) ? texts.noMatch : ''
   }
+
   const oninput = (event: Event): void => {
     searched = (event.target as HTMLInputElement).value
     search()
   }
+
   search()
   return element(
     'div',

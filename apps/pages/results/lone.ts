@@ -14,7 +14,8 @@ export function withLoneWarning(
   const { lone } = offices
   if (lone === undefined) return screen
   const isOver = lone.endHeight !== undefined
-  if (isOver && !elections.some((one) => custodyOf(one, offices).loneValidator)) return screen
+  if (isOver && !elections.some((election) => custodyOf(election, offices).loneValidator)) return screen
+
   const text = (isOver ? texts.loneValidator : texts.loneNetwork)({ name: name(lone.name) })
   const warning = screen.overview
     ? fold('lone', folds.lone, element('p', {}, text))

@@ -49,6 +49,7 @@ const words = (): ObserverLocale => {
   const language = translation.language()
   const format = createFormat(localeOf(language))
   const custody = custodyLocale(language, custodyTexts())
+
   const plans = {
     changes: changeTexts(),
     acts: actTexts(),
@@ -61,7 +62,7 @@ const words = (): ObserverLocale => {
 const frame = createFrame(site ?? {}, translation.language, translation.choose)
 
 /** Awaits the import of a part of the page, and turns a failure into a `PageError`. */
-async function part<T>(loading: Promise<T>): Promise<T> {
+async function loadPart<T>(loading: Promise<T>): Promise<T> {
   return loading.catch((cause: unknown) => {
     throw new PageError('no-peer', 'a part of the page did not arrive', cause)
   })
@@ -73,7 +74,7 @@ let connecting: Promise<ObserverNetwork> | undefined
  * again.
  */
 function network(): Promise<ObserverNetwork> {
-  connecting ??= Promise.all([part(import('./observing.ts')), site ?? loadSite()]).then(
+  connecting ??= Promise.all([loadPart(import('./observing.ts')), site ?? loadSite()]).then(
     async ([{ openNetwork }, settings]) => {
       const opened = await openNetwork(settings)
       if (opened.trust.genesis.practice) frame.markPractice()
@@ -93,83 +94,91 @@ let visit = 0
 
 /** Shows the screen for the current URL, and keeps it up to date until the visitor leaves. */
 async function show(): Promise<void> {
-  const own = ++visit
+  const ownVisit = ++visit
   leave()
   leave = () => {}
   const [id = '', place] = location.hash
     .slice(1)
     .replace(/^recount$/, '/recount')
     .split('/')
+
   frame.setLetterhead(undefined)
   frame.show(() => ({
     title: words().texts.elections,
     body: [element('p', { class: 'waiting' }, words().texts.asking)],
   }))
+
   try {
     if (id === 'keepers') {
-      const [{ showKeepers }, opened] = await Promise.all([part(import('./keepers/page.ts')), network()])
+      const [{ showKeepers }, opened] = await Promise.all([loadPart(import('./keepers/page.ts')), network()])
       return await showKeepers({
         words,
         translation,
         frame,
         network: opened,
         place,
-        isShown: () => own === visit,
+        isShown: () => ownVisit === visit,
       })
     }
-    if (place === 'recount') return await showRecount(own, id)
+
+    if (place === 'recount') return await showRecount(ownVisit, id)
     if (place === 'hall') {
-      const { showHall } = await part(import('./hall/page.ts'))
-      return await showHall({ words, frame, network: await network(), id, isShown: () => own === visit })
+      const { showHall } = await loadPart(import('./hall/page.ts'))
+      return await showHall({ words, frame, network: await network(), id, isShown: () => ownVisit === visit })
     }
-    const { observe, observeRecords, fetchShownId } = await part(import('./observing.ts'))
-    const shown = place === undefined ? await fetchShownId(await network(), id) : id
+
+    const { observe, observeRecords, fetchShownId } = await loadPart(import('./observing.ts'))
+    const shownId = place === undefined ? await fetchShownId(await network(), id) : id
     const read = async (): ReturnType<typeof observe> =>
-      (place === 'records' ? observeRecords : observe)(await network(), shown, words, place)
+      (place === 'records' ? observeRecords : observe)(await network(), shownId, words, place)
     let observed = await read()
-    await setOrganiser(own, observed.record)
+    await setOrganiser(ownVisit, observed.record)
     const { watch: startWatch } = await network()
-    if (own !== visit) return
+    if (ownVisit !== visit) return
+
     frame.show(() => observed.draw())
     const watch = startWatch(observed.live?.height ?? 0)
     leave = watch.release
     while (observed.live !== undefined) {
       const { subjects, height } = observed.live
-      const isDue = (): boolean => own !== visit || watch.changedAt() > height
+      const isDue = (): boolean => ownVisit !== visit || watch.changedAt() > height
       await watch.next({ subjects, pauseMs: REFRESH_MS, maxMs: READ_ANYWAY_MS, isDue })
-      if (own !== visit) return
+      if (ownVisit !== visit) return
       const next = await read().catch(watch.release)
-      if (own !== visit) return
+      if (ownVisit !== visit) return
       if (next === undefined) continue
       observed = next
       frame.redraw()
     }
     watch.release()
   } catch (error) {
-    if (own === visit) frame.show(() => problemScreen(error))
+    if (ownVisit === visit) frame.show(() => drawProblem(error))
   }
 }
 
-async function showRecount(own: number, id: string): Promise<void> {
-  const { openRecount } = await part(import('./recount/page.ts'))
-  const record = id === '' ? undefined : await recordOf(id)
-  await setOrganiser(own, record)
-  if (own === visit) leave = openRecount({ words, frame, network, problem: problemScreen, record })
+async function showRecount(ownVisit: number, id: string): Promise<void> {
+  const { openRecount } = await loadPart(import('./recount/page.ts'))
+  const record = id === '' ? undefined : await fetchRecord(id)
+  await setOrganiser(ownVisit, record)
+  if (ownVisit === visit) leave = openRecount({ words, frame, network, problem: drawProblem, record })
 }
 
 /** Heads the page with an election's organiser, unless the visitor has left. */
-async function setOrganiser(own: number, record: ElectionRecord | undefined): Promise<void> {
+async function setOrganiser(ownVisit: number, record: ElectionRecord | undefined): Promise<void> {
   if (record === undefined) return
-  const [{ letterheadIn }, { client }] = await Promise.all([part(import('./observing.ts')), network()])
-  if (own === visit) frame.setLetterhead(letterheadIn(client, record))
+  const [{ createElectionLetterhead }, { client }] = await Promise.all([
+    loadPart(import('./observing.ts')),
+    network(),
+  ])
+  if (ownVisit === visit) frame.setLetterhead(createElectionLetterhead(client, record))
 }
 
-async function recordOf(id: string): Promise<ElectionRecord> {
+async function fetchRecord(id: string): Promise<ElectionRecord> {
   const { client } = await network()
   return (await client.election(id)).record
 }
 
-function problemScreen(error: unknown, retry: () => unknown = show): PageScreen {
+function drawProblem(error: unknown, retry: () => unknown = show): PageScreen {
   const common = commonTexts(translation.language())
   return {
     title: words().texts.elections,

@@ -21,8 +21,8 @@ import { companionOf, type ElectionRecord, networkIdOf, parseGenesis } from '../
 import { createPageTransport } from '../../../network/browser.ts'
 import { openSharedIndexedDatabase } from '../../../storage/browser.ts'
 import type { PageLetterhead } from '../parts/frame.ts'
-import { letterheadOf } from '../parts/letterhead.ts'
-import { clientOptions } from '../parts/load-site.ts'
+import { createLetterhead } from '../parts/letterhead.ts'
+import { loadClientOptions } from '../parts/load-site.ts'
 import { loadTranslations } from '../parts/translations.ts'
 
 /** A client of the network, and the genesis file that it trusts. */
@@ -38,17 +38,19 @@ export interface ObserverNetwork {
  * belongs to another network.
  */
 export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> {
-  const { genesis: file, checkpoint, peers = [], store = '' } = await clientOptions(site)
+  const { genesis: file, checkpoint, peers = [], store = '' } = await loadClientOptions(site)
   const networkId = networkIdOf(file)
   const genesis = parseGenesis(file)
   if (!genesis.ok) throw new PsephosError('genesis-invalid', genesis.error.detail)
   if (toHex(networkId) !== site.network)
     throw new PsephosError('wrong-network', `the genesis file is that of network ${toHex(networkId)}`)
+
   const founding = { genesis: genesis.value, networkId }
   const trust = {
     ...founding,
     checkpoint: checkpoint && orThrow(parseAndVerifyCheckpoint(checkpoint, founding)),
   }
+
   const open = (
     openDatabase?: () => ReturnType<typeof openSharedIndexedDatabase>,
   ): Promise<ClientConnection> =>
@@ -59,27 +61,29 @@ export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> 
   // Some browsers block storage in private windows. The client then cannot save the block headers that it has
   // verified, so it starts from the checkpoint on each visit.
   const { reader } = await open(() => openSharedIndexedDatabase(store)).catch(() => open())
+
   const client = wrapReader(reader)
   const election: Client['election'] = async (uuid) => {
     const read = await client.election(uuid)
     await translate(read.record)
     return read
   }
-  const translated = async (group: ElectionGroup): Promise<ElectionGroup> => {
+  const translateGroup = async (group: ElectionGroup): Promise<ElectionGroup> => {
     await translate(group.members[0]!.read.record)
     return group
   }
+
   return {
-    client: { ...client, election, group: (id) => client.group(id).then(translated) },
+    client: { ...client, election, group: (id) => client.group(id).then(translateGroup) },
     trust,
     watch: (since) => new ElectionWatch(reader, 'record', since),
   }
 }
 
 /** Returns the letterhead of an election, if its draft names an organiser. */
-export function letterheadIn(client: Client, record: ElectionRecord): PageLetterhead | undefined {
+export function createElectionLetterhead(client: Client, record: ElectionRecord): PageLetterhead | undefined {
   const organiser = companionOf(record).appearance?.organiser
-  return organiser && letterheadOf(organiser, () => client.logo(record))
+  return organiser && createLetterhead(organiser, () => client.logo(record))
 }
 
 async function translate(record: ElectionRecord): Promise<void> {

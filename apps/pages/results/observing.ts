@@ -29,15 +29,15 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
-import { type GroupScreen, groupScreen } from './group.ts'
-import { latestIn, withLatest } from './latest.ts'
-import { entriesOf, listScreen } from './list.ts'
+import { drawGroup, type GroupScreen } from './group.ts'
+import { findLatest, withLatest } from './latest.ts'
+import { drawList, listEntries } from './list.ts'
 import { withLoneWarning } from './lone.ts'
-import { letterheadIn, type ObserverNetwork, openNetwork } from './network.ts'
+import { createElectionLetterhead, type ObserverNetwork, openNetwork } from './network.ts'
 import type { ObserverLocale } from './parts.ts'
-import { recordsScreen } from './records.ts'
+import { drawRecords } from './records.ts'
 
-export { letterheadIn, openNetwork }
+export { createElectionLetterhead, openNetwork }
 
 /** The screen for the current URL. */
 export interface ObservedScreen {
@@ -54,7 +54,7 @@ interface Live {
   readonly height: number
 }
 
-function liveOf(id: string, reads: readonly CertifiedElection[]): Live {
+function describeLive(id: string, reads: readonly CertifiedElection[]): Live {
   return {
     subjects: [id, ...reads.map(({ record }) => record.draft.uuid)],
     height: Math.min(...reads.map(({ height }) => height)),
@@ -79,17 +79,19 @@ export async function observe(
       const read = await asResult(client.election(uuid))
       return read.ok ? read.value.record.draft.questions : undefined
     })
-    await learnSeries(client, listed.elections)
+    await fetchNewSeries(client, listed.elections)
+
     const latestId = place
       ? undefined
-      : latestIn(entriesOf({ ...listed, exchanges, series: knownSeries }), listed.time)
+      : findLatest(listEntries({ ...listed, exchanges, series: knownSeries }), listed.time)
     // The list must not depend on one result. That vote's own page says why it cannot be read.
     const latest = latestId && (await observe(network, latestId, locale).catch(() => undefined))
+
     const more = `#/${2 * Math.max(newest, listed.elections.length)}`
     const draw: DrawScreen = () => {
       // The translations of the election that was read last must not apply to other names.
       setTranslations({})
-      const screen = listScreen(
+      const screen = drawList(
         locale(),
         { ...listed, exchanges, series: knownSeries },
         listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined,
@@ -99,14 +101,16 @@ export async function observe(
     }
     return { draw, live: { subjects: [''], height: listed.height } }
   }
+
   const [group, genesis] = await Promise.all([
     client.group(id).then((read) => countGroup(read, recomputed)),
     client.genesis(),
   ])
+
   const reads = group.members.map(({ read }) => read)
   const draw: DrawScreen = () =>
-    withLoneWarning(groupScreen(locale(), group, genesis), locale(), genesis, reads)
-  return { draw, record: reads[0]?.record, live: canChange(group) ? liveOf(id, reads) : undefined }
+    withLoneWarning(drawGroup(locale(), group, genesis), locale(), genesis, reads)
+  return { draw, record: reads[0]?.record, live: canChange(group) ? describeLive(id, reads) : undefined }
 }
 
 /**
@@ -116,6 +120,7 @@ export async function observe(
 export async function fetchShownId({ client }: ObserverNetwork, id: string): Promise<string> {
   const named = id === '' ? undefined : await unlessUnknown(client.election(id))
   if (named === undefined || isDraft(named.record)) return id
+
   const originals = await readOriginals(client, named.record)
   const { corrected, read } = await followCopies(client, originals[0] ?? named)
   if (![...corrected, read].some(({ record }) => record.draft.uuid === id)) return id
@@ -146,7 +151,7 @@ const knownSeries = new Map<string, ElectionSeries>()
 const READ_AT_ONCE = 8
 
 /** Reads the first member of each new series. If that fails, the list shows the members one by one. */
-async function learnSeries(client: Client, elections: readonly ElectionSummary[]): Promise<void> {
+async function fetchNewSeries(client: Client, elections: readonly ElectionSummary[]): Promise<void> {
   const firsts = elections.filter(({ uuid }) => {
     const id = seriesIdIn(uuid)
     return id !== undefined && !knownSeries.has(id) && uuid === memberUuid(id, 0)
@@ -168,6 +173,6 @@ export async function observeRecords(
 ): Promise<ObservedScreen> {
   const records = await client.records(id)
   const draw: DrawScreen = () =>
-    withLoneWarning(recordsScreen(locale(), records), locale(), records.genesis, [records.read])
+    withLoneWarning(drawRecords(locale(), records), locale(), records.genesis, [records.read])
   return { draw, record: records.read.record }
 }

@@ -17,22 +17,24 @@ import { blockLink } from './keepers/link.ts'
 import { type ObserverLocale, section, table, ways } from './parts.ts'
 
 /** Draws the history of an election. */
-export function recordsScreen(
+export function drawRecords(
   locale: ObserverLocale,
   { read, genesis, acts, blocks, days }: ElectionRecords,
 ): PageScreen {
   const { texts, format } = locale
   const { records } = texts
   const { uuid, name } = read.record.draft
+
   const times = new Map(blocks.map(({ height, time }) => [height, time]))
   // If several actions happened in the same minute, show the time only for the first.
-  let last = ''
+  let lastTime = ''
   const items = condenseActs(acts).map((act) => {
-    const time = timeText(locale, act, format.timeWithZone(times.get(act.height) ?? 0))
-    const isNew = time !== last
-    last = time
-    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(locale, act))
+    const time = describeTime(locale, act, format.timeWithZone(times.get(act.height) ?? 0))
+    const isNew = time !== lastTime
+    lastTime = time
+    return element('li', {}, isNew && element('span', { class: 'quiet' }, time), drawAct(locale, act))
   })
+
   const proofs = blocks.map(({ height, blockId, signers }) => [
     element(
       'span',
@@ -43,10 +45,12 @@ export function recordsScreen(
     ),
     userText(format.all(signers)),
   ])
+
   // Warn about trustees from outside the network. The history shows each trustee under the name given in the
   // draft, and the network does not vouch for an outsider's name.
   const custody = custodyOf(read, genesis)
   const outside = [...custody.mandatory, ...custody.members].filter(({ standing }) => standing === 'outside')
+
   return {
     title: records.titleOf({ election: name }),
     body: [
@@ -57,7 +61,7 @@ export function recordsScreen(
           { class: 'panel' },
           locale.custody.texts.someOutside,
           ' ',
-          format.all(outside.map((one) => holderText(one, locale.custody))),
+          format.all(outside.map((holder) => holderText(holder, locale.custody))),
         ),
       element('ol', { class: 'rows' }, ...items),
       days.length > 0 &&
@@ -82,12 +86,12 @@ export function recordsScreen(
 }
 
 /** Says when an action happened. For some actions, only the earliest or the latest possible time is known. */
-function timeText({ texts: { records } }: ObserverLocale, { bound }: RecordedAct, time: string): string {
+function describeTime({ texts: { records } }: ObserverLocale, { bound }: RecordedAct, time: string): string {
   if (bound === undefined) return records.at({ time })
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })
 }
 
-function sentence({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
+function drawAct({ texts, plans }: ObserverLocale, act: RecordedAct): HTMLElement {
   const text = texts.records.sentence({ act: actSentence(act, plans) })
   const { by } = act
   if (by === undefined) return element('span', {}, text)

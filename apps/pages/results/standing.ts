@@ -63,7 +63,9 @@ function liveIn(group: ElectionGroup): readonly GroupMember[] {
 
 /** Names the state of a group. It has several if its members differ. */
 export function listStates({ texts, plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
-  const states = [...new Set(currentRecords({ members: liveIn(group) }).map((one) => stateText(one, plans)))]
+  const states = [
+    ...new Set(currentRecords({ members: liveIn(group) }).map((record) => stateText(record, plans))),
+  ]
   const [first] = currentRecords(group)
   if (first === undefined) return states
 
@@ -78,7 +80,7 @@ export function listStates({ texts, plans }: ObserverLocale, group: ElectionGrou
 }
 
 /** Says the date that matters: the closing while people vote, else the next opening, else the end. */
-export function dateLines(locale: ObserverLocale, group: ElectionGroup): readonly string[] {
+export function describeDates(locale: ObserverLocale, group: ElectionGroup): readonly string[] {
   const { texts, format, plans } = locale
   const members = liveIn(group).filter(
     ({ read: { record } }) =>
@@ -107,14 +109,14 @@ export function dateLines(locale: ObserverLocale, group: ElectionGroup): readonl
 }
 
 /** Names each member that has too few ballots. */
-export function shortageLines({ plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
+export function describeShortages({ plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
   return findShortMembers(group).map((short) =>
     shortageText(group.kind === 'election' ? undefined : short.member.name, short, plans),
   )
 }
 
 /** Says what has changed, what the members wait for, and why they have no result. */
-export function noteLines(
+export function listNotes(
   locale: ObserverLocale,
   group: ElectionGroup,
   genesis: CertifiedGenesis,
@@ -129,12 +131,12 @@ export function noteLines(
     )
     // A motion is meant to close by hand, so only its own page describes that as a change.
     const isRoutine = group.kind === 'meeting' && !hasEndedWithoutResult(record)
-    const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
+    const mustVoteAgain = takesBallots(record) && corrected.some((original) => original.record.ballots > 0)
     return [
-      joinSentences(reasonsToWait(locale, group, record)),
+      joinSentences(explainWait(locale, group, record)),
       mustVoteAgain && texts.corrected,
-      ...outcomeLines(locale, record),
-      ...awaitedSteps(locale, read, genesis),
+      ...describeOutcome(locale, record),
+      ...listAwaitedSteps(locale, read, genesis),
       !isRoutine && joinSentences(course),
       ...withdrawalLines(record, plans),
     ]
@@ -142,7 +144,7 @@ export function noteLines(
 }
 
 /** Says why a count waits. On a group's page, the member that holds up the others gives the reason for all. */
-function reasonsToWait(
+function explainWait(
   { texts, format, plans }: ObserverLocale,
   group: ElectionGroup,
   record: ElectionRecord,
@@ -161,7 +163,7 @@ function reasonsToWait(
   return waitLines(record, plans).filter((line) => line !== plans.changes.course.closed)
 }
 
-function outcomeLines({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {
+function describeOutcome({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {
   if (statusOf(record) === 'abandoned' && !(isRoster(record) && record.roll !== undefined))
     return [texts.reason({ reason: storedCauseText(storedCause(record), plans) })]
   if (!hasResult(record) || exchangeIn(record.draft.questions) !== undefined) return []
@@ -173,7 +175,7 @@ function outcomeLines({ texts, plans }: ObserverLocale, record: ElectionRecord):
 }
 
 /** Names the parties that alone could read ballots or decide a poll's roll. */
-export function dangerLines(
+export function listDangers(
   locale: ObserverLocale,
   group: ElectionGroup,
   genesis: CertifiedGenesis,
@@ -206,7 +208,7 @@ function mergeLines(
 }
 
 /** Lists the steps that the election is waiting for, and who must take each one. */
-function awaitedSteps(
+function listAwaitedSteps(
   { texts, format, custody }: ObserverLocale,
   read: CertifiedElection,
   genesis: CertifiedGenesis,
@@ -215,6 +217,7 @@ function awaitedSteps(
   const { draft, roll } = record
   const names = (indexes: readonly number[]): readonly string[] =>
     indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody))
+
   const lines: string[] = []
   if (isDraft(record)) {
     const indexes = awaitedPlaces(ceremony)
@@ -228,6 +231,7 @@ function awaitedSteps(
         texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
       )
   }
+
   const { turn = 0, deadline = 0 } = record.mixing ?? {}
   if (awaitsValidators(record)) lines.push(texts.awaitsValidators)
   else if (turn !== 0) {
@@ -239,6 +243,7 @@ function awaitedSteps(
     if (members.length > 0)
       lines.push(texts.awaitsMembers({ needed: format.number(needed), names: format.all(names(members)) }))
   }
+
   for (const { step, mandatory, members, needed } of ticketSteps(read)) {
     const line = joinSentences([
       texts.awaitsTickets[step],
@@ -248,6 +253,7 @@ function awaitedSteps(
     ])
     if (!lines.includes(line)) lines.push(line)
   }
+
   if (isDecryptingOrTallied(record) && lacksRequiredPaperTotals(record))
     lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
   return lines

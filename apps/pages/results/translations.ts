@@ -9,15 +9,13 @@ import { type ObserverLocale, section } from './parts.ts'
  * Lists each original text with its translation, grouped by language. Returns undefined if the election has
  * no translations. Registrars read them before they sign the roll.
  */
-export function translationsSection(
-  { texts }: ObserverLocale,
-  record: ElectionRecord,
-): HTMLElement | undefined {
+export function drawTranslations({ texts }: ObserverLocale, record: ElectionRecord): HTMLElement | undefined {
   const { draft, roll } = record
   const hasFile = readDescription(draft.description).file !== undefined
   if (!hasFile && companionOf(record).translations === undefined) return undefined
+
   const languages = Object.entries(allTranslations()).map(([language, pairs]) =>
-    element('details', {}, element('summary', {}, language), pairsList(pairs)),
+    element('details', {}, element('summary', {}, language), drawPairs(pairs)),
   )
   // Mention a missing translations file only until the roll is signed. The note is meant for registrars who
   // have yet to sign.
@@ -26,7 +24,7 @@ export function translationsSection(
   return section(texts.translations, ...(languages.length === 0 ? [missing] : languages))
 }
 
-function pairsList(pairs: Readonly<Record<string, string>>): HTMLElement {
+function drawPairs(pairs: Readonly<Record<string, string>>): HTMLElement {
   const attributes = { dir: 'auto', translate: 'no' }
   const items = Object.entries(pairs).flatMap(([original, translation]) => [
     element('dt', attributes, inOrder(original)),

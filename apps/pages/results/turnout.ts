@@ -4,7 +4,7 @@ import { type ElectionFigures, summariseTurnout, turnoutOf } from '../../../clie
 import { type ElectionRecord, hasEndedWithoutResult } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
-import { drawnLater } from './verdict/lazy-drawer.ts'
+import { drawLater } from './verdict/lazy-drawer.ts'
 
 /**
  * Draws how many people have voted in these elections, which must not share voters. Before the opening, it
@@ -31,14 +31,15 @@ export function drawTurnoutBar(
  * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether
  * voting has begun.
  */
-export function turnoutParts(
+export function drawTurnout(
   locale: ObserverLocale,
   figures: ElectionFigures,
   isOpened: boolean,
 ): readonly ElementChild[] {
   const { texts, format } = locale
   const { roll, voters, ballots, cast } = turnoutOf(figures)
-  if (roll === undefined) return [quorumPart(locale, figures)]
+  if (roll === undefined) return [drawQuorum(locale, figures)]
+
   const people = (count: bigint): string => (count === 0n ? texts.nobody : format.number(count))
   const { electronic, paper = 0n, sum } = voters
   const rows: (readonly [string, ElementChild])[] = [[texts.voters, format.number(roll)]]
@@ -50,15 +51,16 @@ export function turnoutParts(
       [texts.paperBallots, ballots.paper !== undefined && format.number(ballots.paper)],
       [texts.ballots, cast > electronic && format.number(cast)],
     )
+
   const hasVoters = isOpened && sum > 0n
   return [
-    hasVoters ? drawnLater(locale, (drawer) => drawer.turnout(figures)) : quorumPart(locale, figures),
+    hasVoters ? drawLater(locale, (drawer) => drawer.turnout(figures)) : drawQuorum(locale, figures),
     pairs(rows),
   ]
 }
 
 /** States the quorum and the number of eligible voters, if the rules have them. */
-export function quorumPart(locale: ObserverLocale, { rules }: ElectionFigures): ElementChild {
+export function drawQuorum(locale: ObserverLocale, { rules }: ElectionFigures): ElementChild {
   if (rules?.quorum === undefined && rules?.eligible === undefined) return undefined
-  return drawnLater(locale, (drawer) => drawer.quorum(rules))
+  return drawLater(locale, (drawer) => drawer.quorum(rules))
 }

@@ -13,12 +13,16 @@ import type { TrialFile } from './file.ts'
  * Returns a stand-in for the part of the voters' page that handles enrolment. The `file` callback returns the
  * current drafts.
  */
-export function trialKeys(file: () => TrialFile, addTexts: PageTranslation<Texts>['add']): EnrolmentLoader {
+export function createTrialKeys(
+  file: () => TrialFile,
+  addTexts: PageTranslation<Texts>['add'],
+): EnrolmentLoader {
   return {
     hasServers: false,
     open: async ({ uuid }) => {
       const { elections, code } = file()
-      if (elections.find((one) => one.uuid === uuid)?.hasKeys !== true) return undefined
+      if (elections.find((draft) => draft.uuid === uuid)?.hasKeys !== true) return undefined
+
       const texts = await addTexts(TEXTS, loadTexts)
       return {
         start: () => undefined,

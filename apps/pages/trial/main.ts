@@ -15,7 +15,7 @@ import { createSession } from '../vote/flow.ts'
 import { readElection } from '../vote/reading.ts'
 import { openOwnBallots } from '../vote/receipts.ts'
 import type { PreviewNews, TrialFile } from './file.ts'
-import { trialKeys } from './key.ts'
+import { createTrialKeys } from './key.ts'
 import { createTrialVoter } from './voter.ts'
 
 const isPreview = window.parent !== window
@@ -44,7 +44,7 @@ const ownBallots = isPreview
     })
   : openOwnBallots()
 const voter = createTrialVoter(drafts, ownBallots)
-const enrolments = trialKeys(drafts, translation.add)
+const enrolments = createTrialKeys(drafts, translation.add)
 const session = createSession({
   language,
   texts,
@@ -79,9 +79,11 @@ async function update({ place }: PreviewNews): Promise<void> {
   const isChanged = JSON.stringify(file) !== before
   const { memory, election, step } = session
   if (election === undefined || (!isChanged && place === undefined)) return
+
   session.election = await readElection(session, voter, election.uuid)
   session.enrolment = await enrolments.open(session.election)
   session.frame.setLetterhead(session.appearance?.letterhead(session.election))
+
   // If the draft has changed, discard the voter's choices, because they might not fit the new answers.
   if (isChanged) Object.assign(memory, { choices: [], orders: undefined, prepared: undefined })
   if (place === undefined) return session.replace(step)

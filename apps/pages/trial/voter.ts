@@ -30,20 +30,22 @@ const OPEN = { phase: 'open', status: 'open' } as const
 const TRACKER_LENGTH = 43
 
 /** Creates the stand-in for the client. `file` returns the current drafts. */
-export function createTrialVoter(file: () => TrialFile, own: OwnBallots): VotersClient {
+export function createTrialVoter(file: () => TrialFile, ownBallots: OwnBallots): VotersClient {
   const election = async (uuid: string): Promise<Election> => {
-    const draft = file().elections.find((one) => one.uuid === uuid)
+    const draft = file().elections.find((draft) => draft.uuid === uuid)
     if (draft === undefined) throw new PageError('unknown-election', 'this desk has no such draft')
     const counts = { voters: 0, voted: 0, ballots: 0, struckOff: 0 }
     return { ...draft, ...counts, ...HEAD, time: Date.now(), ...OPEN }
   }
-  const find: VotersClient['find'] = async (ballot) => standingOf(own, ballot)
+
+  const find: VotersClient['find'] = async (ballot) => findStanding(ownBallots, ballot)
   const ballotOf: VotersClient['ballotOf'] = async ({ election: uuid, credential }) => {
-    const tracker = own.of(uuid)?.arrived?.tracker
-    const isOnRoll = plain(credential) === plain(file().code)
+    const tracker = ownBallots.of(uuid)?.arrived?.tracker
+    const isOnRoll = normaliseCode(credential) === normaliseCode(file().code)
     const about = { election: uuid, ...OPEN, isStruckOff: false, isOnRoll } as const
     return { ...about, ...HEAD, time: Date.now(), ...(tracker !== undefined && { tracker }) }
   }
+
   return {
     ...TRIAL_FILES,
     election,
@@ -54,15 +56,15 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     currentElections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, ...OPEN })),
     ballotOf,
     lookUp: async (voter) => ({ election: await election(voter.election), status: await ballotOf(voter) }),
-    prepare: async ({ election: uuid, answers }) => preparedBallot(uuid, JSON.stringify(answers)),
+    prepare: async ({ election: uuid, answers }) => prepareBallot(uuid, JSON.stringify(answers)),
     returnCodes: async ({ election: uuid, opening }) =>
-      sampleDigits(await election(uuid), JSON.parse(opening)),
+      createSampleDigits(await election(uuid), JSON.parse(opening)),
     resume: async () => undefined,
     verify: (receipt) => {
-      const { election: uuid, tracker, time } = parsed(receipt)
+      const { election: uuid, tracker, time } = parseReceipt(receipt)
       return { ...HEAD, election: uuid, tracker, time, counts: true }
     },
-    check: async (receipt) => find(parsed(receipt)),
+    check: async (receipt) => find(parseReceipt(receipt)),
   }
 }
 
@@ -70,21 +72,21 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
  * Normalises a typed code for comparison. Replaces `O` with `o`, and keeps only letters and the digits 1 to
  * 9.
  */
-function plain(code: string): string {
+function normaliseCode(code: string): string {
   return code.replaceAll('O', 'o').replace(/[^1-9A-Za-z]/g, '')
 }
 
-function standingOf(
-  own: OwnBallots,
+function findStanding(
+  ownBallots: OwnBallots,
   { election, tracker }: { readonly election: string; readonly tracker: string },
 ): Standing {
-  const isOwn = own.of(election)?.arrived?.tracker === tracker
+  const isOwn = ownBallots.of(election)?.arrived?.tracker === tracker
   const about = { election, tracker, ...OPEN, isStruckOff: false } as const
   return { ...about, ...HEAD, time: Date.now(), isOnBoard: isOwn, counts: isOwn }
 }
 
 /** Returns as many numbers as a voter with these answers sees. The sample letter has 0000 in every line. */
-function sampleDigits(election: Election, answers: Choice['answers']): readonly QuestionDigits[] {
+function createSampleDigits(election: Election, answers: Choice['answers']): readonly QuestionDigits[] {
   const { questions } = election
   const shown = linesOf(questions).filter((line) => isShown(line, questions, answers))
   return questions.map((_, question) => {
@@ -92,7 +94,7 @@ function sampleDigits(election: Election, answers: Choice['answers']): readonly 
   })
 }
 
-function preparedBallot(election: string, opening: string): PreparedBallot {
+function prepareBallot(election: string, opening: string): PreparedBallot {
   const tracker = randomText()
   const wait = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, STEP_MS))
   return {
@@ -122,7 +124,7 @@ interface TrialReceipt {
   readonly time: number
 }
 
-function parsed(receipt: string): TrialReceipt {
+function parseReceipt(receipt: string): TrialReceipt {
   try {
     const { trial, ...content } = JSON.parse(receipt) as TrialReceipt & { readonly trial?: unknown }
     if (trial === true) return content
@@ -134,13 +136,13 @@ function parsed(receipt: string): TrialReceipt {
 
 /** Fetches the logo, the booklet and the documents of a draft from the clerk's desk. */
 const TRIAL_FILES: Pick<VotersClient, 'logo' | 'booklet' | 'document'> = {
-  logo: async ({ uuid }) => unwrap(decodePicture(await fetched(`logo?election=${uuid}`))),
+  logo: async ({ uuid }) => unwrap(decodePicture(await fetchBytes(`logo?election=${uuid}`))),
   booklet: async ({ uuid, appearance = {}, questions }) =>
-    unwrap(decodeBooklet(await fetched(`booklet?election=${uuid}`), appearance, questions)),
-  document: ({ uuid }, question) => fetched(`document?election=${uuid}&question=${question}`),
+    unwrap(decodeBooklet(await fetchBytes(`booklet?election=${uuid}`), appearance, questions)),
+  document: ({ uuid }, question) => fetchBytes(`document?election=${uuid}&question=${question}`),
 }
 
-async function fetched(address: string): Promise<Uint8Array> {
+async function fetchBytes(address: string): Promise<Uint8Array> {
   const response = await fetch(address)
   if (!response.ok) throw new PageError('no-peer', `${address}: HTTP status ${response.status}`)
   return new Uint8Array(await response.arrayBuffer())

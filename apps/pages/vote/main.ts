@@ -4,7 +4,7 @@ import type { Fetch } from '../../../network/http-requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { element } from '../parts/element.ts'
 import { createFrame } from '../parts/frame.ts'
-import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/load-site.ts'
+import { type LoadedSite, laterPart, loadClientOptions, loadSite, ownNodeOf } from '../parts/load-site.ts'
 import { prefetchElection } from '../parts/prefetch.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
@@ -72,7 +72,7 @@ function outlasting(send: Fetch): Fetch {
 
 async function openClient(session: VoterSession, site: LoadedSite | undefined): Promise<VotersClient> {
   const settings = site ?? (await loadSite())
-  const options = clientOptions(settings)
+  const options = loadClientOptions(settings)
   const own = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
   const onBusy = (): void => tellBusy(session)

@@ -5,7 +5,7 @@ import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { candidatesOf } from '../../../apps/office/plans/changes/subjects.ts'
-import { groupScreen } from '../../../apps/pages/results/group.ts'
+import { drawGroup } from '../../../apps/pages/results/group.ts'
 import { DECLARATION_PROOF } from '../../../client/index.ts'
 import { pollRows } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -126,7 +126,7 @@ describe('a ward that was copied before its poll was complete', () => {
           const [poll, genesis] = [await client.pollResult(id), await client.genesis()]
           assert.deepEqual([poll.otherQuestions, poll.sum, poll.isComplete], [['South'], undefined, false])
           assert.ok(pollRows(poll).every(([electorate]) => electorate !== ''))
-          assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), CAUSE)
+          assert.match(await drawnText((words) => drawGroup(words, poll, genesis).body), CAUSE)
           const proof = DECLARATION_PROOF.write(await client.declarationProof([south.uuid, ...uuids]))
           const head = { psephos: 'declaration', version: 1, network: toHex(chain.networkId), id }
           const stated = { ...head, language: 'en', timeZone: 'UTC', proof: JSON.parse(proof) }

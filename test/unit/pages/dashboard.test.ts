@@ -1,7 +1,7 @@
 /** What the operator's dashboard concludes from the answers of a node's port. */
 import assert from 'node:assert/strict'
 import { fetchSnapshot, type NodeStatus } from '../../../apps/pages/operator/snapshot.ts'
-import { noAnswer, verdictOf } from '../../../apps/pages/operator/verdict.ts'
+import { judgeNoAnswer, judgeStatus } from '../../../apps/pages/operator/verdict.ts'
 
 describe('the dashboard', () => {
   const { fetch } = globalThis
@@ -20,13 +20,13 @@ describe('the dashboard', () => {
     it(`says "${title}" after the HTTP status ${status}`, async () => {
       globalThis.fetch = async () => new Response('', { status: Number(status) })
       const error = await fetchSnapshot(undefined).catch((caught: unknown) => caught)
-      assert.equal(noAnswer(error, undefined).title, title)
+      assert.equal(judgeNoAnswer(error, undefined).title, title)
     })
 
   it('says in its title how many failures the network survives, and is not well if that is unknown', () => {
     const titleOf = (...unknowns: readonly string[]): string => {
       const status = { situations: [], checks: [], tasks: [], validators: [] }
-      return verdictOf({ ...status, tolerance: { text: 'So many.', unknowns } } as unknown as NodeStatus)
+      return judgeStatus({ ...status, tolerance: { text: 'So many.', unknowns } } as unknown as NodeStatus)
         .title
     }
     assert.equal(titleOf(), 'All is well. So many.')
@@ -37,7 +37,7 @@ describe('the dashboard', () => {
     const stateOf = (code: string, ok: boolean): string => {
       const situations = [{ code, isWaiting: true, text: 'nothing was finalised' }]
       const checks = [{ name: 'progress', ok, advice: 'call the others' }]
-      return verdictOf({ situations, checks, tasks: [], validators: [] } as unknown as NodeStatus).state
+      return judgeStatus({ situations, checks, tasks: [], validators: [] } as unknown as NodeStatus).state
     }
     assert.equal(stateOf('stalled', true), 'warn')
     assert.equal(stateOf('stalled', false), 'fail')

@@ -1,7 +1,7 @@
 /** What the observers' page says without a click, through the life of a vote. */
 import assert from 'node:assert/strict'
 import { foundersOf } from '../../../apps/office/network/party-names.ts'
-import { groupScreen } from '../../../apps/pages/results/group.ts'
+import { drawGroup } from '../../../apps/pages/results/group.ts'
 import { countGroup, readGroup } from '../../../client/index.ts'
 import { findElectionEntry } from '../../../core/ledger/state/state.ts'
 import { aFailedCount, declareAll } from '../../support/client/declared.ts'
@@ -19,7 +19,7 @@ async function readTop(chain: TestChain, id: string): Promise<string> {
   }
   const group = await countGroup(await readGroup(source, id))
   const text = await drawnText(
-    (words) => groupScreen(words, group, foundersOf(chain)).body.filter(Boolean),
+    (words) => drawGroup(words, group, foundersOf(chain)).body.filter(Boolean),
     ' ',
   )
   const [top = ''] = text.replace(/\s+/g, ' ').split(/ Questions and rules| All figures/)

@@ -1,6 +1,6 @@
 /** The result that the recount page draws for a file. */
 import assert from 'node:assert/strict'
-import { type RecountSources, recountedVotes } from '../../../apps/pages/results/recount/votes.ts'
+import { drawRecountedVotes, type RecountSources } from '../../../apps/pages/results/recount/votes.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import type { Question } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
@@ -25,7 +25,7 @@ function aReport(question: Question): AuditReport {
 }
 
 function recountedText(sources: RecountSources): Promise<string> {
-  return drawnText((words) => recountedVotes(words, sources, false), ' ')
+  return drawnText((words) => drawRecountedVotes(words, sources, false), ' ')
 }
 
 describe('the recounted votes of a file', () => {

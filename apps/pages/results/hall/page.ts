@@ -27,10 +27,10 @@ import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
-import { letterheadIn, type ObserverNetwork } from '../network.ts'
+import { createElectionLetterhead, type ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
-import { quorumPart } from '../turnout.ts'
-import { drawnLater } from '../verdict/lazy-drawer.ts'
+import { drawQuorum } from '../turnout.ts'
+import { drawLater } from '../verdict/lazy-drawer.ts'
 
 /** How long the screen waits at least before it asks the network again. */
 const FOLLOW_MS = 300
@@ -52,20 +52,22 @@ export async function showHall({ words: locale, frame, network, id, isShown }: H
   let meeting = await followMeeting(client, id)
   const offices = await client.genesis()
   if (!isShown()) return
+
   // Count from the arrival of a block and not from its timestamp, because the device's clock may be wrong.
   let newest = { height: meeting.roster.height, seenAt: Date.now() }
   const isStale = (): boolean =>
     isRunning(meeting) && Date.now() - newest.seenAt > trust.genesis.parameters.heartbeatMs + STALE_AFTER_MS
-  const letterhead = letterheadIn(client, meeting.roster.record)
+  const letterhead = createElectionLetterhead(client, meeting.roster.record)
   const draw = (): PageScreen => {
     if (meeting.roster.record.roll !== undefined) frame.setLetterhead(letterhead)
-    return withLoneWarning(hallScreen(locale(), meeting, isStale()), locale(), offices, meeting.motions)
+    return withLoneWarning(drawHall(locale(), meeting, isStale()), locale(), offices, meeting.motions)
   }
+
   let drawn = ''
   const update = (): void => {
-    const motion = shownMotion(meeting)
+    const motion = findShownMotion(meeting)
     const voted = motion && turnoutOf(recordFigures(motion.record)).voters.sum
-    const now = [
+    const signature = [
       motion?.number,
       motion?.stage,
       motion && statusOf(motion.record),
@@ -75,10 +77,11 @@ export async function showHall({ words: locale, frame, network, id, isShown }: H
       isStale(),
       innerHeight,
     ].join()
-    if (now !== drawn && isShown()) frame.redraw()
-    if (now !== drawn || isTooTall()) fitToWindow()
-    drawn = now
+    if (signature !== drawn && isShown()) frame.redraw()
+    if (signature !== drawn || isTooTall()) fitToWindow()
+    drawn = signature
   }
+
   frame.show(draw)
   // The warning must also appear while a question to the network hangs.
   const timer = setInterval(update, FOLLOW_MS)
@@ -97,6 +100,7 @@ export async function showHall({ words: locale, frame, network, id, isShown }: H
     if (meeting.roster.height > newest.height) newest = { height: meeting.roster.height, seenAt: Date.now() }
     update()
   }
+
   watch.release()
   clearInterval(timer)
 }
@@ -128,16 +132,17 @@ function isTooTall(): boolean {
   return document.documentElement.scrollHeight > innerHeight
 }
 
-function shownMotion({ motions }: MeetingProceedings): MeetingMotion | undefined {
+function findShownMotion({ motions }: MeetingProceedings): MeetingMotion | undefined {
   return currentMotion(motions.filter(({ record }) => record.roll !== undefined))
 }
 
-function hallScreen(locale: ObserverLocale, meeting: MeetingProceedings, isStale: boolean): PageScreen {
+function drawHall(locale: ObserverLocale, meeting: MeetingProceedings, isStale: boolean): PageScreen {
   const t = locale.texts.hall
   const { record, time } = meeting.roster
-  const motion = shownMotion(meeting)
+  const motion = findShownMotion(meeting)
   // The election that was read last may be an unsigned motion, whose translations must not appear.
   setTranslations(companionOf(motion?.record ?? record).translations ?? {})
+
   const isOver = hasEndedWithoutResult(record)
   const hall = element(
     'div',
@@ -151,26 +156,30 @@ function hallScreen(locale: ObserverLocale, meeting: MeetingProceedings, isStale
       isOver && motion && element('span', {}, t.over),
       motion && element('span', {}, t.motion({ number: motion.number })),
     ),
-    ...(motion ? motionParts(locale, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
+    ...(motion ? drawMotion(locale, motion) : [element('h1', {}, isOver ? t.over : t.none)]),
   )
   return { title: record.draft.name, body: [hall] }
 }
 
-function motionParts(locale: ObserverLocale, { record, stage }: MeetingMotion): readonly ElementChild[] {
+function drawMotion(locale: ObserverLocale, { record, stage }: MeetingMotion): readonly ElementChild[] {
   const { texts, format } = locale
   const figures = recordFigures(record)
   const question = record.draft.questions[0]!
   const wording = element('h1', {}, userText(question.question))
+
   if (stage === 'decided')
-    return [wording, drawnLater(locale, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
+    return [wording, drawLater(locale, (drawer) => [...drawer.result(figures), ...drawer.turnout(figures)])]
+
   const staged = texts.hall.stages[stage === 'unsigned' || stage === 'keying' ? 'ready' : stage]
-  const said = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged
-  const standing = element('p', { class: `hall-stage is-${stage}` }, said)
+  const stageText = statusOf(record) === 'closed' ? locale.plans.changes.states.closed : staged
+  const standing = element('p', { class: `hall-stage is-${stage}` }, stageText)
   const lines = [...failureLines(record, locale.plans), ...waitLines(record, locale.plans).slice(1)]
   const why = lines.map((line) => element('p', {}, line))
+
   if (statusOf(record) === 'failed') return [wording, standing, ...why]
   if (hasEndedWithoutResult(record))
     return [wording, standing, element('p', {}, userText(cancellationOf(record)?.request.reason ?? ''))]
+
   const { roll = 0, voters } = turnoutOf(figures)
   const voted = texts.hall.voted({ voted: format.number(voters.sum), all: format.number(roll) })
   const turnout = [
@@ -183,12 +192,12 @@ function motionParts(locale: ObserverLocale, { record, stage }: MeetingMotion): 
     element(
       'ul',
       { class: 'hall-answers' },
-      ...question.answers.flat().map((one) => element('li', {}, userText(one))),
+      ...question.answers.flat().map((answer) => element('li', {}, userText(answer))),
     ),
     standing,
     ...why,
     ...(stage === 'open' || stage === 'counting' ? turnout : []),
-    drawnLater(locale, (drawer) => drawer.rule(question, figures.rules)),
-    quorumPart(locale, figures),
+    drawLater(locale, (drawer) => drawer.rule(question, figures.rules)),
+    drawQuorum(locale, figures),
   ]
 }

@@ -167,7 +167,7 @@ export class NetworkFollower {
     return latestRestEnd(pace, {
       ...governance,
       elections,
-      hasMeeting: series.some((one) => one?.kind === 'meeting'),
+      hasMeeting: series.some((member) => member?.kind === 'meeting'),
       hasTransactions: blocks.some(
         ({ isEmpty, time }) => !isEmpty && !isOverdue({ ...pace, time }, pace.time),
       ),

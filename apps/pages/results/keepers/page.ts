@@ -112,6 +112,7 @@ function drawContent(
   const { view, isPaused } = shown
   const { lone } = view.offices
   const isAlone = lone !== undefined && lone.endHeight === undefined
+
   return element(
     'div',
     { class: 'keepers' },

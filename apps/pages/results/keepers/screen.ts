@@ -127,12 +127,12 @@ export function drawGrid({ keepers, format }: KeepersLocale, { blocks, offices }
 
   const range = { from: format.number(oldestFirst[0]?.height ?? 0), to: format.number(offices.height) }
   const hasGaps = blocks.some(({ members, signers }) => signers.length < members.length)
-  const key = (mark: string, text: string): HTMLElement =>
+  const drawKey = (mark: string, text: string): HTMLElement =>
     element('span', {}, element('i', { class: mark }), text)
   const legend = [
-    key('signed', keepers.signed),
-    key('proposed', keepers.proposed),
-    key('unsigned', keepers.unsigned),
+    drawKey('signed', keepers.signed),
+    drawKey('proposed', keepers.proposed),
+    drawKey('unsigned', keepers.unsigned),
   ]
   return section(
     keepers.grid,
@@ -158,6 +158,7 @@ export function drawLatest(locale: KeepersLocale, { blocks }: NetworkView): Elem
     const time = element('span', { class: 'quiet' }, writeTime(locale, block.time))
     return [element('span', {}, link, ' ', time), userText(block.proposer), describeContent(locale, block)]
   })
+
   const list = table([keepers.number, keepers.proposer, keepers.content], rows)
   list.className = 'blocks'
   return section(keepers.latest, list)
@@ -179,6 +180,7 @@ export function drawChanges(locale: KeepersLocale, { amendments, offices }: Netw
     const text = describeChange(keepers, change, offices.at(from - 1).validators)
     return element('li', {}, element('span', { class: 'quiet' }, link), text)
   })
+
   const omitted = changes.length - items.length
   return section(
     keepers.changes,

@@ -40,6 +40,7 @@ export async function loadArchive(
   let waiting: Uint8Array[] = []
   let waitingBytes = 0
   let last: DownloadProgress = { entries: 0, all: 0, bytes: 0, isBusy: false }
+
   const collect = (): void => {
     blobs.push(new Blob(waiting as BlobPart[]))
     waiting = []
@@ -57,17 +58,20 @@ export async function loadArchive(
       waitingBytes = 0
     },
   }
-  const tell = (arrived: Partial<DownloadProgress>): void => {
+
+  const reportProgress = (arrived: Partial<DownloadProgress>): void => {
     last = { ...last, isBusy: false, ...arrived }
     onProgress(last)
   }
-  tell({})
+
+  reportProgress({})
   const certified = await client.exportTo(uuid, sink, {
     signal,
-    onProgress: ({ events, of, bytes }) => tell({ entries: events, all: of, bytes }),
-    onBusy: () => tell({ isBusy: true }),
+    onProgress: ({ events, of, bytes }) => reportProgress({ entries: events, all: of, bytes }),
+    onBusy: () => reportProgress({ isBusy: true }),
   })
   collect()
+
   const proofs = proofsFileOf(certified.record)
   return { archive: new Blob(blobs), proofs: proofs && new Blob([proofs as BlobPart]), certified }
 }

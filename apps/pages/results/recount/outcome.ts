@@ -13,7 +13,7 @@ import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { type ObserverLocale, pairs, table, ways } from '../parts.ts'
 import { checkText } from './running.ts'
-import { type RecountSources, recountedVotes } from './votes.ts'
+import { drawRecountedVotes, type RecountSources } from './votes.ts'
 import type { RecountResult } from './worker-messages.ts'
 
 /** The download links for the archive and the files beside it, keyed by file extension. */
@@ -39,42 +39,40 @@ export interface RecountOutcome extends RecountResult, RecountSources {
 /**
  * Draws the outcome of a recount. The `again` callback goes back to the screen on which a recount is started.
  */
-export function outcomeScreen(
-  locale: ObserverLocale,
-  outcome: RecountOutcome,
-  again: () => void,
-): PageScreen {
+export function drawOutcome(locale: ObserverLocale, outcome: RecountOutcome, again: () => void): PageScreen {
   const { texts, format } = locale
   const { recount } = texts
   const { report, seconds, record, download } = outcome
   const { name, ballots, counted, election } = report
+
   // An archive without a result can still have the ballots of voters who are struck off.
   const isOver = report.result !== undefined
   const counting = [recount.counting, format.number(counted)] as const
-  const saving = (ending: keyof DownloadLinks, text: string): ElementChild =>
+  const drawSaveLink = (ending: keyof DownloadLinks, text: string): ElementChild =>
     download?.[ending] !== undefined &&
     element('p', {}, element('a', { href: download[ending], download: `${election}.${ending}` }, text))
+
   return {
     title: name === '' ? recount.title : recount.titleOf({ election: name }),
     body: [
-      verdictOf(locale, outcome),
+      drawVerdict(locale, outcome),
       record && statusOf(record) === 'cancelled' && element('p', {}, recount.cancelled),
       ...(record ? failureLines(record, locale.plans) : []).map((line) => element('p', {}, line)),
-      ...limitsOf(locale, report),
-      ...recountedVotes(locale, outcome, isCertified(outcome)),
+      ...drawLimits(locale, report),
+      ...drawRecountedVotes(locale, outcome, isCertified(outcome)),
       ballots > 0 &&
         pairs([
           [recount.checked, format.number(ballots)],
           ...(isOver ? [counting] : []),
           [recount.duration, recount.seconds({ seconds: format.number(Math.ceil(seconds)) })],
         ]),
-      isOver && leftOutOf(locale, outcome),
+      isOver && drawLeftOut(locale, outcome),
       record !== undefined && needsUrn(record) && !outcome.isWhole && element('p', {}, recount.unchecked),
-      checksOf(locale, report),
-      saving('bel', recount.save),
-      saving('proofs', recount.saveProofs),
-      saving('companion', recount.saveCompanion),
-      saving('status', recount.saveStatus),
+      drawChecks(locale, report),
+      drawSaveLink('bel', recount.save),
+      drawSaveLink('proofs', recount.saveProofs),
+      drawSaveLink('companion', recount.saveCompanion),
+      drawSaveLink('status', recount.saveStatus),
       element('p', {}, element('a', { href: 'https://www.belenios.org/' }, recount.tool)),
       element('p', { class: 'actions' }, button(recount.again, again, { class: 'secondary' })),
       record !== undefined && element('p', {}, element('a', { href: `#${record.draft.uuid}` }, recount.back)),
@@ -84,7 +82,7 @@ export function outcomeScreen(
 }
 
 /** Says how many ballots the archive leaves out, and why. */
-function leftOutOf(
+function drawLeftOut(
   { texts: { recount }, format }: ObserverLocale,
   { record, isWhole }: RecountOutcome,
 ): ElementChild {
@@ -106,19 +104,22 @@ function isCertified({ report, record, head }: RecountOutcome): boolean {
   )
 }
 
-function verdictOf({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
+function drawVerdict({ texts: { recount } }: ObserverLocale, outcome: RecountOutcome): HTMLElement {
   const { report, record } = outcome
   const panel = (isGood: boolean, title: string, ...more: readonly ElementChild[]): HTMLElement =>
     element('section', { class: isGood ? 'panel' : 'mistakes' }, element('h2', {}, title), ...more)
   const isOver = report.result !== undefined
+
   if (report.outcomes.length === 0 && !report.ok)
-    return panel(false, recount.notARecord, element('p', {}, recount.notARecordAdvice), failures(report))
+    return panel(false, recount.notARecord, element('p', {}, recount.notARecordAdvice), drawFailures(report))
   if (!report.ok)
-    return panel(false, recount.unsound, failures(report), element('p', {}, recount.unsoundAdvice))
+    return panel(false, recount.unsound, drawFailures(report), element('p', {}, recount.unsoundAdvice))
+
   const sound = report.unproven === undefined ? recount.sound : recount.soundUnproven
   if (record === undefined)
     return panel(true, isOver ? sound : recount.soundSoFar, element('p', {}, recount.alone))
   if (isCertified(outcome)) return panel(true, isOver ? recount.agrees : recount.agreesSoFar)
+
   const difference = differenceOf(record, report)
   // While voting is open, a file without a result might differ from the certified board simply because the
   // file is older.
@@ -126,13 +127,13 @@ function verdictOf({ texts: { recount } }: ObserverLocale, outcome: RecountOutco
   return panel(
     isOpen,
     recount.different,
-    difference !== undefined && exact(difference),
+    difference !== undefined && drawExact(difference),
     isOpen && element('p', {}, recount.earlier),
   )
 }
 
 /** Explains what a successful recount still leaves unproven. */
-function limitsOf(
+function drawLimits(
   { texts: { recount }, format }: ObserverLocale,
   { ok, unproven, irregular }: AuditReport,
 ): readonly ElementChild[] {
@@ -149,27 +150,28 @@ function isLast({ board }: ElectionRecord, head: RecountResult['head']): boolean
 }
 
 /** Shows a message from the audit. These messages are always in English. */
-function exact(text: string): HTMLElement {
+function drawExact(text: string): HTMLElement {
   return element('p', { lang: 'en', dir: 'ltr', translate: 'no', class: 'exact' }, text)
 }
 
-function failures({ checks }: AuditReport): HTMLElement {
+function drawFailures({ checks }: AuditReport): HTMLElement {
   const failed = checks.filter(({ ok, detail }) => !ok && detail?.startsWith('not checked') !== true)
-  return element('div', {}, ...failed.map(({ id, detail = '' }) => exact(`${id}: ${detail}`)))
+  return element('div', {}, ...failed.map(({ id, detail = '' }) => drawExact(`${id}: ${detail}`)))
 }
 
-function checksOf({ texts: { recount } }: ObserverLocale, { checks }: AuditReport): HTMLElement {
+function drawChecks({ texts: { recount } }: ObserverLocale, { checks }: AuditReport): HTMLElement {
   const rows = checks.map((check) => {
     const { id, ok, detail } = check
     const passed = isPending(check) ? recount.notYet : recount.passed
     const outcome = ok ? passed : recount.failed
-    const what = `${id}: ${checkText(recount, id)}`
+    const description = `${id}: ${checkText(recount, id)}`
     const isNote = ok && detail !== undefined && !isNotYet(detail)
     return [
-      isNote ? element('div', {}, what, exact(detail)) : what,
+      isNote ? element('div', {}, description, drawExact(detail)) : description,
       ok ? outcome : element('strong', {}, outcome),
     ]
   })
+
   return element(
     'details',
     {},

@@ -10,10 +10,10 @@ import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
-import { type DownloadLinks, outcomeScreen, type RecountOutcome } from './outcome.ts'
+import { type DownloadLinks, drawOutcome, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
-import { type ExtraFiles, startScreen, titleOf } from './start.ts'
+import { drawStart, type ExtraFiles, titleOf } from './start.ts'
 import type { RecountResult } from './worker-messages.ts'
 
 /** The parts of the page that a recount uses. */
@@ -42,19 +42,21 @@ const LEFT = 'left'
 export function openRecount({ words: locale, frame, network, problem, record }: RecountPage): () => void {
   let stopping = new AbortController()
   let download: DownloadLinks | undefined
-  const warnOf = createLoneWarning({ words: locale, frame, network })
+  const warnOfLone = createLoneWarning({ words: locale, frame, network })
+
   const leave = (): void => {
     stopping.abort(LEFT)
-    warnOf(undefined)
+    warnOfLone(undefined)
     for (const address of Object.values(download ?? {})) URL.revokeObjectURL(address)
     download = undefined
   }
+
   const start = (isStopped = false): void => {
     leave()
-    warnOf(record?.draft.uuid)
+    warnOfLone(record?.draft.uuid)
     const uuid = record?.draft.uuid ?? ''
     const ways = { recountHere: () => recountHere(uuid), recountFile, save: () => save(uuid) }
-    frame.show(() => startScreen(locale(), { record, isStopped, ...ways }))
+    frame.show(() => drawStart(locale(), { record, isStopped, ...ways }))
   }
 
   /** Runs a long task and shows a progress screen with a button that stops the task. */
@@ -69,6 +71,7 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
       () => titleOf(locale(), record),
       () => stopping.abort(),
     )
+
     frame.show(view.draw)
     try {
       await act(view.update, signal)
@@ -82,7 +85,7 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
     runWithProgress(async (onProgress, signal) => {
       const loaded = await loadArchive((await network()).client, uuid, onProgress, signal)
       start()
-      download = downloadsOf(loaded)
+      download = createDownloadLinks(loaded)
       for (const [ending, href] of Object.entries(download))
         element('a', { href, download: `${uuid}.${ending}` }).click()
     })
@@ -95,7 +98,7 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
       const recounted = await timed(recount(archive, { onProgress, signal, proofs }))
       const isWhole = await checkMissing(client, archive, certified)
       signal.throwIfAborted()
-      download = downloadsOf(loaded)
+      download = createDownloadLinks(loaded)
       show({ ...recounted, download, isWhole, record: certified.record })
     })
 
@@ -105,33 +108,35 @@ export function openRecount({ words: locale, frame, network, problem, record }: 
         ...(await timed(recount(archive, { onProgress, signal, ...extraFiles }))),
         companion: companion && (await readCompanion(companion)),
       }
+
       const { election } = recounted.report
-      const asking = isUuid(election) ? certifiedRecord(election) : undefined
-      const early = await Promise.race([asking, waited(RECORD_WAIT_MS)])
+      const asking = isUuid(election) ? fetchRecord(election) : undefined
+      const early = await Promise.race([asking, pause(RECORD_WAIT_MS)])
       signal.throwIfAborted()
       show({ ...recounted, record: early })
-      warnOf(early?.draft.uuid)
+      warnOfLone(early?.draft.uuid)
+
       const late = early ?? (await asking)
       if (late === early || signal.aborted) return
       // The certified record arrived late. Redraw without moving the focus, because the visitor is already
       // reading.
       outcome = { ...recounted, record: late }
-      warnOf(late?.draft.uuid)
+      warnOfLone(late?.draft.uuid)
       frame.redraw()
       frame.say(document.querySelector('main h2')?.textContent ?? '')
     })
 
   let outcome: RecountOutcome
-  const show = (found: RecountOutcome): void => {
-    outcome = found
-    frame.show(() => outcomeScreen(locale(), outcome, () => start()))
+  const show = (recounted: RecountOutcome): void => {
+    outcome = recounted
+    frame.show(() => drawOutcome(locale(), outcome, () => start()))
   }
 
   /**
    * Reads the certified record. Resolves to undefined if the network does not answer, or does not know the
    * election.
    */
-  const certifiedRecord = (election: string): Promise<ElectionRecord | undefined> =>
+  const fetchRecord = (election: string): Promise<ElectionRecord | undefined> =>
     network()
       .then(async ({ client }) => (await client.election(election)).record)
       .catch(() => undefined)
@@ -154,6 +159,7 @@ function createLoneWarning({
     if (lone !== undefined && shown === uuid)
       frame.setWarning(() => locale().custody.texts.loneValidator({ name: locale().custody.name(lone) }))
   }
+
   return (uuid) => {
     shown = uuid
     frame.setWarning(undefined)
@@ -162,7 +168,7 @@ function createLoneWarning({
   }
 }
 
-function downloadsOf({ archive, proofs, certified }: DownloadedArchive): DownloadLinks {
+function createDownloadLinks({ archive, proofs, certified }: DownloadedArchive): DownloadLinks {
   const { companion } = certified.record
   const status = statusFileOf(certified.record)
   return {
@@ -189,6 +195,6 @@ async function timed(
   return { ...recounted, seconds: (performance.now() - began) / 1000 }
 }
 
-function waited(ms: number): Promise<undefined> {
+function pause(ms: number): Promise<undefined> {
   return new Promise((resolve) => setTimeout(() => resolve(undefined), ms))
 }

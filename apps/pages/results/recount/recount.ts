@@ -67,15 +67,18 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
   const count = Math.min(options.workers ?? navigator.hardwareConcurrency, WORKERS_MAX)
   const workers = Array.from({ length: Math.max(1, count) }, startWorker)
   const [first] = workers as [Worker, ...Worker[]]
-  const send = (worker: Worker, order: RecountRequest): void => worker.postMessage(order)
+  const send = (worker: Worker, request: RecountRequest): void => worker.postMessage(request)
+
   let ballots = Number.POSITIVE_INFINITY
-  let [given, done] = [0, 0]
+  let handedOut = 0
+  let done = 0
   let isCounted = false
+
   const giveTo = (worker: Worker): void => {
-    if (given >= ballots) return
-    const to = Math.min(given + piece, ballots)
-    send(worker, { kind: 'examine', from: given, to })
-    given = to
+    if (handedOut >= ballots) return
+    const to = Math.min(handedOut + piece, ballots)
+    send(worker, { kind: 'examine', from: handedOut, to })
+    handedOut = to
   }
   const begin = (work: RecountInput, count: number): void => {
     ballots = count
@@ -90,6 +93,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
     onProgress({ stage: 'result', done, ballots })
     send(first, { kind: 'report', proofs })
   }
+
   return new Promise<RecountResult>((resolve, reject) => {
     signal.throwIfAborted()
     signal.addEventListener('abort', () => reject(signal.reason), { once: true })
@@ -107,6 +111,7 @@ export function recount(archive: Blob, options: RecountOptions): Promise<Recount
         else giveTo(worker)
       }
     }
+
     for (const worker of workers) {
       worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => onMessage(worker, data)
       worker.onerror = ({ message }) => reject(new Error(message || 'a worker of the recount failed'))

@@ -35,7 +35,8 @@ export function createRunningView(
 ): RunningView {
   let state: RunningState = { stage: 'reading', done: 0, ballots: 0 }
   let show = (): void => {}
-  let said = ''
+  let announced = ''
+
   const draw = (): PageScreen => {
     const { texts } = locale()
     const heading = element('p', { class: 'lead' })
@@ -43,9 +44,10 @@ export function createRunningView(
     heading.id = 'stage'
     const count = element('p')
     const checks = element('div')
+
     let stage: string | undefined
     show = () => {
-      const { text, detail, part } = describe(locale(), state)
+      const { text, detail, part } = describeProgress(locale(), state)
       heading.textContent = text
       count.textContent = detail
       if (part === undefined) bar.removeAttribute('value')
@@ -53,9 +55,10 @@ export function createRunningView(
       const next = 'stage' in state ? state.stage : undefined
       if (next === stage) return
       stage = next
-      checks.replaceChildren(...(next === undefined ? [] : checkList(locale(), next)))
+      checks.replaceChildren(...(next === undefined ? [] : drawChecks(locale(), next)))
     }
     show()
+
     return {
       title: title(),
       body: [
@@ -71,20 +74,21 @@ export function createRunningView(
       ],
     }
   }
+
   return {
     draw,
     update: (next) => {
       state = next
       show()
-      const { text } = describe(locale(), state)
-      if (text !== said) frame.say(text)
-      said = text
+      const { text } = describeProgress(locale(), state)
+      if (text !== announced) frame.say(text)
+      announced = text
     },
   }
 }
 
 /** Returns the name of the stage, its progress in words, and the fraction completed (0 to 1). */
-function describe(
+function describeProgress(
   { texts: { recount }, format }: ObserverLocale,
   state: RunningState,
 ): { readonly text: string; readonly detail: string; readonly part?: number } {
@@ -99,6 +103,7 @@ function describe(
     })
     return { text: recount.loading, detail, part: entries / all }
   }
+
   const { stage, done, ballots } = state
   const text = recount.stages[stage]
   if (stage !== 'ballots' || ballots === 0) return { text, detail: '' }
@@ -109,7 +114,7 @@ function describe(
   }
 }
 
-function checkList(
+function drawChecks(
   { texts: { recount } }: ObserverLocale,
   stage: RecountProgress['stage'],
 ): readonly HTMLElement[] {
@@ -119,6 +124,6 @@ function checkList(
 
 /** Explains a check in the language of the page. */
 export function checkText({ words: locale }: Texts['recount'], id: string): string {
-  const known: Readonly<Record<string, string>> = locale
-  return known[id] ?? id
+  const explanations: Readonly<Record<string, string>> = locale
+  return explanations[id] ?? id
 }

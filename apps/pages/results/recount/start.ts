@@ -32,28 +32,30 @@ export interface RecountStart {
 }
 
 /** Draws the screen on which the visitor fetches an archive or chooses a file. */
-export function startScreen(
+export function drawStart(
   locale: ObserverLocale,
   { record, isStopped, recountHere, recountFile, save }: RecountStart,
 ): PageScreen {
   const { texts, format } = locale
   const { recount } = texts
+
   /**
    * Finds the archive among the chosen files and recounts it. Also uses the hints, proofs and companion if
    * the visitor chose them.
    */
-  const take = (files: FileList | null | undefined): void => {
-    const all = [...(files ?? [])]
-    const hints = all.find(({ name }) => name.endsWith('.hints'))
-    const proofs = all.find(({ name }) => /proofs(\.json)?$/.test(name))
-    const companion = all.find(({ name }) => /companion(\.json)?$/.test(name))
-    const archive = all.find((file) => ![hints, proofs, companion].includes(file)) ?? all[0]
+  const recountChosen = (files: FileList | null | undefined): void => {
+    const chosen = [...(files ?? [])]
+    const hints = chosen.find(({ name }) => name.endsWith('.hints'))
+    const proofs = chosen.find(({ name }) => /proofs(\.json)?$/.test(name))
+    const companion = chosen.find(({ name }) => /companion(\.json)?$/.test(name))
+    const archive = chosen.find((file) => ![hints, proofs, companion].includes(file)) ?? chosen[0]
     if (archive !== undefined) void recountFile(archive, { hints, proofs, companion })
   }
-  const choose = (event: Event): void => take((event.target as HTMLInputElement).files)
+
+  const choose = (event: Event): void => recountChosen((event.target as HTMLInputElement).files)
   const drop = (event: DragEvent): void => {
     event.preventDefault()
-    take(event.dataTransfer?.files)
+    recountChosen(event.dataTransfer?.files)
   }
   const file = element(
     'div',
@@ -61,6 +63,7 @@ export function startScreen(
     element('label', { class: 'field', for: 'file' }, recount.file),
     element('input', { type: 'file', id: 'file', multiple: true, onchange: choose }),
   )
+
   const hasBoard = record !== undefined && statusOf(record) !== 'sorting'
   return {
     title: titleOf(locale, record),
@@ -75,7 +78,7 @@ export function startScreen(
           recount.size({
             ballots: format.number(ballotsOnBoard(record)),
             count: ballotsOnBoard(record),
-            size: format.size(archiveBytes(record)),
+            size: format.size(estimateArchiveBytes(record)),
           }),
         ),
       hasBoard &&
@@ -99,7 +102,7 @@ export function startScreen(
  * Estimates the size of an archive in bytes. Each ballot adds two files and their headers to the archive. A
  * ballot's size grows with the number of answers.
  */
-function archiveBytes({ draft, ballots }: ElectionRecord): number {
+function estimateArchiveBytes({ draft, ballots }: ElectionRecord): number {
   const choices = draft.questions.reduce((sum, question) => sum + choiceCount(question), 0)
   // For rankings and grades, each trustee's shuffle and decryption also add data for every ballot.
   const ranked = draft.questions.filter(isNumbers).length

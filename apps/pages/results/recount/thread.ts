@@ -50,25 +50,27 @@ let ballotsAtOnce = BALLOTS_AT_ONCE
 await loadArithmetic()
 
 /** Handles one message from the page. */
-export async function handleRequest(order: RecountRequest): Promise<void> {
+export async function handleRequest(request: RecountRequest): Promise<void> {
   if (typeof FileReaderSync === 'undefined')
-    for (const part of Object.values(order))
+    for (const part of Object.values(request))
       if (part instanceof Blob) loaded.set(part, new Uint8Array(await part.arrayBuffer()))
-  if (order.kind === 'open') open(order.archive, order.hints)
-  else if (order.kind === 'help') {
-    const work = { ...order.work, archive: sourceOfBlob(order.archive, BALLOTS_BYTES) }
-    examine = createExaminer(work, undefined, hintsOf(order.hints))
+
+  if (request.kind === 'open') open(request.archive, request.hints)
+  else if (request.kind === 'help') {
+    const work = { ...request.work, archive: sourceOfBlob(request.archive, BALLOTS_BYTES) }
+    examine = createExaminer(work, undefined, openHints(request.hints))
     send({ kind: 'ready' })
-  } else if (order.kind === 'examine') send({ kind: 'seen', seen: examined(order.from, order.to) })
-  else if (order.kind === 'take') for (const seen of order.seen) audit?.take(seen)
-  else send({ kind: 'report', recounted: recounted(order.proofs) })
+  } else if (request.kind === 'examine')
+    send({ kind: 'seen', seen: examineBallots(request.from, request.to) })
+  else if (request.kind === 'take') for (const seen of request.seen) audit?.take(seen)
+  else send({ kind: 'report', recounted: finishRecount(request.proofs) })
 }
 
 /**
  * Opens the hints file and makes the worker examine ballots in larger batches. Does nothing if there is no
  * hints file.
  */
-function hintsOf(blob: Blob | undefined): AuditHints | undefined {
+function openHints(blob: Blob | undefined): AuditHints | undefined {
   if (blob === undefined) return undefined
   ballotsAtOnce = BALLOTS_WITH_HINTS
   const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
@@ -77,16 +79,18 @@ function hintsOf(blob: Blob | undefined): AuditHints | undefined {
 
 function open(blob: Blob, hints: Blob | undefined): void {
   const source = sourceOfBlob(blob, blob.size > READ_WHOLE_BYTES ? AHEAD_BYTES : blob.size)
-  let isTold = false
-  const tellWork = (work: BallotWork): void => {
+  let isWorkSent = false
+  const sendWork = (work: BallotWork): void => {
     const { archive, ...lists } = work
     send({ kind: 'work', work: lists, ballots: ballotCount(work) })
-    isTold = true
+    isWorkSent = true
   }
-  audit = openAudit(source, { onWork: tellWork })
+
+  audit = openAudit(source, { onWork: sendWork })
   // If the file is not an archive, `onWork` was never called.
-  if (!isTold) tellWork(audit.work)
-  examine = createExaminer(audit.work, undefined, hintsOf(hints))
+  if (!isWorkSent) sendWork(audit.work)
+
+  examine = createExaminer(audit.work, undefined, openHints(hints))
   send({ kind: 'ready' })
 }
 
@@ -94,28 +98,28 @@ function send(message: WorkerMessage): void {
   postMessage(message)
 }
 
-function examined(from: number, to: number): readonly ExaminedBallots[] {
+function examineBallots(from: number, to: number): readonly ExaminedBallots[] {
   assert(examine !== undefined, 'a worker gets the archive before ballots')
-  const all: ExaminedBallots[] = []
+  const findings: ExaminedBallots[] = []
   for (let next = from; next < to; next += ballotsAtOnce)
-    all.push(examine(next, Math.min(next + ballotsAtOnce, to)))
-  return all
+    findings.push(examine(next, Math.min(next + ballotsAtOnce, to)))
+  return findings
 }
 
-function recounted(proofs: Blob | undefined): RecountResult {
+function finishRecount(proofs: Blob | undefined): RecountResult {
   assert(audit !== undefined, 'the first worker has opened the archive')
   const { head } = audit
   // Read at most one byte past the size limit. That is enough for the audit to reject a file that is too
   // large.
-  const file = proofs && bytesOf(proofs, 0, MAX_PROOFS_FILE_BYTES + 1)
+  const file = proofs && readBytes(proofs, 0, MAX_PROOFS_FILE_BYTES + 1)
   return { report: audit.report(file), ...(head && { head }) }
 }
 
 function sourceOfBlob(blob: Blob, aheadBytes: number): ByteSource {
-  return createReadAhead(blob.size, (at, length) => bytesOf(blob, at, at + length), aheadBytes)
+  return createReadAhead(blob.size, (at, length) => readBytes(blob, at, at + length), aheadBytes)
 }
 
-function bytesOf(blob: Blob, from: number, to: number): Uint8Array {
+function readBytes(blob: Blob, from: number, to: number): Uint8Array {
   return (
     loaded.get(blob)?.slice(from, to) ??
     new Uint8Array(new FileReaderSync().readAsArrayBuffer(blob.slice(from, to)))

@@ -11,7 +11,7 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../../parts/element.ts'
 import { type ObserverLocale, section } from '../parts.ts'
-import { drawnLater } from '../verdict/lazy-drawer.ts'
+import { drawLater } from '../verdict/lazy-drawer.ts'
 
 /** The sources of a recount's figures. */
 export interface RecountSources {
@@ -26,31 +26,33 @@ export interface RecountSources {
  * Draws the result of a recount. `isCertified` says that the archive is sound and is that of the record. Only
  * then does the result use the record's rules and paper ballots.
  */
-export function recountedVotes(
+export function drawRecountedVotes(
   locale: ObserverLocale,
   sources: RecountSources,
   isCertified: boolean,
 ): readonly ElementChild[] {
   const { texts } = locale
   const { record } = sources
-  const found = archiveFigures(sources)
+  const fromArchive = computeArchiveFigures(sources)
   const certified = record && recordFigures(record)
-  let shown = found
-  if (certified !== undefined) shown = isCertified ? certified : { ...found, gap: 'unverified' }
+  let shown = fromArchive
+  if (certified !== undefined) shown = isCertified ? certified : { ...fromArchive, gap: 'unverified' }
+
   return [
     shown.result &&
       section(
         texts.result,
         shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
-        drawnLater(locale, (drawer) => drawer.result(shown)),
-        exchangeIn(shown.questions) === undefined && drawnLater(locale, (drawer) => drawer.turnout(shown)),
+        drawLater(locale, (drawer) => drawer.result(shown)),
+        exchangeIn(shown.questions) === undefined && drawLater(locale, (drawer) => drawer.turnout(shown)),
         shown.paper?.totals && element('p', {}, texts.paperUnchecked),
       ),
-    certified?.result && section(texts.recount.comparison, ...comparisons(locale, found, certified)),
+    certified?.result &&
+      section(texts.recount.comparison, ...drawComparisons(locale, fromArchive, certified)),
   ]
 }
 
-function archiveFigures({ report, companion: file }: RecountSources): ElectionFigures {
+function computeArchiveFigures({ report, companion: file }: RecountSources): ElectionFigures {
   const questions = report.outcomes.map(({ question }) => question)
   const { companion } = checkCompanion({ description: report.description ?? '', questions }, file)
   return auditFigures(report, companion)
@@ -60,28 +62,33 @@ function archiveFigures({ report, companion: file }: RecountSources): ElectionFi
  * Draws the certified votes under the certified names, because a forged file could swap the answers. Adds the
  * recounted votes if the file has the same question.
  */
-function comparisons(
+function drawComparisons(
   locale: ObserverLocale,
-  found: ElectionFigures,
+  fromArchive: ElectionFigures,
   certified: ElectionFigures,
 ): readonly ElementChild[] {
   const { recount } = locale.texts
   return certified.questions.map((question, i) => {
-    const inFile = found.questions[i]
-    const isSame = inFile !== undefined && labelsOf(inFile) === labelsOf(question)
-    const recounted = isSame ? found.result?.[i] : undefined
+    const inFile = fromArchive.questions[i]
+    const isSame = inFile !== undefined && encodeLabels(inFile) === encodeLabels(question)
+    const recounted = isSame ? fromArchive.result?.[i] : undefined
     const columns = [
       ...(recounted === undefined ? [] : [{ heading: recount.recounted, votes: recounted }]),
       { heading: recount.certified, votes: certified.result?.[i] ?? [] },
     ]
     return (
       !isNumbers(question) &&
-      drawnLater(locale, (drawer) => drawer.comparison(question, columns, certified.rules))
+      drawLater(locale, (drawer) => drawer.comparison(question, columns, certified.rules))
     )
   })
 }
 
 /** Writes all that gives a row of votes its meaning. */
-function labelsOf(one: AnyQuestion): string {
-  return JSON.stringify([one.question, one.answers, isNumbers(one), 'blank' in one && one.blank === true])
+function encodeLabels(question: AnyQuestion): string {
+  return JSON.stringify([
+    question.question,
+    question.answers,
+    isNumbers(question),
+    'blank' in question && question.blank === true,
+  ])
 }

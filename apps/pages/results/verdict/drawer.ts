@@ -24,7 +24,7 @@ import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { element, isolated, present, userText } from '../../parts/element.ts'
-import { type DomNodes, nodesOf } from '../../parts/nodes.ts'
+import { createNodes, type DomNodes } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { ObserverLocale } from '../parts.ts'
 
@@ -72,44 +72,48 @@ export async function loadDrawer({
   const locale: VerdictLocale = {
     ...(await loadVerdictTexts(language)),
     format,
-    name: (name) => translated(name),
+    name: (name) => translateName(name),
   }
+
   // Counting rankings can take seconds, so all parts of a screen share one decision.
   const decisions = new WeakMap<ElectionFigures, DecidedElection>()
-  const decided = (figures: ElectionFigures): DecidedElection => {
+  const decideOnce = (figures: ElectionFigures): DecidedElection => {
     const decision = decisions.get(figures) ?? decide(figures)
     decisions.set(figures, decision)
     return decision
   }
+
   return {
-    overview: (papers) => drawPapers(papers, decided, locale, texts),
+    overview: (papers) => drawPapers(papers, decideOnce, locale, texts),
     result: (figures) => {
-      const view = resultView(decided(figures), locale)
-      const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
+      const view = resultView(decideOnce(figures), locale)
+      const questions = view.questions.flatMap((question) =>
+        drawWithHeading(question.question, drawQuestion(question)),
+      )
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
     turnout: (figures) => {
-      const view = resultView(decided(figures), locale)
-      return nodesOf(paragraphs(view.turnout))
+      const view = resultView(decideOnce(figures), locale)
+      return createNodes(paragraphs(view.turnout))
     },
     rule: (question, rules, index = 0) =>
-      nodesOf(
+      createNodes(
         paragraphs([
-          ...methodLines(question, locale),
+          ...describeMethod(question, locale),
           ...ruleLines(question, rules?.questions[index], localeForRules(rules, locale)),
         ]),
       ),
-    quorum: (rules) => nodesOf(paragraphs(quorumLines(rules, locale))),
+    quorum: (rules) => createNodes(paragraphs(quorumLines(rules, locale))),
     comparison: (question, columns, rules) =>
-      headed(question.question, drawComparison(question, columns, localeForRules(rules, locale))),
+      drawWithHeading(question.question, drawComparison(question, columns, localeForRules(rules, locale))),
   }
 }
 
 /** Draws the table of a vote. The page states the finality, so rows have it only if they differ in it. */
 function drawPapers(
   papers: readonly ObservedPaper[],
-  decided: (figures: ElectionFigures) => DecidedElection,
+  decideOnce: (figures: ElectionFigures) => DecidedElection,
   locale: VerdictLocale,
   texts: ObserverLocale['texts'],
 ): DomNodes {
@@ -121,8 +125,8 @@ function drawPapers(
   const rows = papers
     .flatMap(({ figures, translations, ...paper }) =>
       overviewRows(
-        { ...paper, decision: figures && decided(figures) },
-        { ...locale, name: (name) => translated(name, translations) },
+        { ...paper, decision: figures && decideOnce(figures) },
+        { ...locale, name: (name) => translateName(name, translations) },
         { maxBars: papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone, texts: texts.chart },
       ),
     )
@@ -139,16 +143,16 @@ function drawPapers(
   const [remark, ...others] = new Set(finalities.map((finality) => finalityLines({ finality }, locale)[1]))
   return present([
     turnout && element('p', { class: 'when' }, turnout),
-    ...nodesOf(table),
+    ...createNodes(table),
     others.length === 0 && remark !== undefined && element('p', { class: 'small-print' }, remark),
   ])
 }
 
-function headed(question: string, drawing: Drawing): DomNodes {
-  return [element('h3', {}, userText(question)), ...nodesOf(drawing)]
+function drawWithHeading(question: string, drawing: Drawing): DomNodes {
+  return [element('h3', {}, userText(question)), ...createNodes(drawing)]
 }
 
-function methodLines(question: AnyQuestion, locale: VerdictLocale): readonly string[] {
+function describeMethod(question: AnyQuestion, locale: VerdictLocale): readonly string[] {
   if (!isNumbers(question)) return []
   const counting = countLocaleOf(locale)
   return [methodText(question, counting) ?? locale.counting.noMethod, ...tieRules(question, counting)]
@@ -177,7 +181,7 @@ function drawComparison(
  * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
  * preserve the writing direction of each part.
  */
-function translated(name: string, among?: Translations): string {
+function translateName(name: string, among?: Translations): string {
   const translation = translationOf(name, among)?.text
   if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
   return /^\d+$/.test(name) ? name : isolated(name)

@@ -13,15 +13,16 @@ const drawers = new Map<Language, VerdictDrawer>()
  * Returns an element that `fill` fills as soon as the code has loaded. Later calls fill it at once, so that
  * the page does not jump when it refreshes.
  */
-export function drawnLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) => DomNodes): HTMLElement {
+export function drawLater(locale: ObserverLocale, fill: (drawer: VerdictDrawer) => DomNodes): HTMLElement {
   const loaded = drawers.get(locale.language)
   if (loaded !== undefined) return element('div', {}, ...fill(loaded))
+
   const container = element('div', {}, element('p', { class: 'waiting' }, locale.texts.asking))
   import('./drawer.ts')
     .then(async ({ loadDrawer }) => {
-      const made = await loadDrawer(locale)
+      const created = await loadDrawer(locale)
       // All parts of a screen share the first drawer, so that they share its count.
-      const drawer = drawers.get(locale.language) ?? made
+      const drawer = drawers.get(locale.language) ?? created
       drawers.set(locale.language, drawer)
       container.replaceChildren(...fill(drawer))
     })

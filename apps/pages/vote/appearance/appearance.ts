@@ -6,7 +6,7 @@ import { shownOrder } from '../../../../client/drawing/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-appearance.ts'
 import { element } from '../../parts/element.ts'
-import { letterheadOf } from '../../parts/letterhead.ts'
+import { createLetterhead } from '../../parts/letterhead.ts'
 import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../session.ts'
 import { AwaitedBooklet } from './booklet.ts'
 import { documentOffer } from './document.ts'
@@ -37,7 +37,7 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
     },
     letterhead: (election) => {
       const organiser = election.appearance?.organiser
-      return organiser && letterheadOf(organiser, () => voter.logo(election))
+      return organiser && createLetterhead(organiser, () => voter.logo(election))
     },
     order: (index) => {
       const { questions, appearance } = electionOf(session)

@@ -5,7 +5,7 @@
 import type { QuestionAppearance } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { element, isolated } from '../../parts/element.ts'
-import { paint, pictureCanvas } from '../../parts/picture.ts'
+import { createCanvas, paint } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
 import { spoken } from '../kinds/controls.ts'
 import type { AwaitedBooklet } from './booklet.ts'
@@ -40,7 +40,7 @@ export function withProfile(question: ProfiledQuestion, answer: number, row: HTM
 }
 
 function portrait({ booklet, place: index }: ProfiledQuestion, answer: number): HTMLElement {
-  const canvas = pictureCanvas('portrait')
+  const canvas = createCanvas('portrait')
   booklet.watch(() => {
     const picture = booklet.content?.profiles[index]?.[answer]?.picture
     if (picture !== undefined) void paint(canvas, picture)

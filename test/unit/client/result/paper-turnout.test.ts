@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { resultSections } from '../../../../apps/office/output/report/result.ts'
 import { electionText } from '../../../../apps/office/output/text/election-text.ts'
-import { groupScreen } from '../../../../apps/pages/results/group.ts'
+import { drawGroup } from '../../../../apps/pages/results/group.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { countGroup } from '../../../../client/queries/results.ts'
 import { electionCeremony } from '../../../../core/ledger/index.ts'
@@ -58,7 +58,7 @@ describe('the turnout with voters on paper', () => {
       missing: [],
       selected: [],
     })
-    assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), /^2 of 3 have voted$/m)
+    assert.match(await drawnText((words) => drawGroup(words, poll, genesis).body), /^2 of 3 have voted$/m)
   })
 
   it('says in a report that the weight is that of the electronic voters', () => {

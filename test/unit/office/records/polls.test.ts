@@ -6,8 +6,8 @@ import { readListedGroups } from '../../../../apps/desk/model/listing.ts'
 import type { ElectionListEntry, NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { groupScreen } from '../../../../apps/pages/results/group.ts'
-import { entriesOf } from '../../../../apps/pages/results/list.ts'
+import { drawGroup } from '../../../../apps/pages/results/group.ts'
+import { listEntries } from '../../../../apps/pages/results/list.ts'
 import { PsephosError } from '../../../../client/error.ts'
 import { certifiedGenesis, readGroup } from '../../../../client/index.ts'
 import { pollsAmong } from '../../../../client/queries/listed-groups.ts'
@@ -78,7 +78,7 @@ describe('an id that an election and a poll both have', () => {
         }
         const listed = JSON.parse((await run('election', 'list', '--json')).stdout)
         assert.equal(listed.polls.length, isPoll ? 1 : 0)
-        const entries = entriesOf({ elections: listed.elections, administrators: ['1', '1', '1'] })
+        const entries = listEntries({ elections: listed.elections, administrators: ['1', '1', '1'] })
         assert.equal(entries.length, isPoll ? 2 : 3)
       })
     })
@@ -97,7 +97,7 @@ describe('the electorates of a poll: a poll among whose ids another administrato
     const uuids = [`${id}zz`, ...[0, 1, 2].map((number) => electorateUuid(id, number)), id]
     const names = ['Demolition: all', 'Pool: Athens', 'Pool: Piraeus', 'Pool: Atlantis', 'Demolition']
     const elections = uuids.map((uuid, i) => ({ uuid, name: names[i], phase: 'draft' }) as ElectionSummary)
-    const entries = entriesOf({ elections, administrators: ['2', '1', '1', '2', '2'] })
+    const entries = listEntries({ elections, administrators: ['2', '1', '1', '2', '2'] })
     assert.deepEqual(
       entries.map(({ name, electorates }) => `${name} ${electorates}`),
       ['Demolition 1', 'Pool: Atlantis 1', 'Pool 2', 'Demolition: all 1'],
@@ -109,7 +109,7 @@ describe('the electorates of a poll: a poll among whose ids another administrato
     const elections = names.map(
       (name, i) => ({ uuid: electorateUuid('A'.repeat(28), i), name, phase: 'draft' }) as ElectionSummary,
     )
-    assert.equal(entriesOf({ elections, administrators: ['1', '1'] }).length, 2)
+    assert.equal(listEntries({ elections, administrators: ['1', '1'] }).length, 2)
   })
 
   it('is read again by the desk only after a silence or with a further group, if it is not whole', async () => {
@@ -223,7 +223,7 @@ describe('a poll whose electorates differ', () => {
     const group = { id, name: 'Bridge', kind: 'poll' as const, members, missing: [], selected: [] }
     const poll = { ...group, isComplete: false, otherDescriptions: ['South'] }
     const offices = certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 })
-    const text = await drawnText((words) => groupScreen(words, poll, offices).body)
+    const text = await drawnText((words) => drawGroup(words, poll, offices).body)
     assert.match(text, /different description or translation from the first group: .?South/)
     assert.match(text, /^.?South.?: One registrar alone/m)
   })

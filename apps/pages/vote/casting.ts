@@ -11,7 +11,7 @@ import type {
   PsephosErrorCode,
 } from '../../../client/pages.ts'
 import { codeOf } from '../parts/errors.ts'
-import { NO_CHOICE, numbersOf } from './choices.ts'
+import { encodeChoice, NO_CHOICE } from './choices.ts'
 import type { ArrivedBallot, OwnBallot } from './receipts.ts'
 import {
   type CastingState,
@@ -51,8 +51,9 @@ export function prepareVoterBallot(session: VoterSession): Promise<PreparedBallo
   const { uuid, questions } = electionOf(session)
   const answers = questions.map((question, index) => {
     const choice = memory.choices[index] ?? NO_CHOICE
-    return session.kinds?.of(question)?.numbers(question, choice) ?? numbersOf(question, choice)
+    return session.kinds?.of(question)?.numbers(question, choice) ?? encodeChoice(question, choice)
   })
+
   memory.prepared ??= session
     .voter()
     .then((voter) => voter.prepare({ election: uuid, credential: memory.typed, answers }))
@@ -74,6 +75,7 @@ interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
 export async function castNow(session: VoterSession): Promise<void> {
   const { memory, owner } = session
   if (memory.casting?.kind === 'under-way') return
+
   const { uuid } = electionOf(session)
   await castTogether(session, [session], (outcome) => {
     if (outcome.kind !== 'arrived') {
@@ -99,9 +101,10 @@ export async function castTogether(
 ): Promise<void> {
   const { owner } = session
   const progress = startProgress(session, papers.length)
-  const ballots = papers.map((paper) => preparedAtLast(paper))
+  const ballots = papers.map((paper) => prepareWithRetry(paper))
   const markStored: (() => void)[] = []
   const allStored = Promise.all(papers.map(() => new Promise<void>((resolve) => markStored.push(resolve))))
+
   const cast = async (paper: VoterSession, index: number): Promise<void> => {
     const caster: Caster = { election: electionOf(paper).uuid, owner, memory: paper.memory }
     const options: CastOptions = {
@@ -116,23 +119,25 @@ export async function castTogether(
         return allStored
       },
     }
+
     // A ballot's time limit must not run while another ballot is being encrypted.
     await Promise.allSettled(ballots)
     const outcome = await ballots[index]!.then(async (ballot) => {
       const { tracker, receipt } = await ballot.cast(undefined, options)
       const { time, counts } = (await session.voter()).verify(receipt)
-      return arrived(session, caster, { tracker, receipt, time }, counts)
+      return recordArrival(session, caster, { tracker, receipt, time }, counts)
     }).catch((error: unknown) => {
       markStored[index]!()
-      return failed(session, caster, error)
+      return explainFailure(session, caster, error)
     })
     onOutcome(outcome, index)
   }
+
   await Promise.all(papers.map(cast)).finally(progress.stop)
 }
 
 /** Prepares the ballot once more if the check screen has failed to, for example without a connection. */
-function preparedAtLast(paper: VoterSession): Promise<PreparedBallot> {
+function prepareWithRetry(paper: VoterSession): Promise<PreparedBallot> {
   const { memory } = paper
   return prepareVoterBallot(paper).catch((error: unknown) => {
     memory.prepared = undefined
@@ -154,16 +159,19 @@ function startProgress(session: VoterSession, count: number): ShownProgress {
   memory.casting = { kind: 'under-way', step: 'encrypting' }
   if (session.step.name === 'casting') session.replace({ name: 'casting' })
   else session.go({ name: 'casting' })
+
   const accepted = new Set<number>()
   let isInLine = false
   const timer = setInterval(
     () => showProgress(session, memory, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
     PROGRESS_EVERY_MS,
   )
+
   const leaving = new AbortController()
   const onHidden = (): unknown => document.hidden && leaving.abort()
   document.addEventListener('visibilitychange', onHidden)
   onHidden()
+
   return {
     leaving: leaving.signal,
     report: (index, progress) => {
@@ -206,7 +214,7 @@ function keepSent({ ownBallots }: VoterSession, { election, owner }: Caster, sen
 }
 
 /** Stores the receipt. */
-function arrived(
+function recordArrival(
   session: VoterSession,
   { election, owner }: Caster,
   arrival: ArrivedBallot,
@@ -216,21 +224,23 @@ function arrived(
   return { kind: 'arrived', arrival, counts }
 }
 
-async function failed(session: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
+async function explainFailure(session: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
   const { election, memory } = caster
   const tracker = memory.sent
-  const earlier = codeOf(error) === 'already-voted' ? await earlierArrival(session, caster) : undefined
-  if (earlier !== undefined) return arrived(session, caster, earlier, true)
+  const earlier = codeOf(error) === 'already-voted' ? await fetchEarlierArrival(session, caster) : undefined
+  if (earlier !== undefined) return recordArrival(session, caster, earlier, true)
+
   if (tracker !== undefined) {
     if (!REFUSALS.has(codeOf(error))) return { kind: 'unknown', error }
     // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
-    const found = await session
+    const standing = await session
       .voter()
       .then((voter) => voter.find({ election, tracker }))
       .catch(() => undefined)
-    if (found?.counts) return arrived(session, caster, { tracker, time: found.time }, true)
+    if (standing?.counts) return recordArrival(session, caster, { tracker, time: standing.time }, true)
     keepSent(session, caster, undefined)
   }
+
   // Find out whether the election has ended, is on hold or was cancelled.
   const ended = codeOf(error) === 'not-open' ? await currentElection(session, election) : undefined
   // The next screen tells the voter about this ballot, and does not go on by itself.
@@ -240,7 +250,7 @@ async function failed(session: VoterSession, caster: Caster, error: unknown): Pr
 }
 
 /** Returns the ballot that counts if it is an earlier one of this tab, whose check numbers are due. */
-async function earlierArrival(
+async function fetchEarlierArrival(
   session: VoterSession,
   { election, owner, memory }: Caster,
 ): Promise<ArrivedBallot | undefined> {

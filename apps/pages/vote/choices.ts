@@ -44,7 +44,7 @@ export function excessOf(
 }
 
 /** Returns the index of the first question whose choice is not allowed, or -1. */
-export function firstUnfinished(questions: readonly Question[], choices: readonly VoterChoice[]): number {
+export function findUnfinished(questions: readonly Question[], choices: readonly VoterChoice[]): number {
   return questions.findIndex(
     (question, index) => excessOf(question, choices[index] ?? NO_CHOICE) !== undefined,
   )
@@ -54,7 +54,7 @@ export function firstUnfinished(questions: readonly Question[], choices: readonl
  * Encodes a choice for a ballot as a 0 or 1 for each answer. If the question allows a blank vote, an extra 0
  * or 1 at the start says whether the vote is blank.
  */
-export function numbersOf({ answers, blank }: Question, choice: VoterChoice): readonly number[] {
+export function encodeChoice({ answers, blank }: Question, choice: VoterChoice): readonly number[] {
   const numbers = answers.map((_, index) => (choice.answers.includes(index) ? 1 : 0))
   return blank ? [choice.isBlank ? 1 : 0, ...numbers] : numbers
 }

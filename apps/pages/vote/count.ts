@@ -7,7 +7,7 @@ import { reconciliationOf, recordBehind } from '../../../client/index.ts'
 import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled/causes.ts'
 import { loadTexts } from '../../locales/compiled/changes.ts'
 import { isolated } from '../parts/element.ts'
-import { paragraph, reasonLine, strong } from './screens/parts.ts'
+import { drawReason, paragraph, strong } from './screens/parts.ts'
 import type { VoterSession } from './session.ts'
 
 /** Loads the texts of the count in the page's language. */
@@ -20,8 +20,9 @@ export async function loadCount(session: VoterSession): Promise<NonNullable<Vote
     const { status, finality } = election
     const format = { ...createFormat(session.language()), timeWithZone: session.time }
     const words = { changes: changes(), causes: causes(), format, name: isolated }
+
     if (status === 'abandoned')
-      return reasonLine(session, storedCauseText(storedCause(recordBehind(election)!), words))
+      return drawReason(session, storedCauseText(storedCause(recordBehind(election)!), words))
     if (finality !== undefined) return strong(words.changes.states[finality])
     const lines =
       status === 'failed'

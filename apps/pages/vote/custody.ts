@@ -18,8 +18,10 @@ export async function prepareCustody(
   const texts = await session.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   const { loneValidator: lone, ...trustees } = custody
   const words = () => custodyLocale(session.language(), texts())
+
   if (lone !== undefined && !session.isPractice && session.election?.uuid === uuid)
     session.frame.setWarning(() => texts().loneValidator({ name: words().name(lone) }))
+
   return () => {
     if (!session.isPractice) return custodyLines(trustees, words())
     const { dangers, facts } = custodyLines(custody, words())

@@ -10,17 +10,17 @@ import type { PageScreen } from '../parts/frame.ts'
 import { laterPart } from '../parts/load-site.ts'
 import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
-import { firstUnfinished } from './choices.ts'
+import { findUnfinished } from './choices.ts'
 import { removesKey } from './enrolment/needed.ts'
-import { findSent, onlyElection, readElection } from './reading.ts'
-import { castingScreen } from './screens/casting.ts'
-import { checkScreen } from './screens/check.ts'
-import { alreadyVotedScreen, codeScreen } from './screens/code.ts'
+import { findOnlyElection, findSent, readElection } from './reading.ts'
+import { drawCasting } from './screens/casting.ts'
+import { drawReview } from './screens/check.ts'
+import { drawAlreadyVoted, drawCodeForm } from './screens/code.ts'
 import { warnIfAlone } from './screens/custody.ts'
-import { doneScreen } from './screens/done.ts'
-import { questionScreen } from './screens/question.ts'
-import { receiptScreen } from './screens/receipt.ts'
-import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
+import { drawDone } from './screens/done.ts'
+import { drawQuestion } from './screens/question.ts'
+import { drawReceiptForm } from './screens/receipt.ts'
+import { drawFailure, drawList, drawOpening, drawStart } from './screens/start.ts'
 import {
   currentElection,
   electionOf,
@@ -64,15 +64,17 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
     owner: session.owner,
     ...(session.enrolment && { hasKeys: true }),
   })
+
   let openingTimer: ReturnType<typeof setTimeout> | undefined
   const show = (wanted: VoteStep): void => {
-    const step = session.guide?.possible(wanted) ?? possibleStep(session, wanted)
+    const step = session.guide?.possible(wanted) ?? choosePossibleStep(session, wanted)
     session.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => session.guide?.draw(step, () => draw(session, step)) ?? draw(session, step))
     session.guide?.shown(step)
     watchOpening(step)
   }
+
   // The start screen of an election that has not opened is read again, until its status changes.
   const watchOpening = (step: VoteStep): void => {
     clearTimeout(openingTimer)
@@ -90,6 +92,7 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
       distance + 1000 + Math.random() * OPENING_SPREAD_MS,
     )
   }
+
   const session: VoterSession = {
     ...dependencies,
     texts: () => ({ ...dependencies.texts(), ...session.notices?.wording() }),
@@ -119,6 +122,7 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
       else await begin(session, election, step)
     },
   }
+
   addEventListener('popstate', () => {
     // Stay on the casting screen, because going back would not stop the ballot from being sent.
     if (session.memory.casting?.kind === 'under-way') session.go({ name: 'casting' })
@@ -157,21 +161,25 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
   session.guide?.stop()
   session.guide = undefined
   session.isBegun = false
+
   const opening: VoteStep = { name: 'start' }
   session.step = opening
   frame.setLetterhead(undefined)
   frame.setWarning(undefined)
-  frame.show(() => openingScreen(session))
+  frame.show(() => drawOpening(session))
+
   try {
     const voter = await session.voter()
     const named = typeof wanted === 'function' ? await wanted() : wanted
     if (session.memory.isFromLink) session.owner = voter.ownerOf(session.memory.typed)
     else if (typeof wanted === 'function') session.owner = undefined
-    const uuid = named ?? (await onlyElection(session, voter))
+
+    const uuid = named ?? (await findOnlyElection(session, voter))
     const election = uuid === undefined ? undefined : await readElection(session, voter, uuid)
     const further = election?.seriesId ?? election?.successor
     if (session.step !== opening) return
     if (further !== undefined && further !== uuid) return await begin(session, further)
+
     const guide =
       election && further ? await (await loadGuide()).startGuide(session, further, election) : undefined
     const hasArrived = guide
@@ -180,6 +188,7 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
     const exchange = election?.uuid === uuid ? undefined : uuid
     const enrolment = election && !guide ? await session.enrolments?.open(election, exchange) : undefined
     if (session.step !== opening) return
+
     session.election = election
     session.enrolment = enrolment
     session.guide = guide
@@ -188,6 +197,7 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
     frame.setHelp(election)
     warnIfAlone(session, voter)
     if (enrolment?.continue() === true) return
+
     const isInterrupted = !hasArrived && BEFORE_CASTING.has(step.name)
     session.memory.isInterrupted = isInterrupted
     const isResumed = step.name === 'enrolment' ? enrolment?.resumes(step.view) === true : !isInterrupted
@@ -195,7 +205,7 @@ async function begin(session: VoterSession, wanted?: WantedElection, step: VoteS
   } catch (error) {
     if (session.step !== opening) return
     const next = codeOf(error) === 'unknown-election' ? undefined : wanted
-    frame.show(() => failureScreen(session, error, () => begin(session, next, step)))
+    frame.show(() => drawFailure(session, error, () => begin(session, next, step)))
   }
 }
 
@@ -205,10 +215,11 @@ function hasOwnArrived({ ownBallots, owner }: VoterSession, election: string): b
 }
 
 /** Returns the step if the page still has the data for it, or else an earlier step. */
-function possibleStep(session: VoterSession, step: VoteStep): VoteStep {
+function choosePossibleStep(session: VoterSession, step: VoteStep): VoteStep {
   const { election, memory } = session
   if (step.name === 'receipt') return step
   if (election === undefined) return START
+
   const hasVoted = hasOwnArrived(session, election.uuid)
   const before: VoteStep = hasVoted || session.guide ? { name: 'done' } : START
   switch (step.name) {
@@ -228,7 +239,7 @@ function possibleStep(session: VoterSession, step: VoteStep): VoteStep {
       return memory.isAdmitted && step.place < election.questions.length ? step : before
     case 'check': {
       if (!memory.isAdmitted) return before
-      const open = firstUnfinished(election.questions, memory.choices)
+      const open = findUnfinished(election.questions, memory.choices)
       return open === -1 ? step : { name: 'question', place: open }
     }
   }
@@ -237,25 +248,25 @@ function possibleStep(session: VoterSession, step: VoteStep): VoteStep {
 function draw(session: VoterSession, step: VoteStep): PageScreen {
   switch (step.name) {
     case 'start':
-      return session.election === undefined ? listScreen(session) : startScreen(session)
+      return session.election === undefined ? drawList(session) : drawStart(session)
     case 'code':
-      return codeScreen(session)
+      return drawCodeForm(session)
     case 'standing':
-      return alreadyVotedScreen(session)
+      return drawAlreadyVoted(session)
     case 'question':
-      return questionScreen(session, step)
+      return drawQuestion(session, step)
     case 'check':
-      return checkScreen(session)
+      return drawReview(session)
     case 'casting':
-      return castingScreen(session)
+      return drawCasting(session)
     case 'receipt':
-      return receiptScreen(session)
+      return drawReceiptForm(session)
     case 'enrolment':
-      return session.enrolment?.draw(step.view) ?? startScreen(session)
+      return session.enrolment?.draw(step.view) ?? drawStart(session)
     case 'done': {
       const arrival = ownBallot(session)?.arrived
-      if (arrival === undefined) return startScreen(session)
-      return session.digits?.screen([electionOf(session)]) ?? doneScreen(session, arrival)
+      if (arrival === undefined) return drawStart(session)
+      return session.digits?.screen([electionOf(session)]) ?? drawDone(session, arrival)
     }
   }
 }

@@ -11,7 +11,7 @@ import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
 import { createSession } from './flow.ts'
 import { warnBeforeLeaving } from './leaving.ts'
-import { namedElection } from './named-election.ts'
+import { findNamedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
@@ -22,7 +22,7 @@ import type { VoterSession, VotersClient } from './session.ts'
  */
 function takeLink(): string {
   const { hash, pathname, search } = location
-  if (hash !== '') history.replaceState({ election: namedElection(hash) }, '', pathname + search)
+  if (hash !== '') history.replaceState({ election: findNamedElection(hash) }, '', pathname + search)
   return hash
 }
 
@@ -37,13 +37,13 @@ const isDrawn = (): Promise<unknown> =>
     setTimeout(resolve, 200)
   })
 /** Loads the client. */
-const loaded = laterPart(() => isDrawn().then(() => import('./network.ts')))
+const loadClient = laterPart(() => isDrawn().then(() => import('./network.ts')))
 /** Loads the enrolment module. */
-const loadedEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
+const loadEnrolment = laterPart(() => import('./enrolment/enrolment.ts'))
 /**
  * The id of the election from the link or the history. Undefined if the id cannot be read without the client.
  */
-const named = namedElection(link) ?? (history.state as { election?: string } | null)?.election
+const named = findNamedElection(link) ?? (history.state as { election?: string } | null)?.election
 const loadingSite = loadSite()
 /**
  * The `fetch` function that the client will use. Some requests are sent before the client has loaded, and
@@ -73,10 +73,11 @@ function outlasting(send: Fetch): Fetch {
 async function openClient(session: VoterSession, site: LoadedSite | undefined): Promise<VotersClient> {
   const settings = site ?? (await loadSite())
   const options = loadClientOptions(settings)
-  const own = ownNodeOf(settings, document.baseURI)
-  const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
+  const ownNode = ownNodeOf(settings, document.baseURI)
+  const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loadClient(), asking, options])
   const onBusy = (): void => tellBusy(session)
-  const voter = await openVoter({ ...(await options), ...own, onBusy, fetch: outlasting(send ?? fetch) })
+  const voter = await openVoter({ ...(await options), ...ownNode, onBusy, fetch: outlasting(send ?? fetch) })
+
   // The client accepts only answers that are certified under this genesis file.
   session.isPractice = isPractice(genesis)
   if (session.isPractice) session.frame.markPractice()
@@ -89,8 +90,10 @@ async function openVisit(): Promise<VoterSession> {
     openTranslation(TEXTS, loadTexts),
   ])
   const { language, texts } = translation
+
   // Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
   void isDrawn().then(() => writeTime(language(), Date.now()))
+
   let opened: Promise<VotersClient> | undefined
   const session: VoterSession = createSession({
     language,
@@ -107,7 +110,7 @@ async function openVisit(): Promise<VoterSession> {
           exchange !== undefined || session.exchangeHints?.includes(election.uuid),
         )
         if (!isExchanged && !needsEnrolment(site, election)) return undefined
-        const { openEnrolment } = await loadedEnrolment()
+        const { openEnrolment } = await loadEnrolment()
         return openEnrolment(session, election, {
           addresses: site?.enrolment ?? [],
           hasExchange: isExchanged,
@@ -130,14 +133,14 @@ async function openVisit(): Promise<VoterSession> {
 /** Opens the election that a link names, with the voting code filled in. */
 function follow(session: VoterSession, hash: string): Promise<void> {
   return session.begin(async () => {
-    if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
-    const parsed = (await loaded()).parseLetterLink(hash)
+    if (isFromLogIn(hash)) return (await loadEnrolment()).takeLogIn(hash)
+    const parsed = (await loadClient()).parseLetterLink(hash)
     // If the link's code is incomplete, still open the link's election. Copy the incomplete code into the
     // field only if it looks like the start of a voting code, because anybody can put any text in a link.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
     session.memory.typed = parsed.ok ? parsed.value.code : code
     session.memory.isFromLink = session.memory.typed !== ''
-    return parsed.ok ? parsed.value.election : namedElection(hash)
+    return parsed.ok ? parsed.value.election : findNamedElection(hash)
   })
 }
 

@@ -17,7 +17,7 @@ const LIKE_CODES = { from: 15, to: 29 }
  * Returns the uuid in a link. Returns undefined if the apparent uuid could be, or could contain, a voting
  * code. The result is sent to the nodes, which must not see the code.
  */
-export function namedElection(link: string): string | undefined {
+export function findNamedElection(link: string): string | undefined {
   const [, election = '', end] = NAMED.exec(link) ?? []
   const isLikeCode = end === '' && election.length >= LIKE_CODES.from && election.length <= LIKE_CODES.to
   return election === '' || isLikeCode ? undefined : election

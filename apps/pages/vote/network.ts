@@ -62,18 +62,18 @@ export async function openVoter(
       const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
       return paperCodeText(createPaperCode(election, station, credential, random))
     },
-    election: async (uuid) => translated(await voter.election(uuid)),
+    election: async (uuid) => applyTranslations(await voter.election(uuid)),
     papers: async (letter) => {
-      const found = await voter.papers(letter)
-      for (const { election } of found.papers)
-        Object.assign(await translated(election), { translations: allTranslations() })
-      return found
+      const papers = await voter.papers(letter)
+      for (const { election } of papers.papers)
+        Object.assign(await applyTranslations(election), { translations: allTranslations() })
+      return papers
     },
   }
 }
 
 /** Makes the page use an election's translations. */
-async function translated(election: Election & Companion): Promise<Election> {
+async function applyTranslations(election: Election & Companion): Promise<Election> {
   // Skip an exchange's translations. Its texts are never shown, and they would replace the main election's.
   if (election.exchangeFor !== undefined) return election
   const description = await loadTranslations(election.description, election.translations, election.telephone)

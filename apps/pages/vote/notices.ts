@@ -10,7 +10,7 @@ import { loadTexts, TEXTS, type Texts } from '../../locales/compiled/vote-notice
 import { type ElementChild, element, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
-import { lead, paragraph, reasonLine } from './screens/parts.ts'
+import { drawReason, lead, paragraph } from './screens/parts.ts'
 import { type ChangeNotices, electionOf, type VoterSession } from './session.ts'
 
 /** Loads the texts of the notices in the page's language. */
@@ -18,17 +18,18 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
   const texts = await session.addTexts(TEXTS, loadTexts)
   const withdrawnFrom = (index: number): NonNullable<Election['withdrawn']> =>
     electionOf(session).withdrawn?.filter(({ question }) => question === index) ?? []
+
   return {
-    wording: () => wordingOf(session.election, texts()),
+    wording: () => chooseWording(session.election, texts()),
     changes: (election) => {
       const { correction, moved, closesAt, series } = election
       if (hasEndedWithoutResult(election) || series?.kind === 'meeting') return []
-      const earliest = earlyClosing(election)
+      const earliest = findEarlyClosing(election)
       return [
         correction && paragraph(texts().corrected),
-        reasonLine(session, correction?.reason),
+        drawReason(session, correction?.reason),
         moved && paragraph(texts().moved({ from: session.time(moved.from), to: session.time(closesAt) })),
-        reasonLine(session, moved?.reason),
+        drawReason(session, moved?.reason),
         earliest !== undefined && paragraph(texts().mayEndEarly({ time: session.time(earliest) })),
       ]
     },
@@ -41,7 +42,7 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
     deadline: (election) =>
       joinSentences([
         election.moved && texts().extended({ isLater: election.closesAt > election.moved.from }),
-        earlyClosing(election) !== undefined && texts().maybeEarlier,
+        findEarlyClosing(election) !== undefined && texts().maybeEarlier,
       ]),
     waiting: (election) => {
       const { heldUntil, closesAt, awaitsOpening } = election
@@ -61,9 +62,10 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       const question = electionOf(session).questions[index]!
       const withdrawn = withdrawnFrom(index).filter(({ answer }) => chosen?.includes(answer) ?? true)
       if (withdrawn.length === 0) return undefined
+
       const lines = withdrawn.flatMap(({ answer, reason }) => [
         paragraph(element('strong', {}, texts().withdrawn, ' ', userText(question.answers[answer]!))),
-        chosen === undefined && reasonLine(session, reason),
+        chosen === undefined && drawReason(session, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
       lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))
@@ -87,12 +89,12 @@ function canReopen({ provisions, paper, time }: Election): boolean {
 }
 
 /** Returns the time from which the office can still end an election before its closing, if it can. */
-function earlyClosing(election: Election): number | undefined {
+function findEarlyClosing(election: Election): number | undefined {
   const earliest = election.provisions?.closing?.earliest ?? election.closesAt
   return isBeforeClosing(election) && earliest < election.closesAt ? earliest : undefined
 }
 
-function wordingOf(election: Election | undefined, texts: Texts): ReturnType<ChangeNotices['wording']> {
+function chooseWording(election: Election | undefined, texts: Texts): ReturnType<ChangeNotices['wording']> {
   return {
     ...(election?.correction && { notOnRoll: texts.notOnCopy }),
     ...(election?.provisions?.oneBallot && texts.oneBallot),

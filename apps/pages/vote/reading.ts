@@ -4,7 +4,7 @@ import { isBeforeCount, isOpenOrAwaitingCount, takesBallots } from '../../../cor
 import { codeOf } from '../parts/errors.ts'
 import { laterPart } from '../parts/load-site.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
-import { lookingScreen } from './screens/casting.ts'
+import { drawLooking } from './screens/casting.ts'
 import type { VoterSession, VotersClient } from './session.ts'
 
 /**
@@ -52,14 +52,17 @@ export async function loadScripts(
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
     session.rules ??= await (await loadRules()).openRules(session, seatsOf)
+
   const addNotices = async (): Promise<void> => {
     if (election.provisions ?? election.corrects ?? election.series)
       session.notices ??= await (await loadNotices()).loadNotices(session, voter.methodOf)
   }
   await Promise.all([addNotices(), addDigits(session, [election]), addCount(session, [election])])
+
   if (election.appearance !== undefined)
     session.appearance ??= await (await loadAppearance()).loadAppearance(session, voter)
   if (takesBallots(election) && needsPictures) session.appearance?.preload(election)
+
   if (questions.every(({ kind }) => kind === undefined)) return election
   session.kinds ??= await (await loadKinds()).openKinds(session.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(session.kinds.allowed) })
@@ -85,25 +88,33 @@ export async function addCount(session: VoterSession, elections: readonly Electi
  * Sets `session.elections` to the open elections, or else to the upcoming ones, or else to those that were
  * cancelled lately. A series is one entry. Returns the id if that list has exactly one.
  */
-export async function onlyElection(session: VoterSession, voter: VotersClient): Promise<string | undefined> {
+export async function findOnlyElection(
+  session: VoterSession,
+  voter: VotersClient,
+): Promise<string | undefined> {
   const listed = await voter.currentElections()
   session.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
-  const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
-  const ready = all.filter(({ status }) => status === 'frozen')
+
+  const elections = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
+  const ready = elections.filter(({ status }) => status === 'frozen')
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
   const exchanged = new Set(listed.filter(takesBallots).flatMap(({ exchangeFor }) => exchangeFor ?? []))
   // An election whose count waits stays on the list, because its voters must learn whether it reopens.
-  const open = all.filter((one) => isOpenOrAwaitingCount(one) || exchanged.has(one.uuid))
+  const open = elections.filter((election) => isOpenOrAwaitingCount(election) || exchanged.has(election.uuid))
   // A meeting that waits for its next motion has no open election.
   const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)
   const current = open.length > 0 ? [...open, ...waiting] : ready
   // If the site has enrolment servers, list drafts too, because voters enrol before the election opens.
-  const live = session.enrolments?.hasServers === true ? all.filter(isBeforeCount) : current
-  session.elections = await withSeriesJoined(voter, live.length > 0 ? live : await cancelledLately(voter))
+  const live = session.enrolments?.hasServers === true ? elections.filter(isBeforeCount) : current
+
+  session.elections = await withSeriesJoined(
+    voter,
+    live.length > 0 ? live : await fetchLatelyCancelled(voter),
+  )
   return session.elections.length === 1 ? session.elections[0]?.uuid : undefined
 }
 
-async function cancelledLately(voter: VotersClient): Promise<readonly ListedElection[]> {
+async function fetchLatelyCancelled(voter: VotersClient): Promise<readonly ListedElection[]> {
   const since = Date.now() - CANCELLED_LISTED_MS
   return (await voter.currentElections(1)).filter(
     ({ cancelledAt = 0, successor, exchangeFor }) => cancelledAt > since && !successor && !exchangeFor,
@@ -115,11 +126,11 @@ async function withSeriesJoined(
   voter: VotersClient,
   elections: readonly ListedElection[],
 ): Promise<readonly ListedElection[]> {
-  const entries = new Map(elections.map((one) => [one.seriesId ?? one.uuid, one]))
-  const named = [...entries].map(async ([uuid, one]) => {
+  const entries = new Map(elections.map((election) => [election.seriesId ?? election.uuid, election]))
+  const named = [...entries].map(async ([uuid, election]) => {
     // One incomplete series must not hide the other elections.
-    const first = uuid === one.uuid ? undefined : await voter.election(uuid).catch(() => undefined)
-    return first?.series === undefined ? one : { ...one, uuid, name: first.series.name }
+    const first = uuid === election.uuid ? undefined : await voter.election(uuid).catch(() => undefined)
+    return first?.series === undefined ? election : { ...election, uuid, name: first.series.name }
   })
   return (await Promise.all(named)).sort((a, b) => a.name.localeCompare(b.name))
 }
@@ -135,31 +146,35 @@ export async function findSent(
   election: string,
 ): Promise<boolean> {
   const { ownBallots } = session
-  const own = ownBallots.of(election, session.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
-  if (own?.sent === undefined || own.sent === own.lost) return false
-  const { owner } = own
-  session.frame.show(() => lookingScreen(session))
+  const stored = ownBallots.of(election, session.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
+  if (stored?.sent === undefined || stored.sent === stored.lost) return false
+
+  const { owner } = stored
+  session.frame.show(() => drawLooking(session))
   const resumed = await voter
-    .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
+    .resume({ election, tracker: stored.sent, timeoutMs: RESUME_MS })
     .catch((error: unknown) => (codeOf(error) === 'other-ballot' ? null : undefined))
+
   // This ballot can no longer arrive. The start screen says that it has not.
   if (resumed === null) {
-    ownBallots.keep({ ...own, lost: own.sent })
+    ownBallots.keep({ ...stored, lost: stored.sent })
     return false
   }
+
   if (resumed !== undefined) {
     const { tracker, receipt } = resumed
     const { counts, time } = voter.verify(receipt)
     ownBallots.keep(
-      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...own, sent: undefined },
+      counts ? { election, owner, arrived: { tracker, receipt, time } } : { ...stored, sent: undefined },
     )
     return counts
   }
+
   for (let looks = 0; looks < LOOKUPS_MAX; looks++) {
     if (looks > 0) await new Promise((resolve) => setTimeout(resolve, LOOK_AGAIN_MS))
-    const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: own.sent })
+    const { isOnBoard, counts, time, tracker } = await voter.find({ election, tracker: stored.sent })
     if (!isOnBoard) continue
-    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...own, sent: undefined })
+    ownBallots.keep(counts ? { election, owner, arrived: { tracker, time } } : { ...stored, sent: undefined })
     return counts
   }
   return false

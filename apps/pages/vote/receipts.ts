@@ -70,6 +70,7 @@ const NAME = 'psephos-receipts'
 export function openOwnBallots(storage: () => Storage = () => localStorage): OwnBallots {
   let held: readonly OwnBallot[] = []
   let isStored = true
+
   const read = (): readonly OwnBallot[] => {
     if (!isStored) return held
     try {
@@ -81,6 +82,7 @@ export function openOwnBallots(storage: () => Storage = () => localStorage): Own
     }
     return held
   }
+
   const write = (next: readonly OwnBallot[]): void => {
     held = next
     try {
@@ -92,14 +94,16 @@ export function openOwnBallots(storage: () => Storage = () => localStorage): Own
       isStored = false
     }
   }
+
   const without = (election: string, owner?: string): readonly OwnBallot[] =>
-    read().filter((one) => !isOf(one, election, owner))
+    read().filter((stored) => !isOf(stored, election, owner))
+
   return {
-    of: (election, owner) => read().find((one) => isOf(one, election, owner)),
+    of: (election, owner) => read().find((stored) => isOf(stored, election, owner)),
     keep: (ballot) => {
       const others = without(ballot.election, ballot.owner ?? UNKNOWN_OWNER)
-      const oldest = others.filter((one) => isOf(one, ballot.election)).slice(OWNERS_MAX - 1)
-      write([ballot, ...others.filter((one) => !oldest.includes(one))])
+      const oldest = others.filter((stored) => isOf(stored, ballot.election)).slice(OWNERS_MAX - 1)
+      write([ballot, ...others.filter((stored) => !oldest.includes(stored))])
     },
     remove: (election, owner) => write(without(election, owner)),
   }

@@ -35,23 +35,26 @@ export async function openRules(
     format: createFormat(session.language()),
     name: isolated,
   })
+
   const questionAt = (index: number): Question => electionOf(session).questions[index]!
   const ruleAt = (index: number) => electionOf(session).rules?.questions[index]
   const budgetAt = (index: number): BudgetRule | undefined => {
     const rule = ruleAt(index)
     return rule?.kind === 'budget' ? rule : undefined
   }
-  const amount = (value: number, rule: BudgetRule): string =>
+
+  const formatAmount = (value: number, rule: BudgetRule): string =>
     amountText(value, rule, words()).replace(' ', '\u00a0')
-  const drawn = (lines: readonly string[]): ElementChild =>
+  const drawRuleLines = (lines: readonly string[]): ElementChild =>
     lines.length > 0 &&
     element('p', { class: 'rules' }, joinSentences([...lines, electionOf(session).poll && texts().wholePoll]))
-  const sidesIn = (rules: RuleLocale['rules'], index: number): ElementChild =>
-    meaningLines({ answers: rowsOf(questionAt(index)) }, ruleAt(index), { ...words(), rules }).map((line) =>
-      paragraph(line),
+  const drawSides = (rules: RuleLocale['rules'], index: number): ElementChild =>
+    meaningLines({ answers: groupAnswers(questionAt(index)) }, ruleAt(index), { ...words(), rules }).map(
+      (line) => paragraph(line),
     )[0]
+
   return {
-    quorum: () => drawn(quorumLines(electionOf(session).rules, words())),
+    quorum: () => drawRuleLines(quorumLines(electionOf(session).rules, words())),
     task: (index) => {
       const { min, max } = questionAt(index)
       return ruleAt(index)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
@@ -61,14 +64,14 @@ export async function openRules(
       return count > 1 ? rules().seats({ count }) : undefined
     },
     // Answers that are plain in English need no sentence in any language.
-    sides: (index) => sidesIn(RULES, index) && sidesIn(rules(), index),
+    sides: (index) => drawSides(RULES, index) && drawSides(rules(), index),
     counting: (index) => {
       const lines = ruleLines(
-        { answers: rowsOf(questionAt(index)) },
+        { answers: groupAnswers(questionAt(index)) },
         ruleAt(index),
         localeForRules(electionOf(session).rules, words()),
       )
-      return lines.length > 0 && folded(texts().counting, drawn(lines))
+      return lines.length > 0 && folded(texts().counting, drawRuleLines(lines))
     },
     cost: (index, answer) => {
       const cost = costText(answer, ruleAt(index), words())?.replace(' ', '\u00a0')
@@ -79,8 +82,8 @@ export async function openRules(
       if (rule === undefined) return undefined
       const sum = costOf(rule, answers)
       const chosen = texts().sum({
-        sum: isolated(amount(sum, rule)),
-        budget: isolated(amount(rule.amount, rule)),
+        sum: isolated(formatAmount(sum, rule)),
+        budget: isolated(formatAmount(rule.amount, rule)),
       })
       return joinSentences([chosen, sum > rule.amount && texts().overBudget])
     },
@@ -88,7 +91,7 @@ export async function openRules(
 }
 
 /** Returns a question's answers, with a row for each list if it has lists. */
-function rowsOf({ answers, lists }: Question): QuestionAnswers['answers'] {
+function groupAnswers({ answers, lists }: Question): QuestionAnswers['answers'] {
   const rest = [...answers]
   return lists?.map((size) => rest.splice(0, size)) ?? answers
 }

@@ -28,8 +28,9 @@ export async function searchVotes<T>(
   const chosen = session.election?.uuid
   const found = chosen === undefined ? undefined : await ask(voter, chosen)
   if (found !== undefined) return found
+
   const others = (await voter.currentElections(LISTED_NEWEST))
-    .filter((one) => one.uuid !== chosen && one.exchangeFor === undefined && mayHaveBallots(one))
+    .filter((listed) => listed.uuid !== chosen && listed.exchangeFor === undefined && mayHaveBallots(listed))
     .reverse()
   for (const { uuid } of others.slice(0, SEARCHED_MAX)) {
     const answer = await ask(voter, uuid)

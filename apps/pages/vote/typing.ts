@@ -32,9 +32,10 @@ export function plainCode(text: string): string {
 }
 
 /** Returns the first typing error; undefined if the text has the form of a voting code. */
-export function typoIn(text: string): CodeTypo | undefined {
+export function findTypo(text: string): CodeTypo | undefined {
   const typed = [...plainCode(text)]
   if (typed.length === 0) return { kind: 'empty' }
+
   const index = typed.findIndex((character) => !POSSIBLE.test(character))
   const character = typed[index]
   if (character !== undefined) return { kind: 'character', character, group: groupOf(index) }
@@ -46,7 +47,7 @@ function groupOf(index: number): number {
 }
 
 /** Says what is wrong with a typed code, and how to correct it. */
-export function typoText({ slip: texts }: Texts, typo: CodeTypo): string {
+export function describeTypo({ slip: texts }: Texts, typo: CodeTypo): string {
   if (typo.kind === 'empty') return texts.empty
   if (typo.kind === 'character') return texts.character(typo)
   return texts.length({ expected: CODE_LENGTH, typed: typo.typed })

@@ -9,31 +9,34 @@ import { element } from '../../parts/element.ts'
 import { createLetterhead } from '../../parts/letterhead.ts'
 import { electionOf, type ShownAppearance, type VoterSession, type VotersClient } from '../session.ts'
 import { AwaitedBooklet } from './booklet.ts'
-import { documentOffer } from './document.ts'
-import { bookletLine, type ProfiledQuestion, withProfile } from './profiles.ts'
+import { drawDocumentOffer } from './document.ts'
+import { drawBookletLine, type ProfiledQuestion, withProfile } from './profiles.ts'
 
 const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
 
 /** Loads the texts around pictures, statements and documents in the page's language. */
 export async function loadAppearance(session: VoterSession, voter: VotersClient): Promise<ShownAppearance> {
   const texts = await session.addTexts(TEXTS, loadTexts)
+
   let last: { readonly key: string; readonly booklet: AwaitedBooklet } | undefined
-  const bookletOf = (election: Election): AwaitedBooklet => {
+  const loadBooklet = (election: Election): AwaitedBooklet => {
     // In a trial, the appearance changes while the clerk types.
     const key = JSON.stringify([election.uuid, election.appearance])
     if (last?.key !== key) last = { key, booklet: new AwaitedBooklet(() => voter.booklet(election)) }
     return last.booklet
   }
-  const profiledAt = (index: number): ProfiledQuestion | undefined => {
+
+  const findProfiled = (index: number): ProfiledQuestion | undefined => {
     const election = electionOf(session)
-    const own = election.appearance?.questions?.[index]
-    if ((own?.pictures ?? own?.statements) === undefined) return undefined
+    const appearance = election.appearance?.questions?.[index]
+    if ((appearance?.pictures ?? appearance?.statements) === undefined) return undefined
     const { answers } = election.questions[index]!
-    return { ...own, place: index, answers, booklet: bookletOf(election), texts: texts() }
+    return { ...appearance, place: index, answers, booklet: loadBooklet(election), texts: texts() }
   }
+
   return {
     preload: (election) => {
-      if (election.appearance?.booklet !== undefined) bookletOf(election)
+      if (election.appearance?.booklet !== undefined) loadBooklet(election)
     },
     letterhead: (election) => {
       const organiser = election.appearance?.organiser
@@ -50,16 +53,16 @@ export async function loadAppearance(session: VoterSession, voter: VotersClient)
       const { document, randomOrder } = election.appearance?.questions?.[index] ?? {}
       const hasLists = election.questions[index]!.kind === 'lists'
       return [
-        document && documentOffer(document, () => voter.document(election, index), texts()),
+        document && drawDocumentOffer(document, () => voter.document(election, index), texts()),
         randomOrder && element('p', { class: 'aside' }, hasLists ? texts().randomLists : texts().randomOrder),
       ]
     },
     progress: (index) => {
-      const profiled = profiledAt(index)
-      return profiled && bookletLine(profiled)
+      const profiled = findProfiled(index)
+      return profiled && drawBookletLine(profiled)
     },
     withProfile: (index, answer, row) => {
-      const profiled = profiledAt(index)
+      const profiled = findProfiled(index)
       return profiled === undefined ? row : withProfile(profiled, answer, row)
     },
   }

@@ -3,15 +3,15 @@ import type { QuestionAppearance } from '../../../../core/election/rules/index.t
 import type { Texts } from '../../../locales/compiled/vote-appearance.ts'
 import { button, element, userText } from '../../parts/element.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
-import { stateLine } from './state-line.ts'
+import { createStateLine } from './state-line.ts'
 
 /** Draws the button for a document. `load` fetches the document and checks it. */
-export function documentOffer(
+export function drawDocumentOffer(
   { name, file }: NonNullable<QuestionAppearance['document']>,
   load: () => Promise<Uint8Array | undefined>,
   texts: Texts,
 ): HTMLElement {
-  const { line, show } = stateLine(texts.document)
+  const { line, show } = createStateLine(texts.document)
   const save = async (): Promise<void> => {
     show('loading')
     const bytes = await load().catch(() => undefined)
@@ -19,10 +19,11 @@ export function documentOffer(
     if (bytes !== undefined) saveFile(fileName(name, '.pdf'), bytes.slice())
   }
   show('offered')
-  const saving = button(texts.download({ size: Math.ceil(file.bytes / 1000) }), save, {
+
+  const saveButton = button(texts.download({ size: Math.ceil(file.bytes / 1000) }), save, {
     id: 'document',
     class: 'plain',
   })
-  saving.prepend(userText(name), ' ')
-  return element('div', { class: 'document' }, saving, line)
+  saveButton.prepend(userText(name), ' ')
+  return element('div', { class: 'document' }, saveButton, line)
 }

@@ -9,7 +9,7 @@ import { createCanvas, paint } from '../../parts/picture.ts'
 import { prose } from '../../parts/prose.ts'
 import { spoken } from '../kinds/controls.ts'
 import type { AwaitedBooklet } from './booklet.ts'
-import { stateLine } from './state-line.ts'
+import { createStateLine } from './state-line.ts'
 
 /** A question that has pictures or statements. `place` is its index. */
 export interface ProfiledQuestion extends QuestionAppearance {
@@ -20,8 +20,8 @@ export interface ProfiledQuestion extends QuestionAppearance {
 }
 
 /** Says that the booklet is missing, until it has arrived. */
-export function bookletLine({ booklet, texts }: ProfiledQuestion): HTMLElement {
-  const { line, show } = stateLine({ ...texts.booklet, loaded: '' })
+export function drawBookletLine({ booklet, texts }: ProfiledQuestion): HTMLElement {
+  const { line, show } = createStateLine({ ...texts.booklet, loaded: '' })
   booklet.watch(() => show(booklet.state))
   return line
 }
@@ -33,13 +33,13 @@ export function bookletLine({ booklet, texts }: ProfiledQuestion): HTMLElement {
 export function withProfile(question: ProfiledQuestion, answer: number, row: HTMLElement): HTMLElement {
   const label = row.querySelector('legend, label') ?? row
   const profile = element('div', { class: 'profile' }, row)
-  if (question.pictures?.includes(answer)) label.lastElementChild?.before(portrait(question, answer))
+  if (question.pictures?.includes(answer)) label.lastElementChild?.before(drawPortrait(question, answer))
   const above = label.matches('legend') ? label : row
-  if (question.statements?.includes(answer)) above.after(statement(question, answer))
+  if (question.statements?.includes(answer)) above.after(drawStatement(question, answer))
   return profile
 }
 
-function portrait({ booklet, place: index }: ProfiledQuestion, answer: number): HTMLElement {
+function drawPortrait({ booklet, place: index }: ProfiledQuestion, answer: number): HTMLElement {
   const canvas = createCanvas('portrait')
   booklet.watch(() => {
     const picture = booklet.content?.profiles[index]?.[answer]?.picture
@@ -48,11 +48,15 @@ function portrait({ booklet, place: index }: ProfiledQuestion, answer: number): 
   return canvas
 }
 
-function statement({ booklet, place: index, answers, texts }: ProfiledQuestion, answer: number): HTMLElement {
+function drawStatement(
+  { booklet, place: index, answers, texts }: ProfiledQuestion,
+  answer: number,
+): HTMLElement {
   const body = element('div')
   const label = `${texts.statement}: ${isolated(spoken(answers[answer]!))}`
   const summary = element('summary', { 'aria-label': label }, texts.statement)
   const details = element('details', {}, summary, body)
+
   // A statement that is opened before it has arrived keeps its height, and scrolls until it is closed.
   const fit = (): void => {
     const isEarly = booklet.content === undefined
@@ -60,6 +64,7 @@ function statement({ booklet, place: index, answers, texts }: ProfiledQuestion, 
     body.tabIndex = isEarly ? 0 : -1
   }
   summary.addEventListener('click', fit)
+
   booklet.watch(() => {
     const { content, state } = booklet
     if (content === undefined)
@@ -84,6 +89,7 @@ function connectOnlyOnClick(link: HTMLAnchorElement): void {
     event.preventDefault()
     window.open(href, '_blank', 'noopener,noreferrer')
   }
+
   link.href = 'about:blank'
   link.addEventListener('click', follow)
   link.addEventListener('auxclick', follow)

@@ -2,7 +2,7 @@
 import { element } from '../../parts/element.ts'
 
 /** Lays one sentence for each state on top of the others. `show` makes one of them visible. */
-export function stateLine<State extends string>(
+export function createStateLine<State extends string>(
   texts: Readonly<Record<State, string>>,
 ): { readonly line: HTMLElement; readonly show: (state: State) => void } {
   const sentences = Object.entries<string>(texts).map(([state, text]) =>

@@ -13,17 +13,17 @@ import { hasEndedWithoutResult, isDraft, isUpcoming } from '../../../../core/led
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { VoterSession } from '../session.ts'
 import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
-import { refreshLetters, statusOf } from './letters.ts'
-import { handIn, queryServers, readArrival, sentKeys } from './log-in.ts'
+import { fetchKeyStatus, refreshLetters } from './letters.ts'
+import { handIn, listSentKeys, queryServers, readArrival } from './log-in.ts'
 import type { EnrolmentModule, EnrolmentView } from './part.ts'
-import { checkCopyScreen, saveScreen } from './screens/copy.ts'
-import { keyScreen } from './screens/key.ts'
-import { letterScreen } from './screens/letter.ts'
-import { logInScreen } from './screens/log-in.ts'
-import { paperScreen } from './screens/paper.ts'
-import { endOf, startOf } from './screens/start.ts'
-import { votingOf } from './screens/voting.ts'
-import { clientOf, type EnrolmentState, isEnrolled, keyOf, type LogInReturn, redrawStart } from './state.ts'
+import { drawCopyCheck, drawSaveStep } from './screens/copy.ts'
+import { drawKey } from './screens/key.ts'
+import { drawLetterForm } from './screens/letter.ts'
+import { drawLogInResult } from './screens/log-in.ts'
+import { drawStationForm } from './screens/paper.ts'
+import { drawEnrolmentEnd, drawEnrolmentStart } from './screens/start.ts'
+import { drawVotingStart } from './screens/voting.ts'
+import { type EnrolmentState, isEnrolled, keyOf, type LogInReturn, loadClient, redrawStart } from './state.ts'
 
 let arrival: LogInReturn | undefined
 
@@ -32,9 +32,9 @@ let arrival: LogInReturn | undefined
  * election that the log-in belongs to.
  */
 export function takeLogIn(hash: string): string | undefined {
-  const found = readArrival(hash, openKeys())
-  arrival = found.arrival
-  return found.election
+  const returned = readArrival(hash, openKeys())
+  arrival = returned.arrival
+  return returned.election
 }
 
 /** The information that the voters' page passes to the enrolment module. */
@@ -69,16 +69,18 @@ export async function openEnrolment(
     desks: { kind: 'none' },
     arrival,
   }
+
   // The exchange is over. The code in the letter was only for the exchange and cannot be used to vote, so
   // clear it from the input field.
   if (state.exchange !== undefined && !isDraft(election))
     Object.assign(session.memory, { typed: '', isFromLink: false })
   arrival = undefined
   if (state.arrival === undefined) void findStatus(state)
+
   return {
-    start: () => startOf(state),
-    end: () => endOf(state),
-    voting: () => votingOf(state),
+    start: () => drawEnrolmentStart(state),
+    end: () => drawEnrolmentEnd(state),
+    voting: () => drawVotingStart(state),
     has: (view) => {
       if (view === 'letter') return state.letters?.kind === 'open'
       return state.arrival !== undefined || (view !== 'log-in' && isEnrolled(keyOf(state)))
@@ -88,12 +90,12 @@ export async function openEnrolment(
     resumes: (view) => !showsKey(view, keyOf(state)),
     draw: (view) => {
       const key = keyOf(state)
-      if (state.arrival !== undefined) return logInScreen(state, state.arrival)
-      if (view === 'letter') return letterScreen(state)
+      if (state.arrival !== undefined) return drawLogInResult(state, state.arrival)
+      if (view === 'letter') return drawLetterForm(state)
       if (view === 'log-in' || !isEnrolled(key)) return undefined
-      if (view === 'paper') return paperScreen(state, key)
-      if (showsKey(view, key)) return keyScreen(state, key)
-      return view === 'save' ? saveScreen(state, key) : checkCopyScreen(state, key)
+      if (view === 'paper') return drawStationForm(state, key)
+      if (showsKey(view, key)) return drawKey(state, key)
+      return view === 'save' ? drawSaveStep(state, key) : drawCopyCheck(state, key)
     },
     continue: () => {
       if (state.arrival === undefined) return false
@@ -114,10 +116,12 @@ async function findStatus(state: EnrolmentState): Promise<void> {
   const { election, addresses } = state
   const isEarly = isDraft(election)
   if (!isEarly) await findUnconfirmed(state)
+
   const key = keyOf(state)
   if (isEarly && state.hasExchange) void refreshLetters(state)
   if (isEnrolled(key) && isEarly) state.isVoid = await isEntryVoid(state, key.entry).catch(() => false)
   if (isEnrolled(key) && !isEarly) return lookUp(state, key)
+
   const canEnrol = !isEnrolled(key) || state.isVoid === true
   if (addresses.length > 0 && canEnrol && isUpcoming(election)) return queryServers(state)
   redrawStart(state)
@@ -132,20 +136,23 @@ async function findStatus(state: EnrolmentState): Promise<void> {
 export async function findUnconfirmed(state: EnrolmentState): Promise<void> {
   const key = keyOf(state)
   if (key === undefined) return
-  const earlier = earlierKeys(key)
+  const earlier = listEarlierKeys(key)
   if (isEnrolled(key) && earlier.length === 0) return
-  const isOnRoll = async (one: VoterKey): Promise<boolean | undefined> =>
-    (await statusOf(state, one).catch(() => undefined))?.isOnRoll
+
+  const isOnRoll = async (candidate: VoterKey): Promise<boolean | undefined> =>
+    (await fetchKeyStatus(state, candidate).catch(() => undefined))?.isOnRoll
   const isLatestOnRoll = key.isSpent === false ? false : await isOnRoll(key)
   if (isLatestOnRoll === undefined) return
+
   if (isLatestOnRoll) {
-    const own = key.unconfirmed?.find(({ code }) => code === key.code)
+    const unconfirmed = key.unconfirmed?.find(({ code }) => code === key.code)
     const isFound = key.receipts.length === 0
-    return void state.keys.keep({ ...key, ...own, unconfirmed: undefined, isFound })
+    return void state.keys.keep({ ...key, ...unconfirmed, unconfirmed: undefined, isFound })
   }
-  for (const one of earlier)
-    if (await isOnRoll(one)) {
-      state.earlierKey = one
+
+  for (const candidate of earlier)
+    if (await isOnRoll(candidate)) {
+      state.earlierKey = candidate
       return
     }
 }
@@ -154,17 +161,24 @@ export async function findUnconfirmed(state: EnrolmentState): Promise<void> {
  * Returns the keys that this browser sent before `key`, newest first. Each is a complete `VoterKey`, so that
  * it can be stored if the voter picks it.
  */
-function earlierKeys(key: VoterKey): readonly VoterKey[] {
+function listEarlierKeys(key: VoterKey): readonly VoterKey[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))
-  return [...sentKeys(key), ...letters]
+  return [...listSentKeys(key), ...letters]
     .filter(({ code }) => code !== key.code)
-    .map((one) => ({ ...key, ...one, unconfirmed: undefined, isSpent: true, isFound: true, isCopied: false }))
+    .map((sent) => ({
+      ...key,
+      ...sent,
+      unconfirmed: undefined,
+      isSpent: true,
+      isFound: true,
+      isCopied: false,
+    }))
 }
 
 /** Asks the network whether the key is on the roll. */
 async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
   try {
-    state.status = await statusOf(state, key)
+    state.status = await fetchKeyStatus(state, key)
   } catch (error) {
     state.failure = error
   }
@@ -178,7 +192,7 @@ async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
 async function isEntryVoid({ session, election }: EnrolmentState, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
-  const client = await clientOf(session)
-  const read = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
-  return read.length > 0 && read.every(hasEndedWithoutResult)
+  const client = await loadClient(session)
+  const elections = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
+  return elections.length > 0 && elections.every(hasEndedWithoutResult)
 }

@@ -19,7 +19,7 @@ export function saveKey({ election, texts }: EnrolmentState, key: VoterKey): voi
 }
 
 /** Returns a file's key for an election. Returns undefined if the file has none, or cannot be read. */
-export async function keyInFile(file: Blob | undefined, election: string): Promise<string | undefined> {
+export async function findKeyInFile(file: Blob | undefined, election: string): Promise<string | undefined> {
   const text = await file
     ?.slice(0, FILE_BYTES_MAX)
     .text()

@@ -110,11 +110,14 @@ export function openKeys(storage: () => Storage = () => localStorage): VoterKeyS
     if (keys.length === 0) storage().removeItem(KEYS_NAME)
     else storage().setItem(KEYS_NAME, JSON.stringify(keys))
   }
-  const without = (election: string): readonly VoterKey[] => read().filter((one) => one.election !== election)
-  const of = (election: string): VoterKey | undefined => read().find((one) => one.election === election)
+
+  const without = (election: string): readonly VoterKey[] =>
+    read().filter((stored) => stored.election !== election)
+  const of = (election: string): VoterKey | undefined => read().find((stored) => stored.election === election)
+
   return {
     of,
-    byNonce: (nonce) => read().find((one) => one.nonce === nonce && one.letter === undefined),
+    byNonce: (nonce) => read().find((stored) => stored.nonce === nonce && stored.letter === undefined),
     newest: () => read()[0],
     keep: (key) => {
       try {

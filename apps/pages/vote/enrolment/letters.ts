@@ -7,7 +7,7 @@ import type { Election, PreparedExchange, VoterStatus } from '../../../../client
 import { hasEndedWithoutResult, isUpcoming, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
-import { clientOf, type EnrolmentState, keyOf, type LettersState, redrawStart } from './state.ts'
+import { type EnrolmentState, keyOf, type LettersState, loadClient, redrawStart } from './state.ts'
 
 /** Asks the network whether letters can be exchanged now, and redraws the start screen. */
 export async function refreshLetters(state: EnrolmentState): Promise<void> {
@@ -21,8 +21,8 @@ async function readLetters({
   election,
   exchange,
 }: EnrolmentState): Promise<LettersState | undefined> {
-  const client = await clientOf(session)
-  return lettersIn(await client.exchanges(election.uuid), exchange)
+  const client = await loadClient(session)
+  return summariseExchanges(await client.exchanges(election.uuid), exchange)
 }
 
 type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
@@ -35,16 +35,20 @@ type Exchange = Pick<Election, 'uuid' | 'phase' | 'opensAt' | 'closesAt'>
  * `named` is the exchange in the voter's link, and comes first in the result's list of exchanges. The other
  * groups' exchanges are listed too, because anybody can forge a link.
  */
-export function lettersIn(exchanges: readonly Exchange[], named?: string): LettersState | undefined {
+export function summariseExchanges(exchanges: readonly Exchange[], named?: string): LettersState | undefined {
   if (exchanges.length === 0) return undefined
-  const all = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
-  const firsts = all.filter(({ opensAt }) => opensAt === all[0]!.opensAt)
+
+  const byOpening = [...exchanges].sort((a, b) => a.opensAt - b.opensAt)
+  const firsts = byOpening.filter(({ opensAt }) => opensAt === byOpening[0]!.opensAt)
   // Reserve exchanges open later, and accept the letters of an abandoned exchange.
-  const possible = firsts.some(hasEndedWithoutResult) ? all : firsts
-  const held = possible.filter((one) => !hasEndedWithoutResult(one))
+  const possible = firsts.some(hasEndedWithoutResult) ? byOpening : firsts
+  const held = possible.filter((exchange) => !hasEndedWithoutResult(exchange))
   const current =
-    held.find((one) => kindOf(one) === 'open') ?? held.find((one) => kindOf(one) === 'early') ?? held[0]
+    held.find((exchange) => kindOf(exchange) === 'open') ??
+    held.find((exchange) => kindOf(exchange) === 'early') ??
+    held[0]
   if (current === undefined) return { kind: 'void' }
+
   const uuids = firsts.map(({ uuid }) => uuid).sort((a, b) => Number(b === named) - Number(a === named))
   return { kind: kindOf(current), opensAt: current.opensAt, closesAt: current.closesAt, exchanges: uuids }
 }
@@ -57,7 +61,7 @@ function kindOf(exchange: Exchange): 'early' | 'open' | 'over' {
 /** Finds the exchange that a letter's code belongs to, and makes a key. Does not submit the key yet. */
 export async function prepareLetter(state: EnrolmentState, code: string): Promise<PreparedExchange> {
   const { session, letters } = state
-  const client = await clientOf(session)
+  const client = await loadClient(session)
   const failures: unknown[] = []
   for (const election of letters !== undefined && 'exchanges' in letters ? letters.exchanges : [])
     try {
@@ -65,6 +69,7 @@ export async function prepareLetter(state: EnrolmentState, code: string): Promis
     } catch (error) {
       failures.push(error)
     }
+
   // Throw the most relevant error. The exchanges of other groups always fail with `unknown-credential` or
   // `not-open`, so prefer any other error.
   throw (
@@ -79,12 +84,12 @@ export async function prepareLetter(state: EnrolmentState, code: string): Promis
  * Returns the opening time of the reserve exchange that replaces an abandoned exchange; undefined if no
  * reserve exchange opens in the future.
  */
-export function reserveOpening(exchanges: readonly Exchange[]): number | undefined {
+export function findReserveOpening(exchanges: readonly Exchange[]): number | undefined {
   const times = (fits: (exchange: Exchange) => boolean): readonly number[] =>
     exchanges.filter(fits).map(({ opensAt }) => opensAt)
   const first = Math.min(...times(hasEndedWithoutResult))
   const passed = Math.max(first, ...times(takesBallots))
-  return exchanges.find((one) => kindOf(one) === 'early' && one.opensAt > passed)?.opensAt
+  return exchanges.find((exchange) => kindOf(exchange) === 'early' && exchange.opensAt > passed)?.opensAt
 }
 
 /**
@@ -101,8 +106,11 @@ export async function exchangeLetter(
   const wasExchanged = prepared.wasExchanged || replaces !== undefined
   const stored = keyOf(state)
   const earlier =
-    stored?.letter === undefined ? [] : [stored.code, ...stored.letter.earlier].filter((one) => one !== code)
+    stored?.letter === undefined
+      ? []
+      : [stored.code, ...stored.letter.earlier].filter((other) => other !== code)
   const letter = { exchange, closesAt, wasExchanged, earlier }
+
   const key: VoterKey = {
     election: election.uuid,
     code,
@@ -114,6 +122,7 @@ export async function exchangeLetter(
     nonce: `letter ${exchange}`,
     entry: JSON.stringify({ tickets: [{ election: exchange }] }),
   }
+
   if (!keys.keep(key)) throw new PageError('store-failed', 'the browser stores nothing')
   const { receipt } = await prepared.cast(undefined, { replaces }).catch((error: unknown) => {
     // The new key will not be on the roll, but the other exchange may be that of the stored key.
@@ -122,13 +131,14 @@ export async function exchangeLetter(
     else keys.keep(stored)
     throw error
   })
+
   keys.keep({ ...key, letter: { ...letter, receipt } })
   requestPersistence()
   state.isVoid = false
 }
 
 /** Asks the network whether a key is on the roll, and whether it has been used to vote. */
-export async function statusOf(
+export async function fetchKeyStatus(
   { session, election }: Pick<EnrolmentState, 'session' | 'election'>,
   { code }: VoterKey,
 ): Promise<VoterStatus> {

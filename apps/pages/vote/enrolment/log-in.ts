@@ -14,15 +14,15 @@ import { warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
-  clientOf,
   type EnrolmentState,
+  findUsableKey,
   isEnrolled,
   keyOf,
   type LogInReturn,
   type LogInToken,
+  loadClient,
   redrawStart,
   type ServersState,
-  usableKey,
 } from './state.ts'
 
 /**
@@ -32,7 +32,8 @@ export async function queryServers(state: EnrolmentState): Promise<void> {
   const { session, election, addresses } = state
   state.desks = { kind: 'asking' }
   state.failure = undefined
-  const client = await clientOf(session)
+
+  const client = await loadClient(session)
   const answers = await Promise.all(
     addresses.map((address) =>
       client.readDesk(address).then(
@@ -41,16 +42,18 @@ export async function queryServers(state: EnrolmentState): Promise<void> {
       ),
     ),
   )
-  const own = chooseServer(
+
+  const chosen = chooseServer(
     answers.filter(({ notice }) => notice === undefined || notice.election === election.uuid),
-    triedWith(keyOf(state)),
+    listTried(keyOf(state)),
     crypto.getRandomValues(new Uint32Array(1))[0]!,
   )
-  if (own !== undefined) state.desks = own
+  if (chosen !== undefined) state.desks = chosen
   // Report `away` instead of `none` if a server has not answered, because that server may serve this
   // election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
-  if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
+
+  if (chosen !== undefined && isOpen(chosen.notice) && state.prepared === undefined)
     try {
       state.prepared = await client.prepareLogIn({
         election: election.uuid,
@@ -85,6 +88,7 @@ export function chooseServer(
   const answering = desks.flatMap(({ address, notice }) =>
     notice === undefined ? [] : [{ address, notice }],
   )
+
   const open = answering.filter(({ notice }) => isOpen(notice))
   const untried = open.filter(({ address }) => !tried.includes(address))
   const [oldest] = open.sort((a, b) => tried.indexOf(a.address) - tried.indexOf(b.address))
@@ -94,6 +98,7 @@ export function chooseServer(
   const over = answering.filter(({ notice }) => !opensLater(notice))
   // If most servers have closed, ignore a server that announces a later opening.
   const waiting = 2 * over.length > answering.length ? over[0] : soonest
+
   const next = untried[lot % untried.length] ?? oldest ?? waiting ?? answering[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
@@ -102,9 +107,9 @@ export function chooseServer(
  * Returns the enrolment servers that have been tried, without duplicates and with `latest` at the end. Falls
  * back to `key.desk`, because earlier releases stored only the last server.
  */
-function triedWith(key: VoterKey | undefined, latest: readonly string[] = []): readonly string[] {
-  const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
-  return all.filter((desk, index) => all.lastIndexOf(desk) === index)
+function listTried(key: VoterKey | undefined, latest: readonly string[] = []): readonly string[] {
+  const servers = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
+  return servers.filter((desk, index) => servers.lastIndexOf(desk) === index)
 }
 
 /**
@@ -123,17 +128,20 @@ export function opensLater({ opensAt, time = Date.now() }: DeskNotice): boolean 
 export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   const { session, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
+
   const { address: desk, notice, all } = desks
   const before = keyOf(state)
   // The voter might have enrolled in another tab since this page was drawn.
   const isDone = isEnrolled(before) && state.isVoid !== true
   if (prepared === undefined || isDone) return queryServers(state).then(() => true)
-  const key = newKey(election.uuid, prepared, notice)
-  const sent = before === undefined ? [] : sentKeys(before)
+
+  const key = createKey(election.uuid, prepared, notice)
+  const sent = before === undefined ? [] : listSentKeys(before)
   const unconfirmed = sent.length === 0 ? undefined : sent
   const contested = before?.contested
-  const tried = triedWith(before, [desk])
+  const tried = listTried(before, [desk])
   if (!keys.keep({ ...key, contested, tried, unconfirmed, isSpent: false, desk, desks: all })) return false
+
   // Discard the prepared key. The browser can restore this page from its history, and the key must not be
   // used for a second log-in.
   state.prepared = undefined
@@ -141,7 +149,9 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
-  location.assign((await clientOf(session)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
+  location.assign(
+    (await loadClient(session)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }),
+  )
   return true
 }
 
@@ -149,17 +159,22 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
  * Returns the keys that an enrolment server may have stored, newest first. This includes keys without a
  * receipt, because a receipt can get lost.
  */
-export function sentKeys(key: VoterKey): NonNullable<VoterKey['unconfirmed']> {
+export function listSentKeys(key: VoterKey): NonNullable<VoterKey['unconfirmed']> {
   const { code, nonce, entry, receipts, unconfirmed = [] } = key
-  const isKnown = unconfirmed.some((one) => one.nonce === nonce)
+  const isKnown = unconfirmed.some((sent) => sent.nonce === nonce)
   if (isKnown || key.isSpent === false || key.letter !== undefined) return unconfirmed
-  const all = [{ code, nonce, entry, receipts }, ...unconfirmed]
+
+  const keys = [{ code, nonce, entry, receipts }, ...unconfirmed]
   // If there are too many keys, prefer to drop the oldest one without a receipt.
-  const dropped = all.findLast((one) => one.receipts.length === 0 && one !== all[0]) ?? all.at(-1)
-  return all.length > UNCONFIRMED_MAX ? all.filter((one) => one !== dropped) : all
+  const dropped = keys.findLast((sent) => sent.receipts.length === 0 && sent !== keys[0]) ?? keys.at(-1)
+  return keys.length > UNCONFIRMED_MAX ? keys.filter((sent) => sent !== dropped) : keys
 }
 
-function newKey(election: string, { credential, ...rest }: PreparedLogIn, { contact }: DeskNotice): VoterKey {
+function createKey(
+  election: string,
+  { credential, ...rest }: PreparedLogIn,
+  { contact }: DeskNotice,
+): VoterKey {
   return {
     ...rest,
     election,
@@ -185,6 +200,7 @@ export function readArrival(
     code: code as DeskFailure['code'],
     message,
   })
+
   const newest = keys.newest()
   const hasEnrolled: boolean = isEnrolled(keys.newest())
   if (name !== 'log-in' && name !== 'log-in-reference') {
@@ -194,9 +210,10 @@ export function readArrival(
       arrival: refused(value, 'the enrolment server sent the voter back without a log-in'),
     }
   }
+
   const [nonce = '', reference = ''] = value.split('.')
   const logIn: LogInToken = name === 'log-in' ? { token: value } : { reference }
-  const key = keys.byNonce(name === 'log-in' ? nonceIn(value) : nonce)
+  const key = keys.byNonce(name === 'log-in' ? readNonce(value) : nonce)
   if (key !== undefined) return { election: key.election, arrival: { kind: 'under-way', ...logIn } }
   return hasEnrolled ? {} : { arrival: refused('lost', 'no stored key belongs to this log-in') }
 }
@@ -205,7 +222,7 @@ export function readArrival(
  * Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The token's signature is not checked here;
  * the enrolment servers check it.
  */
-function nonceIn(token: string): string {
+function readNonce(token: string): string {
   try {
     const payload = (token.split('.')[1] ?? '').replaceAll('-', '+').replaceAll('_', '/')
     return String((JSON.parse(atob(payload)) as { readonly nonce?: unknown }).nonce)
@@ -224,21 +241,25 @@ export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<
     session.replace({ name: 'enrolment', view: arrival === undefined ? 'save' : 'log-in' })
   }
   show({ kind: 'under-way', ...logIn })
+
   const { entry, desks, desk = '' } = key
   let token = 'token' in logIn ? logIn.token : undefined
   try {
-    const client = await clientOf(session)
+    const client = await loadClient(session)
     token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
     await state.pause(TOKEN_SECOND_MS)
+
     if (!markAsSent(state, key.nonce, token))
       return show({
         kind: 'refused',
         code: 'not-logged-in',
         message: 'the key cannot be sent with this log-in',
       })
+
     const handed = await client.handIn({ entry, token, desks })
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
-    const doubting = warningsIn(handed, desk).map((one) => new URL(one.desk).host)
+    const doubting = warningsIn(handed, desk).map((refusal) => new URL(refusal.desk).host)
+
     if (isAccepted(handed, key, doubting)) {
       // If a server refused the entry, keep this device's earlier keys. That server might hold the entry for
       // one of them. If a cheating server backs the same entry, the earlier key could end up on the roll.
@@ -250,9 +271,10 @@ export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<
       state.named = { nonce: key.nonce, person: handed.enrolledAs }
       return show(undefined)
     }
-    keys.keep(keyAfterFailure(answered, handed, doubting))
-    const { code, message } = mainReason(handed)
-    const canRetry = handed.refusals.some((one) => TEMPORARY.has(one.code))
+
+    keys.keep(updateFailedKey(answered, handed, doubting))
+    const { code, message } = chooseReason(handed)
+    const canRetry = handed.refusals.some((refusal) => TEMPORARY.has(refusal.code))
     const isFinal = code !== 'unconfirmed' && !TEMPORARY.has(code)
     show({ kind: 'refused', code, message, token: canRetry && !isFinal ? token : undefined })
   } catch (error) {
@@ -268,7 +290,7 @@ export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<
 export async function enrolAgain(state: EnrolmentState, nonce: string): Promise<void> {
   const key = keyOf(state)
   // Keep the key in `unconfirmed`, because it may still get on the roll if the voter does not log in again.
-  if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: sentKeys(key) })
+  if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: listSentKeys(key) })
   await state.session.begin(state.election.uuid)
 }
 
@@ -282,8 +304,10 @@ export async function enrolAgain(state: EnrolmentState, nonce: string): Promise<
 function markAsSent(state: EnrolmentState, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
   if (state.sent?.nonce === nonce) return state.sent.token === token
-  const key = usableKey(state)
+
+  const key = findUsableKey(state)
   if (key === undefined || isEnrolled(keyOf(state))) return false
+
   state.keys.keep({ ...key, isSpent: true, isUnanswered: true })
   if (keyOf(state)?.isSpent !== true) return false
   state.sent = { nonce, token }
@@ -355,17 +379,19 @@ function isAccepted(
  * Returns the key to store after enrolling has failed. `doubting` lists the hosts of the servers whose
  * refusals cast doubt on the entry.
  */
-function keyAfterFailure(key: VoterKey, handed: HandedIn, doubting: readonly string[]): VoterKey {
+function updateFailedKey(key: VoterKey, handed: HandedIn, doubting: readonly string[]): VoterKey {
   const { nonce, desk = '', unconfirmed = [], contested } = key
   const { receipts, refusals, hasMajority } = handed
   if (receipts.length === 0) return key
-  const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
-  const kept = { ...key, unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }) }
+
+  const earlier = unconfirmed.filter((sent) => sent.nonce !== nonce)
+  const updated = { ...key, unconfirmed: listSentKeys({ ...key, receipts, unconfirmed: earlier }) }
   // If most servers refuse, the log-in itself was bad, so do not mark the refusing servers as suspect.
-  if (!hasMajority) return kept
+  if (!hasMajority) return updated
+
   const hosts = [...new Set([...(contested?.hosts ?? []), ...doubting])]
-  const tried = triedWith(key, [...refusals.map((one) => one.desk), desk])
-  return { ...kept, contested: { desk, hosts }, tried }
+  const tried = listTried(key, [...refusals.map((refusal) => refusal.desk), desk])
+  return { ...updated, contested: { desk, hosts }, tried }
 }
 
 interface Reason {
@@ -377,11 +403,11 @@ interface Reason {
  * Picks the reason to show when enrolling has failed. If any server gave a receipt, a refusal is shown only
  * if a majority of the servers gave that same refusal.
  */
-function mainReason({ receipts, refusals, needed }: HandedIn): Reason {
+function chooseReason({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of REFUSALS_BY_PRIORITY) {
-    const found = refusals.filter((one) => one.code === code)
-    if (receipts.length === 0 ? found.length > 0 : found.length >= needed && !TEMPORARY.has(code))
-      return found[0]!
+    const matching = refusals.filter((refusal) => refusal.code === code)
+    if (receipts.length === 0 ? matching.length > 0 : matching.length >= needed && !TEMPORARY.has(code))
+      return matching[0]!
   }
   if (receipts.length === 0 && refusals[0] !== undefined) return refusals[0]
   return { code: 'unconfirmed', message: refusals.map(({ desk, code }) => `${desk} ${code}`).join(', ') }

@@ -33,22 +33,22 @@ export function needsEnrolment(
  * the network is asked only after a hint, such as an exchange in the voter's link.
  *
  * A hint alone proves nothing, because any administrator can draft an exchange that refers to this
- * election. The result is therefore true only if `exchangesOf` finds an exchange.
+ * election. The result is therefore true only if `fetchExchanges` finds an exchange.
  */
 export async function hasExchange(
   election: Pick<Election, 'phase' | 'uuid'>,
-  exchangesOf: (uuid: string) => Promise<readonly Election[]>,
+  fetchExchanges: (uuid: string) => Promise<readonly Election[]>,
   hasHint = false,
 ): Promise<boolean> {
   if (!hasHint && !isUpcoming(election)) return false
-  return (await exchangesOf(election.uuid)).length > 0
+  return (await fetchExchanges(election.uuid)).length > 0
 }
 
 /** Whether a change that another tab made to the storage has removed a key. */
 export function removesKey({ key, oldValue, newValue }: StorageEvent): boolean {
-  const keysIn = (text: string | null): number => (JSON.parse(text ?? '[]') as readonly unknown[]).length
+  const countKeys = (text: string | null): number => (JSON.parse(text ?? '[]') as readonly unknown[]).length
   try {
-    return key === KEYS_NAME && keysIn(newValue) < keysIn(oldValue)
+    return key === KEYS_NAME && countKeys(newValue) < countKeys(oldValue)
   } catch {
     return false
   }

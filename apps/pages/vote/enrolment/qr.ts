@@ -9,14 +9,16 @@ const SVG = 'http://www.w3.org/2000/svg'
 const BORDER = 4
 
 /** Returns a QR code. `label` is its name for screen readers. */
-export function qrCode(text: string, label: string): SVGElement {
+export function drawQrCode(text: string, label: string): SVGElement {
   const rows = encodeQR(text, 'raw', { ecc: 'medium', border: BORDER })
   const squares = rows.flatMap((row, y) => row.flatMap((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : [])))
+
   const make = (tag: string, attributes: Readonly<Record<string, string>>): SVGElement => {
-    const made = document.createElementNS(SVG, tag) as SVGElement
-    for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value)
-    return made
+    const created = document.createElementNS(SVG, tag) as SVGElement
+    for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, value)
+    return created
   }
+
   const drawn = make('svg', {
     class: 'qr',
     viewBox: `0 0 ${rows.length} ${rows.length}`,

@@ -111,7 +111,7 @@ export function keyOf({ keys, election }: Pick<EnrolmentState, 'keys' | 'electio
  * Returns this device's key. Returns undefined if the key was sent but not accepted, or if all its exchanges
  * were abandoned.
  */
-export function usableKey(state: EnrolmentState): VoterKey | undefined {
+export function findUsableKey(state: EnrolmentState): VoterKey | undefined {
   const key = keyOf(state)
   // Never resend a key that was sent but not accepted. A server that has seen the key's entry could submit it
   // with a log-in token older than the voter's, and later replace the entry (see
@@ -129,7 +129,7 @@ export function isEnrolled(key: VoterKey | undefined): key is VoterKey {
 }
 
 /** Returns the client, typed with the methods that enrolment needs. */
-export async function clientOf(session: VoterSession): Promise<NetworkClient> {
+export async function loadClient(session: VoterSession): Promise<NetworkClient> {
   return (await session.voter()) as NetworkClient
 }
 

@@ -5,16 +5,16 @@ import { element, userText } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
-import { type MethodOf, type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
+import { drawRows, type MethodOf, type QuestionContext, type QuestionRenderer } from './kind.ts'
 
 /** Returns the question type in which voters grade each answer. */
-export function gradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {
+export function createGradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {
   const gradesOf = (question: Question): readonly string[] => methodOf(question)?.grades ?? []
   return {
     hint: () => texts().grade,
     controls: (context) => {
       const grades = gradesOf(context.question).map((grade, i) => ({ value: i + 1, text: userText(grade) }))
-      return graded(context, grades, texts().noGrade)
+      return drawGrades(context, grades, texts().noGrade)
     },
     below: () => [background(texts().answersPublic)],
     show: showGrades,
@@ -23,8 +23,8 @@ export function gradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRend
       field: idOf(order.find((index) => gradeOf(choice, index) === 0) ?? 0),
     }),
     words: (question, choice) =>
-      gradeList(question, (index) => userText(gradesOf(question)[gradeOf(choice, index) - 1] ?? '')),
-    numbers: gradeNumbers,
+      drawGradeList(question, (index) => userText(gradesOf(question)[gradeOf(choice, index) - 1] ?? '')),
+    numbers: encodeGrades,
   }
 }
 
@@ -32,7 +32,7 @@ export function gradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRend
 export const gradeOf = ({ grades }: VoterChoice, index: number): number => grades?.[index] ?? 0
 
 /** Returns each answer's grade or points, as the numbers that go into the ballot. */
-export const gradeNumbers = ({ answers }: Question, choice: VoterChoice): readonly number[] =>
+export const encodeGrades = ({ answers }: Question, choice: VoterChoice): readonly number[] =>
   answers.map((_, index) => gradeOf(choice, index))
 
 /** One of the radio buttons of an answer. */
@@ -45,7 +45,7 @@ export interface GradeOption {
  * Draws each answer with a radio button for every grade. If the voter has tried to continue, shows the text
  * `missing` next to each answer that has no grade yet.
  */
-export function graded(
+export function drawGrades(
   context: QuestionContext,
   grades: readonly GradeOption[],
   missing?: string,
@@ -63,7 +63,8 @@ export function graded(
       }),
       typeof text === 'string' ? text : text.cloneNode(true),
     )
-  return rowsOf(context, (answer, index) =>
+
+  return drawRows(context, (answer, index) =>
     element(
       'fieldset',
       { class: 'graded' },
@@ -79,7 +80,7 @@ export function graded(
 
 /** Gives an answer a grade or points. */
 export function giveGrade(context: QuestionContext, index: number, value: number): void {
-  const grades = gradeNumbers(context.question, context.choice()).map((grade, i) =>
+  const grades = encodeGrades(context.question, context.choice()).map((grade, i) =>
     i === index ? value : grade,
   )
   const answers = grades.flatMap((grade, i) => (grade > 0 ? [i] : []))
@@ -94,7 +95,7 @@ export function showGrades(context: QuestionContext, root: ParentNode): void {
 }
 
 /** Lists each answer with its grade or points. */
-export function gradeList(
+export function drawGradeList(
   { answers }: Question,
   gradeText: (index: number) => HTMLElement | string,
 ): HTMLElement {

@@ -52,7 +52,7 @@ export interface QuestionContext {
 }
 
 /** Draws a row for each answer, in the order on the screen, with its picture and statement. */
-export function rowsOf(
+export function drawRows(
   { question, order, withProfile }: QuestionContext,
   draw: (answer: string, index: number) => HTMLElement,
 ): readonly HTMLElement[] {

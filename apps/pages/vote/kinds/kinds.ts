@@ -8,11 +8,11 @@ import type { Question } from '../../../../client/pages.ts'
 import '../../parts/errors.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { PageTranslation } from '../../parts/translation.ts'
-import { gradesKind } from './grades.ts'
+import { createGradesKind } from './grades.ts'
 import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kind.ts'
-import { listsKind } from './lists.ts'
-import { approvalKind, pointsKind } from './points.ts'
-import { rankingKind } from './ranking.ts'
+import { createListsKind } from './lists.ts'
+import { createApprovalKind, createPointsKind } from './points.ts'
+import { createRankingKind } from './ranking.ts'
 
 /** Loads the texts for the special kinds of question in the page's language, and returns those kinds. */
 export async function openKinds(
@@ -21,18 +21,20 @@ export async function openKinds(
 ): Promise<QuestionRenderers> {
   const texts = await addTexts(TEXTS, loadTexts)
   const kinds = {
-    lists: listsKind(texts),
-    ranking: rankingKind(texts),
-    grades: gradesKind(texts, methodOf),
-    points: pointsKind(texts, methodOf),
-    approval: approvalKind(texts),
+    lists: createListsKind(texts),
+    ranking: createRankingKind(texts),
+    grades: createGradesKind(texts, methodOf),
+    points: createPointsKind(texts, methodOf),
+    approval: createApprovalKind(texts),
   }
+
   const nameOf = (question: Question): keyof typeof kinds | undefined => {
     if (question.kind !== 'numbers') return question.kind
     // If the counting method is unknown, treat the question as a ranking, in which 1 is the best number.
     const { numbers, most } = methodOf(question) ?? { numbers: 'ranking', most: 0 }
     return numbers === 'points' && most === 1 ? 'approval' : numbers
   }
+
   return {
     secrecy: (questions) => (questions.some(({ kind }) => kind === 'numbers') ? texts().secrecy : undefined),
     of: (question): QuestionRenderer | undefined => {

@@ -15,22 +15,25 @@ interface List {
 }
 
 /** Returns the question type in which voters choose a list and its candidates. */
-export function listsKind(texts: () => Texts): QuestionRenderer {
+export function createListsKind(texts: () => Texts): QuestionRenderer {
   return {
     hint: () => texts().list,
     controls: (context) =>
       listsOf(context.question)
         .toSorted((a, b) => context.order.indexOf(a.place) - context.order.indexOf(b.place))
-        .flatMap((list) => listRows(context, list, texts())),
+        .flatMap((list) => drawList(context, list, texts())),
+
     show: (context, root) => {
       const { answers } = context.choice()
       for (const { place: index } of listsOf(context.question))
         root.querySelector<HTMLElement>(`#candidates-${index + 1}`)!.hidden = !answers.includes(index)
     },
+
     mistake: ([first = 0], { answers: [list] }) =>
       list === undefined
         ? { text: texts().noList, field: idOf(first) }
         : { text: texts().noCandidate, field: idOf(list + 1) },
+
     words: ({ answers }, choice) => {
       const [list = 0, ...candidates] = choice.answers
       return element(
@@ -54,21 +57,29 @@ function listsOf({ lists = [] }: Question): readonly List[] {
 }
 
 /** Draws a list and its candidates, who are hidden until the list is chosen. */
-function listRows(context: QuestionContext, list: List, texts: Texts): readonly HTMLElement[] {
+function drawList(context: QuestionContext, list: List, texts: Texts): readonly HTMLElement[] {
   const { question, choice, choose } = context
   const { place: index, candidates } = list
-  const inputOf = (one: number, type: string, onchange: () => void): HTMLElement =>
-    element('input', { id: idOf(one), type, name: 'answer', value: one, onchange })
-  const row = (one: number, input: HTMLElement): HTMLElement =>
-    context.withProfile(one, element('label', { class: 'choice' }, input, userText(question.answers[one]!)))
-  const chooseCandidate = (one: number): void => {
+  const drawInput = (answerIndex: number, type: string, onchange: () => void): HTMLElement =>
+    element('input', { id: idOf(answerIndex), type, name: 'answer', value: answerIndex, onchange })
+  const drawRow = (answerIndex: number, input: HTMLElement): HTMLElement =>
+    context.withProfile(
+      answerIndex,
+      element('label', { class: 'choice' }, input, userText(question.answers[answerIndex]!)),
+    )
+
+  const chooseCandidate = (answerIndex: number): void => {
     const { answers } = choice()
-    const isChosen = !answers.includes(one)
-    const others = answers.filter((other) => other !== one)
-    choose({ answers: isChosen ? [...others, one].sort((a, b) => a - b) : others, isBlank: false }, '')
+    const isChosen = !answers.includes(answerIndex)
+    const others = answers.filter((other) => other !== answerIndex)
+    choose(
+      { answers: isChosen ? [...others, answerIndex].sort((a, b) => a - b) : others, isBlank: false },
+      '',
+    )
   }
+
   const dropped = element('p', { class: 'hint', hidden: true }, texts.otherList)
-  const radio = inputOf(index, 'radio', () =>
+  const radio = drawInput(index, 'radio', () =>
     preserveScroll(radio, () => {
       const hadCandidates = choice().answers.length > 1
       // If the list has only one candidate, choose that candidate automatically.
@@ -79,18 +90,19 @@ function listRows(context: QuestionContext, list: List, texts: Texts): readonly 
       dropped.hidden = !hadCandidates
     }),
   )
+
   const chooseAll = (): void => choose({ answers: [index, ...candidates], isBlank: false }, texts.allChosen)
   return [
-    row(index, radio),
+    drawRow(index, radio),
     element(
       'fieldset',
       { id: `candidates-${index + 1}`, class: 'candidates', hidden: true },
       element('legend', {}, texts.candidates),
       dropped,
-      ...candidates.map((one) =>
-        row(
-          one,
-          inputOf(one, 'checkbox', () => chooseCandidate(one)),
+      ...candidates.map((candidate) =>
+        drawRow(
+          candidate,
+          drawInput(candidate, 'checkbox', () => chooseCandidate(candidate)),
         ),
       ),
       candidates.length > 2 && button(texts.chooseAll, chooseAll, { id: `all-${index + 1}`, class: 'plain' }),

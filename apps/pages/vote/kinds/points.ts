@@ -7,8 +7,8 @@ import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
 import { idOf } from './controls.ts'
-import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
-import { type MethodOf, type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
+import { drawGradeList, drawGrades, encodeGrades, giveGrade, gradeOf, showGrades } from './grades.ts'
+import { drawRows, type MethodOf, type QuestionContext, type QuestionRenderer } from './kind.ts'
 
 /**
  * Maximum number of points that voters choose with radio buttons. A question that allows more points per
@@ -17,16 +17,17 @@ import { type MethodOf, type QuestionContext, type QuestionRenderer, rowsOf } fr
 const RADIOS_MAX = 10
 
 /** Returns the question type in which voters give points to each answer. */
-export function pointsKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {
+export function createPointsKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {
   const mostOf = (question: Question): number => methodOf(question)?.most ?? 0
+
   return {
     hint: (question) => texts().points({ most: mostOf(question) }),
     controls: (context) => {
       const most = mostOf(context.question)
       const points = Array.from({ length: most + 1 }, (_, i) => most - i)
       return most > RADIOS_MAX
-        ? rowsOf(context, (answer, index) => pointsField(context, answer, index, points))
-        : graded(
+        ? drawRows(context, (answer, index) => drawPointsField(context, answer, index, points))
+        : drawGrades(
             context,
             points.map((value) => ({ value, text: String(value) })),
           )
@@ -38,12 +39,12 @@ export function pointsKind(texts: () => Texts, methodOf: MethodOf): QuestionRend
         field.value = String(gradeOf(context.choice(), context.order[i]!))
     },
     mistake: ([first = 0]) => ({ text: texts().noPoints, field: idOf(first) }),
-    words: (question, choice) => gradeList(question, (index) => String(gradeOf(choice, index))),
-    numbers: gradeNumbers,
+    words: (question, choice) => drawGradeList(question, (index) => String(gradeOf(choice, index))),
+    numbers: encodeGrades,
   }
 }
 
-function pointsField(
+function drawPointsField(
   context: QuestionContext,
   answer: string,
   index: number,
@@ -58,7 +59,7 @@ function pointsField(
 }
 
 /** Returns the question type in which voters tick the answers that they approve of. */
-export function approvalKind(texts: () => Texts): QuestionRenderer {
+export function createApprovalKind(texts: () => Texts): QuestionRenderer {
   return {
     hint: () => texts().approve,
     below: () => [background(texts().answersPublic)],

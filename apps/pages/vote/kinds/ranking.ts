@@ -8,16 +8,16 @@ import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
 import { idOf, preserveScroll, spoken } from './controls.ts'
-import { type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
+import { drawRows, type QuestionContext, type QuestionRenderer } from './kind.ts'
 
 /** How long to wait between scroll steps while the voter drags an answer at the edge of the window. */
 const SCROLL_MS = 150
 
 /** Returns the question type in which voters rank the answers. */
-export function rankingKind(texts: () => Texts): QuestionRenderer {
+export function createRankingKind(texts: () => Texts): QuestionRenderer {
   return {
     hint: () => texts().rank,
-    controls: (context) => rowsOf(context, (answer, index) => row(context, answer, index, texts())),
+    controls: (context) => drawRows(context, (answer, index) => drawRow(context, answer, index, texts())),
     below: () => [
       element(
         'section',
@@ -27,6 +27,7 @@ export function rankingKind(texts: () => Texts): QuestionRenderer {
       ),
       background(texts().rankingsPublic),
     ],
+
     show: (context, root) => show(context, root, texts()),
     words: ({ answers }, choice) => {
       const others = answers.length - choice.answers.length
@@ -42,12 +43,13 @@ export function rankingKind(texts: () => Texts): QuestionRenderer {
 }
 
 /** Draws an answer with a checkbox and a place for its rank. */
-function row(context: QuestionContext, answer: string, index: number, texts: Texts): HTMLElement {
+function drawRow(context: QuestionContext, answer: string, index: number, texts: Texts): HTMLElement {
   const choose = (): void => {
-    const others = context.choice().answers.filter((one) => one !== index)
+    const others = context.choice().answers.filter((other) => other !== index)
     const answers = input.checked ? [...others, index] : others
-    context.choose({ answers, isBlank: false }, announcement(context.question, answers, index, texts))
+    context.choose({ answers, isBlank: false }, describeRank(context.question, answers, index, texts))
   }
+
   const input = element('input', {
     id: idOf(index),
     type: 'checkbox',
@@ -66,7 +68,7 @@ function row(context: QuestionContext, answer: string, index: number, texts: Tex
 }
 
 /** Returns the text that tells screen reader users an answer's new rank. */
-function announcement({ answers }: Question, order: readonly number[], index: number, texts: Texts): string {
+function describeRank({ answers }: Question, order: readonly number[], index: number, texts: Texts): string {
   const rank = order.indexOf(index) + 1
   const position = rank === 0 ? texts.takenOut : texts.ranked({ place: rank, all: order.length })
   return `${spoken(answers[index]!)}: ${position}`
@@ -81,13 +83,17 @@ function show(context: QuestionContext, root: ParentNode, texts: Texts): void {
   const numberOf = (index: number): string => (order.includes(index) ? String(order.indexOf(index) + 1) : '')
   for (const input of root.querySelectorAll<HTMLInputElement>('.ranked input'))
     input.nextElementSibling!.textContent = numberOf(Number(input.value))
+
   const list = root.querySelector<HTMLElement>('#order ol')!
   list.parentElement!.hidden = order.length === 0
-  for (const item of itemsOf(list)) if (!order.includes(placeOf(item))) item.remove()
-  const existing = itemsOf(list).map(placeOf)
+  for (const item of itemsOf(list)) if (!order.includes(answerOf(item))) item.remove()
+  const existing = itemsOf(list).map(answerOf)
   list.append(
-    ...order.filter((index) => !existing.includes(index)).map((index) => orderItem(context, index, texts)),
+    ...order
+      .filter((index) => !existing.includes(index))
+      .map((index) => drawOrderItem(context, index, texts)),
   )
+
   for (const [i, item] of itemsOf(list).entries()) {
     item.querySelector('.rank')!.textContent = String(i + 1)
     const [up, down] = item.querySelectorAll('button')
@@ -98,10 +104,10 @@ function show(context: QuestionContext, root: ParentNode, texts: Texts): void {
 }
 
 const itemsOf = (list: Element): readonly HTMLElement[] => [...list.querySelectorAll('li')]
-const placeOf = (item: HTMLElement): number => Number(item.dataset.answer)
+const answerOf = (item: HTMLElement): number => Number(item.dataset.answer)
 
 /** Draws a row of the ordered list: the rank, which is also the drag handle, the answer, and two buttons. */
-function orderItem(context: QuestionContext, index: number, texts: Texts): HTMLElement {
+function drawOrderItem(context: QuestionContext, index: number, texts: Texts): HTMLElement {
   const answer = context.question.answers[index]!
   const arrow = (sign: string, direction: 'up' | 'down', steps: -1 | 1): HTMLElement =>
     button(sign, () => move(context, item, steps, texts), {
@@ -109,6 +115,7 @@ function orderItem(context: QuestionContext, index: number, texts: Texts): HTMLE
       class: 'secondary arrow',
       'aria-label': `${texts[direction]}: ${spoken(answer)}`,
     })
+
   const item = element(
     'li',
     { 'data-answer': index },
@@ -136,8 +143,8 @@ function move(context: QuestionContext, item: HTMLElement, steps: -1 | 1, texts:
 const present = (element: Element | null): readonly Element[] => (element === null ? [] : [element])
 
 function keepOrder(context: QuestionContext, item: HTMLElement, texts: Texts): void {
-  const answers = itemsOf(item.parentElement!).map(placeOf)
-  context.choose({ answers, isBlank: false }, announcement(context.question, answers, placeOf(item), texts))
+  const answers = itemsOf(item.parentElement!).map(answerOf)
+  context.choose({ answers, isBlank: false }, describeRank(context.question, answers, answerOf(item), texts))
 }
 
 /** Makes a dragged answer follow the pointer until the voter releases it. */
@@ -149,6 +156,7 @@ function drag(context: QuestionContext, item: HTMLElement, event: PointerEvent, 
     const { top, height } = element.getBoundingClientRect()
     return top + height / 2
   }
+
   let scrolledAt = event.timeStamp
   const follow = ({ clientY, timeStamp }: PointerEvent): void => {
     const before = itemsOf(item.parentElement!).indexOf(item)
@@ -160,15 +168,18 @@ function drag(context: QuestionContext, item: HTMLElement, event: PointerEvent, 
       item.after(next)
     for (let next = item.nextElementSibling; next && clientY > middleOf(next); next = item.nextElementSibling)
       item.before(next)
+
     if (itemsOf(item.parentElement!).indexOf(item) !== before) keepOrder(context, item, texts)
     if (timeStamp - scrolledAt < SCROLL_MS) return
     scrolledAt = timeStamp
     item.scrollIntoView({ block: 'nearest' })
   }
+
   const end = (): void => {
     handle.removeEventListener('pointermove', follow)
     item.classList.remove('dragged')
   }
+
   handle.setPointerCapture(event.pointerId)
   handle.addEventListener('pointermove', follow)
   handle.addEventListener('lostpointercapture', end, { once: true })

@@ -10,7 +10,7 @@ import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import { notice } from '../../parts/notices.ts'
 import type { OwnBallot } from '../receipts.ts'
 import { electionOf, type ShownCheckNumbers, type VoterSession } from '../session.ts'
-import { type DigitsState, digitsScreen } from './screen.ts'
+import { type DigitsState, drawDigits } from './screen.ts'
 import { openTabBallots } from './tab.ts'
 
 /** How long the page asks for check numbers before it tells the voter to call the office. */
@@ -40,18 +40,20 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
     }
     if (session.step.name === 'done' && session.owner === own.owner) session.replace(session.step)
   }
-  const outcomeOf = (own: OwnBallot, tracker: string): DigitsState => {
+
+  const resolveOutcome = (own: OwnBallot, tracker: string): DigitsState => {
     const held = tab.of(tracker)
     if (held === undefined) return { kind: 'lost' }
     if ('digits' in held) return { kind: 'shown', digits: held.digits }
     if (!requests.has(tracker)) void ask(own, tracker, held.opening)
     return requests.get(tracker)!
   }
-  const ownIn = (election: string): OwnBallot | undefined =>
+
+  const findOwnBallot = (election: string): OwnBallot | undefined =>
     session.owner === undefined ? undefined : ownBallots.of(election, session.owner)
   const isDue = (election: Election): boolean => {
     const { uuid, provisions } = election
-    const own = ownIn(uuid)
+    const own = findOwnBallot(uuid)
     if (own?.arrived === undefined || !provisions?.returnCodes || hasEndedWithoutResult(election))
       return false
     // The voter may have passed the screen in another tab, which could not show the numbers.
@@ -67,6 +69,7 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
         tab.remove(voterOf({ election, owner }))
         return undefined
       }
+
       const { arrived, sent } = ownBallots.of(election, owner) ?? {}
       if (arrived?.tracker === tracker) return arrived
       const arrival = { tracker, time, isEarlier: sent !== undefined && sent !== tracker }
@@ -75,14 +78,16 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
     },
     screen: (elections) => {
       const due = elections.filter(isDue).map((election) => {
-        const own = ownIn(election.uuid)!
+        const own = findOwnBallot(election.uuid)!
         const { tracker, isEarlier = false } = own.arrived!
-        return { election, own, tracker, isEarlier, outcome: outcomeOf(own, tracker) }
+        return { election, own, tracker, isEarlier, outcome: resolveOutcome(own, tracker) }
       })
       isChecking = due.some(({ outcome }) => outcome.kind !== 'lost')
-      const kind = SCREEN_ORDER.find((one) => due.some(({ outcome }) => outcome.kind === one))
+
+      const kind = SCREEN_ORDER.find((candidate) => due.some(({ outcome }) => outcome.kind === candidate))
       const ballots = due.filter(({ outcome }) => outcome.kind === kind)
       if (ballots.length === 0) return undefined
+
       const again = (): void => {
         for (const { tracker } of ballots) requests.delete(tracker)
         session.replace({ name: 'done' })
@@ -96,13 +101,14 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
         session.memory.hasJustArrived = false
         session.replace({ name: 'done' })
       }
-      return digitsScreen(session, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
+
+      return drawDigits(session, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
     },
     isChecking: () => isChecking,
     remove: (election, owner) =>
       owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
     reminder: (elections = [electionOf(session)]) =>
-      elections.some(({ uuid, provisions }) => provisions?.returnCodes && !ownIn(uuid)?.isMatched) &&
+      elections.some(({ uuid, provisions }) => provisions?.returnCodes && !findOwnBallot(uuid)?.isMatched) &&
       notice('act', joinSentences([texts().reminder, texts().call])),
   }
 }

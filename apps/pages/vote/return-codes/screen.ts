@@ -39,10 +39,11 @@ interface Check {
 }
 
 /** Shows the check numbers, or says what to do without them. */
-export function digitsScreen(session: VoterSession, words: () => Texts, check: Check): PageScreen {
+export function drawDigits(session: VoterSession, words: () => Texts, check: Check): PageScreen {
   const texts = words()
   const { ballots, outcome, again, leave } = check
   const hasHeadings = ballots.length > 1 && outcome.kind === 'shown'
+
   const screen = (title: string, ...body: readonly ElementChild[]): PageScreen => ({
     title,
     above: ballots.map(
@@ -54,7 +55,8 @@ export function digitsScreen(session: VoterSession, words: () => Texts, check: C
   const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
   const giveUp = button(texts.giveUp, () => leave(false), { class: 'plain' })
   const doubt = (): void =>
-    session.frame.show(() => digitsScreen(session, words, { ...check, outcome: { kind: 'doubted' } }))
+    session.frame.show(() => drawDigits(session, words, { ...check, outcome: { kind: 'doubted' } }))
+
   switch (outcome.kind) {
     case 'asking':
       return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
@@ -89,7 +91,7 @@ export function digitsScreen(session: VoterSession, words: () => Texts, check: C
           ...ballots.flatMap((ballot) => [
             hasHeadings && element('h2', {}, userText(ballot.election.name)),
             hasHeadings && ballot.isEarlier && strong(texts.earlier),
-            ballot.outcome.kind === 'shown' && numbersOf(ballot.election, ballot.outcome.digits),
+            ballot.outcome.kind === 'shown' && drawNumbers(ballot.election, ballot.outcome.digits),
           ]),
         ),
         strong(texts.match),
@@ -103,7 +105,7 @@ export function digitsScreen(session: VoterSession, words: () => Texts, check: C
   }
 }
 
-function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTMLElement {
+function drawNumbers({ questions }: Election, numbersByQuestion: readonly QuestionDigits[]): HTMLElement {
   const row = ({ question, digits }: QuestionDigits): HTMLElement => {
     const numbers = digits.map((number) => element('li', { dir: 'ltr', translate: 'no' }, number))
     return element(
@@ -113,5 +115,5 @@ function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTM
       element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
     )
   }
-  return element('dl', { class: 'answers' }, ...all.map(row))
+  return element('dl', { class: 'answers' }, ...numbersByQuestion.map(row))
 }

@@ -36,21 +36,21 @@ export function openTabBallots(storage: () => Storage = () => sessionStorage): T
       // The storage is full or not allowed.
     }
   }
-  const without = (voter: string): readonly HeldBallot[] => entries.filter((one) => one.voter !== voter)
+  const without = (voter: string): readonly HeldBallot[] => entries.filter((entry) => entry.voter !== voter)
   return {
-    of: (tracker) => entries.find((one) => one.tracker === tracker),
+    of: (tracker) => entries.find((entry) => entry.tracker === tracker),
     add: (voter, tracker, opening) =>
-      write([...entries.filter((one) => one.tracker !== tracker), { voter, tracker, opening }]),
+      write([...entries.filter((entry) => entry.tracker !== tracker), { voter, tracker, opening }]),
     settle: (voter, tracker, digits) => write([...without(voter), { voter, tracker, digits }]),
     remove: (voter) => write(without(voter)),
-    removeAll: (prefix) => write(entries.filter((one) => !one.voter.startsWith(prefix))),
+    removeAll: (prefix) => write(entries.filter((entry) => !entry.voter.startsWith(prefix))),
   }
 }
 
 function readEntries(storage: () => Storage): readonly HeldBallot[] {
   try {
     const stored: readonly HeldBallot[] = JSON.parse(storage().getItem(NAME) ?? '[]')
-    return stored.filter((one) => 'opening' in one || Array.isArray(one.digits))
+    return stored.filter((entry) => 'opening' in entry || Array.isArray(entry.digits))
   } catch {
     // The data is damaged, or the browser allows no storage.
     return []

@@ -8,10 +8,10 @@ import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
 import { forgetBallot, type VoterSession } from '../session.ts'
-import { actions, lead, paragraph, reasonLine } from './parts.ts'
+import { actions, drawReason, lead, paragraph } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
-export function castingScreen(session: VoterSession): PageScreen {
+export function drawCasting(session: VoterSession): PageScreen {
   const texts = session.texts()
   const { casting } = session.memory
   if (casting === undefined || casting.kind === 'under-way') {
@@ -21,6 +21,7 @@ export function castingScreen(session: VoterSession): PageScreen {
       body: [element('p', { id: 'progress', class: 'waiting lead' }, progress), paragraph(texts.stay)],
     }
   }
+
   const { kind, error } = casting
   const again = button(kind === 'unknown' ? texts.lookAgain : session.common().tryAgain, () =>
     castNow(session),
@@ -38,6 +39,7 @@ export function castingScreen(session: VoterSession): PageScreen {
         details,
       ],
     }
+
   const code = codeOf(error)
   if (code === 'other-ballot') {
     const replace = button(texts.replaceOther, () => castNow(session))
@@ -47,11 +49,12 @@ export function castingScreen(session: VoterSession): PageScreen {
       body: [lead(errorText(error, session.common())), actions(replace, keep), details],
     }
   }
+
   const restart = button(texts.toStart, session.restart, { class: 'secondary' })
   return {
     title: texts.refused,
     body: [
-      ...whyRefused(session, error, casting.ended),
+      ...drawRefusal(session, error, casting.ended),
       code === 'already-voted' && session.digits?.reminder(),
       isFinal(error) ? actions(restart) : actions(again, choices),
       details,
@@ -73,7 +76,7 @@ export function isFinal(error: unknown): boolean {
 }
 
 /** Explains a refusal. `election` was read after it. */
-export function whyRefused(
+export function drawRefusal(
   session: VoterSession,
   error: unknown,
   election: Election | undefined,
@@ -81,12 +84,12 @@ export function whyRefused(
   if (codeOf(error) !== 'not-open') return [lead(errorText(error, session.common()))]
   const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = session.texts()
   if (election?.cancelled !== undefined)
-    return [lead(cancelled), paragraph(cancelledHelp), reasonLine(session, election.cancelled.reason)]
+    return [lead(cancelled), paragraph(cancelledHelp), drawReason(session, election.cancelled.reason)]
   return (election && session.notices?.waiting(election)) ?? [lead(refusedClosed), paragraph(refusedPaper)]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */
-export function lookingScreen({ texts }: VoterSession): PageScreen {
+export function drawLooking({ texts }: VoterSession): PageScreen {
   const { looking, checking } = texts()
   return { title: looking, body: [element('p', { class: 'waiting lead' }, checking)] }
 }

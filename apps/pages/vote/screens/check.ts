@@ -10,57 +10,57 @@ import type { PageScreen } from '../../parts/frame.ts'
 import { castNow, prepareVoterBallot } from '../casting.ts'
 import { isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
 import { electionOf, isOneBallot, type VoterSession } from '../session.ts'
-import { custodyWarning, rulesAndSecurity } from './custody.ts'
-import { endsSoon } from './ending.ts'
+import { drawCustodyWarning, drawRulesFold } from './custody.ts'
+import { drawEndsSoon } from './ending.ts'
 import { actions, folded, paragraph, strong } from './parts.ts'
 
 /**
  * Shows the voter's choices for review. The ballot is encrypted now, before the voter decides whether to cast
  * it or to open it as a test. A cheating device thus cannot know which ballots will be tested.
  */
-export function checkScreen(session: VoterSession): PageScreen {
+export function drawReview(session: VoterSession): PageScreen {
   const texts = session.texts()
   return {
     title: texts.checkChoices,
     body: [
-      notVotedLine(session),
-      endsSoon(session),
-      ...reviewedChoices(session),
-      ...secrecyLines(session),
-      custodyWarning([session]),
-      ...effectLines(session),
+      drawNotVoted(session),
+      drawEndsSoon(session),
+      ...drawReviewedChoices(session),
+      ...drawSecrecy(session),
+      drawCustodyWarning([session]),
+      ...drawEffects(session),
       actions(button(texts.cast, () => castNow(session), { id: 'cast' })),
-      deviceTest(session, [session]),
-      rulesAndSecurity(session),
+      drawDeviceTest(session, [session]),
+      drawRulesFold(session),
     ],
   }
 }
 
 /** Says above the choices that they are not cast, because phones do not ask before a tab closes. */
-export function notVotedLine({ memory, texts }: VoterSession): ElementChild {
+export function drawNotVoted({ memory, texts }: VoterSession): ElementChild {
   return memory.standing !== 'voted' && strong(texts().notYet)
 }
 
 /** Draws the choices with buttons that change them. `prefix` keeps the ids of several papers apart. */
-export function reviewedChoices(session: VoterSession, prefix = ''): readonly ElementChild[] {
+export function drawReviewedChoices(session: VoterSession, prefix = ''): readonly ElementChild[] {
   const { choices } = session.memory
   const count = electionOf(session).questions.filter((_, index) =>
     isSkipped(choices[index] ?? NO_CHOICE),
   ).length
   return [
     count > 0 && paragraph(session.texts().skipped({ count })),
-    choicesOf(session, prefix, (index) => changeButton(session, prefix, index)),
+    drawChoices(session, prefix, (index) => drawChangeButton(session, prefix, index)),
   ]
 }
 
 /** Says what the count publishes, and how many ballots it needs. */
-export function secrecyLines(session: VoterSession): readonly ElementChild[] {
+export function drawSecrecy(session: VoterSession): readonly ElementChild[] {
   const secrecy = session.kinds?.secrecy(electionOf(session).questions)
   return [secrecy && paragraph(secrecy), session.notices?.minimum()]
 }
 
 /** Says whether the ballot is final, and whether it replaces another. */
-export function effectLines(session: VoterSession): readonly ElementChild[] {
+export function drawEffects(session: VoterSession): readonly ElementChild[] {
   const texts = session.texts()
   return [
     isOneBallot(session) && paragraph(texts.againUntilEnd),
@@ -69,7 +69,7 @@ export function effectLines(session: VoterSession): readonly ElementChild[] {
 }
 
 /** Lists all questions with the voter's choices. */
-function choicesOf(
+function drawChoices(
   session: VoterSession,
   prefix = '',
   change?: (index: number) => ElementChild,
@@ -80,17 +80,18 @@ function choicesOf(
       'div',
       {},
       element('dt', { id: `${prefix}question-${index + 1}` }, userText(question.question)),
-      element('dd', {}, ...wordsOf(session, index, choices[index] ?? NO_CHOICE)),
+      element('dd', {}, ...drawChoice(session, index, choices[index] ?? NO_CHOICE)),
       change?.(index),
     )
   return element('dl', { class: 'answers' }, ...electionOf(session).questions.map(row))
 }
 
-function wordsOf(session: VoterSession, index: number, choice: VoterChoice): readonly ElementChild[] {
+function drawChoice(session: VoterSession, index: number, choice: VoterChoice): readonly ElementChild[] {
   const texts = session.texts()
   const question = electionOf(session).questions[index]!
   if (choice.isBlank) return [element('ul', {}, element('li', {}, texts.blankVote))]
   if (isSkipped(choice)) return [texts.nothingChosen]
+
   const chosen = choice.answers.map((answer) =>
     element('li', {}, userText(question.answers[answer] ?? ''), session.rules?.cost(index, answer)),
   )
@@ -102,7 +103,7 @@ function wordsOf(session: VoterSession, index: number, choice: VoterChoice): rea
   ]
 }
 
-function changeButton(session: VoterSession, prefix: string, index: number): HTMLElement {
+function drawChangeButton(session: VoterSession, prefix: string, index: number): HTMLElement {
   const id = `${prefix}change-${index + 1}`
   const change = (): void => session.go({ name: 'question', place: index, isChange: true })
   const attributes = { id, class: 'plain', 'aria-labelledby': `${id} ${prefix}question-${index + 1}` }
@@ -113,18 +114,19 @@ function changeButton(session: VoterSession, prefix: string, index: number): HTM
  * Returns the section for testing the device, initially collapsed. The voter can start the test only after
  * the page has shown the ballot's commitment, which binds the device to that ballot.
  */
-export function deviceTest(session: VoterSession, papers: readonly VoterSession[]): HTMLElement {
+export function drawDeviceTest(session: VoterSession, papers: readonly VoterSession[]): HTMLElement {
   const { test, testWhy, testHow } = session.texts()
-  const parts = papers.map(testParts)
+  const parts = papers.map(drawTestParts)
   if (parts.length === 1)
     return folded(test, paragraph(testWhy), parts[0]![0], paragraph(testHow), parts[0]![1])
+
   const groups = papers.map((paper, index) =>
     element('fieldset', {}, element('legend', {}, userText(electionOf(paper).name)), ...parts[index]!),
   )
   return folded(test, paragraph(testWhy), paragraph(testHow), ...groups)
 }
 
-function testParts(session: VoterSession): readonly [commitment: HTMLElement, opener: HTMLElement] {
+function drawTestParts(session: VoterSession): readonly [commitment: HTMLElement, opener: HTMLElement] {
   const texts = session.texts()
   const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)
   const open = button(texts.openBallot, () => openBallot(session), { class: 'secondary', disabled: true })
@@ -137,6 +139,7 @@ function testParts(session: VoterSession): readonly [commitment: HTMLElement, op
       commitment.textContent = errorText(error, session.common())
     },
   )
+
   return [commitment, paragraph(open)]
 }
 
@@ -145,10 +148,10 @@ async function openBallot(session: VoterSession): Promise<void> {
   const file = ballot.challenge()
   // Discard the ballot, because a ballot that was opened for the test must never be cast.
   session.memory.prepared = undefined
-  session.frame.show(() => testedScreen(session, file, ballot.commitment))
+  session.frame.show(() => drawTested(session, file, ballot.commitment))
 }
 
-function testedScreen(session: VoterSession, file: string, commitment: string): PageScreen {
+function drawTested(session: VoterSession, file: string, commitment: string): PageScreen {
   const texts = session.texts()
   const save = (): void => saveFile(fileName(electionOf(session).name, '-test.json'), file)
   return {
@@ -157,7 +160,7 @@ function testedScreen(session: VoterSession, file: string, commitment: string): 
       paragraph(texts.testedHelp),
       element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, commitment),
       paragraph(texts.testedChoices),
-      choicesOf(session),
+      drawChoices(session),
       actions(
         button(texts.saveTest, save, { class: 'secondary' }),
         button(texts.backToChoices, () => session.replace({ name: 'check' })),

@@ -7,9 +7,9 @@ import { button, type ElementAttributes, type ElementChild, element, form } from
 import { codeOf, ERROR_SUMMARY_ID, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
-import { typoIn, typoText } from '../typing.ts'
+import { describeTypo, findTypo } from '../typing.ts'
 import { fetchCustody } from './custody.ts'
-import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
+import { actions, drawFormActions, drawFormScreen, folded, lead, paragraph } from './parts.ts'
 
 const FIELD = 'code'
 
@@ -17,7 +17,7 @@ const FIELD = 'code'
 const CODE_FORM = /(X{5}-X{6}-X{5}-X{6})/
 
 /** Marks up a hint, so that its sample of a voting code stays on one line and reads from left to right. */
-function hintOf(text: string): readonly ElementChild[] {
+function drawHint(text: string): readonly ElementChild[] {
   return text
     .split(CODE_FORM)
     .map((part) => (CODE_FORM.test(part) ? element('span', { class: 'form', dir: 'ltr' }, part) : part))
@@ -27,7 +27,7 @@ function hintOf(text: string): readonly ElementChild[] {
  * Returns the label, hint and field for a voting code. The field turns off automatic capitals, spell checking
  * and autocorrection. If the label is the screen's heading, only the summary above it shows the mistake.
  */
-export function codeField(
+export function drawCodeField(
   session: VoterSession,
   label: HTMLElement,
   hint: string,
@@ -58,37 +58,39 @@ export function codeField(
     },
   })
   field.value = memory.typed
+
   return [
     label,
-    element('p', { id: 'code-hint', class: 'hint' }, ...hintOf(hint)),
+    element('p', { id: 'code-hint', class: 'hint' }, ...drawHint(hint)),
     ...(isRepeated ? [element('p', { class: 'mistake' }, mistake)] : []),
     field,
   ]
 }
 
 /** Returns the label of the field for the voting code. */
-export function codeLabel({ texts }: VoterSession, attributes: ElementAttributes = {}): HTMLElement {
+export function drawCodeLabel({ texts }: VoterSession, attributes: ElementAttributes = {}): HTMLElement {
   return element('label', { for: FIELD, ...attributes }, texts().code)
 }
 
 /** Asks for the voting code, and looks it up before the first question. */
-export function codeScreen(session: VoterSession, mistake?: () => string): PageScreen {
+export function drawCodeForm(session: VoterSession, mistake?: () => string): PageScreen {
   const { texts, memory } = session
   const { code, codeHint, codeFromLink, checkingCode } = texts()
   const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
   const fields = form(
     () => admit(session, session.memory.typed),
-    ...codeField(session, element('h1', {}, codeLabel(session)), hint, mistake?.()),
+    ...drawCodeField(session, element('h1', {}, drawCodeLabel(session)), hint, mistake?.()),
     element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
-    formActions(session),
+    drawFormActions(session),
     memory.isFromLink && folded(texts().shared, paragraph(texts().linkStays)),
   )
-  const offer = mistake === undefined ? [] : keyFileOffer(session)
-  return formScreen(session, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
+
+  const offer = mistake === undefined ? [] : drawKeyFileOffer(session)
+  return drawFormScreen(session, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
 }
 
 /** Offers the field for a key file, if voters may have keys and this device has none. */
-function keyFileOffer({ enrolment }: VoterSession): readonly ElementChild[] {
+function drawKeyFileOffer({ enrolment }: VoterSession): readonly ElementChild[] {
   const voting = enrolment?.voting()
   return voting === undefined || voting.code !== undefined ? [] : [voting.more]
 }
@@ -99,9 +101,10 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
   // code's choices and ballot.
   if (typed !== session.memory.typed) session.memory = { ...emptyMemory(), typed }
   const { memory, texts, common, frame } = session
-  const refuse = (mistake: () => string): void => frame.show(() => codeScreen(session, mistake))
-  const typo = typoIn(typed)
-  if (typo !== undefined) return refuse(() => typoText(texts(), typo))
+  const refuse = (mistake: () => string): void => frame.show(() => drawCodeForm(session, mistake))
+  const typo = findTypo(typed)
+  if (typo !== undefined) return refuse(() => describeTypo(texts(), typo))
+
   document.getElementById('progress')?.removeAttribute('hidden')
   frame.say(texts().checkingCode)
   const { step } = session
@@ -112,16 +115,19 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
       if (refusal !== undefined && !isGone()) refuse(() => refusal(texts()))
       return
     }
+
     const { uuid: election, provisions, questions, description } = electionOf(session)
     const voter = await session.voter()
     const { status, election: current } = await voter.lookUp({ election, credential: typed })
     if (isGone()) return
+
     const { isOnRoll, isStruckOff, tracker, whyInvalid } = status
     if (hasEndedWithoutResult(status) || (provisions && !takesBallots(current)))
       return await session.restart()
     if (provisions) session.election = Object.assign(current, { questions, description })
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
     if (!isOnRoll) return await refuseUnknown(session, isGone)
+
     const owner = voter.ownerOf(typed)
     if (owner !== session.owner) memory.choices = []
     session.owner = owner
@@ -129,6 +135,7 @@ export async function admit(session: VoterSession, typed: string): Promise<void>
       session.memory = emptyMemory()
       return session.go({ name: 'done' })
     }
+
     fetchCustody(session)
     memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(session))
     memory.isInterrupted = false
@@ -148,26 +155,28 @@ async function refuseUnknown(session: VoterSession, isGone: () => boolean): Prom
   const enrolment = session.enrolment ?? (await session.enrolments?.open(election).catch(() => undefined))
   if (isGone()) return
   session.enrolment = enrolment
-  session.frame.show(() => codeScreen(session, () => session.texts().notOnRoll))
+  session.frame.show(() => drawCodeForm(session, () => session.texts().notOnRoll))
 }
 
 /** Says that somebody has already voted with this code, on paper or online. */
-export function alreadyVotedScreen(session: VoterSession): PageScreen {
+export function drawAlreadyVoted(session: VoterSession): PageScreen {
   const { texts, memory } = session
-  const all = texts()
+  const words = texts()
   if (memory.standing === 'struck-off')
     return {
-      title: all.struckOff,
-      body: [lead(all.struckOffHelp), paragraph(all.struckOffWrong)],
+      title: words.struckOff,
+      body: [lead(words.struckOffHelp), paragraph(words.struckOffWrong)],
     }
   return {
-    title: all.alreadyVoted,
+    title: words.alreadyVoted,
     body: [
-      lead(all.alreadyVotedHelp),
-      !electionOf(session).provisions?.returnCodes && paragraph(all.againUntilEnd),
+      lead(words.alreadyVotedHelp),
+      !electionOf(session).provisions?.returnCodes && paragraph(words.againUntilEnd),
       !isOneBallot(session) &&
-        actions(button(all.change, () => session.go({ name: 'question', place: 0 }), { class: 'secondary' })),
-      paragraph(all.alreadyVotedOther),
+        actions(
+          button(words.change, () => session.go({ name: 'question', place: 0 }), { class: 'secondary' }),
+        ),
+      paragraph(words.alreadyVotedOther),
       session.digits?.reminder(),
     ],
   }

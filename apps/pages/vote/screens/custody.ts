@@ -34,9 +34,9 @@ async function loadCustody(session: VoterSession): Promise<() => CustodyLines> {
 }
 
 /** Returns a place for the warning that one party could read the ballots. The network's answer fills it. */
-export function custodyWarning(papers: readonly VoterSession[]): HTMLElement {
+export function drawCustodyWarning(papers: readonly VoterSession[]): HTMLElement {
   const container = element('div')
-  void allLinesOf(papers).then(({ dangers }) => {
+  void fetchAllLines(papers).then(({ dangers }) => {
     if (dangers.length === 0) return
     container.append(notice('act', joinSentences(dangers)))
     if (container.isConnected) arrangeNotices()
@@ -45,14 +45,14 @@ export function custodyWarning(papers: readonly VoterSession[]): HTMLElement {
 }
 
 /** Draws "Rules and security of this vote", folded. The frame adds the screen's own background. */
-export function rulesAndSecurity(
+export function drawRulesFold(
   session: VoterSession,
   papers: readonly VoterSession[] = [session],
-  rules: readonly ElementChild[] = rulesOf(session),
+  rules: readonly ElementChild[] = drawRules(session),
 ): HTMLElement {
   const custody = element('div')
   const ontoggle = async (): Promise<void> => {
-    const { dangers, facts } = await allLinesOf(papers)
+    const { dangers, facts } = await fetchAllLines(papers)
     custody.replaceChildren(...[...dangers, ...facts].map((line) => paragraph(line)))
   }
   return element(
@@ -65,7 +65,7 @@ export function rulesAndSecurity(
 }
 
 /** Draws an election's changes of plans, its quorum, and whether voters can vote again. */
-export function rulesOf(
+export function drawRules(
   session: VoterSession,
   election: Election = electionOf(session),
 ): readonly ElementChild[] {
@@ -78,13 +78,15 @@ export function rulesOf(
 }
 
 /** Returns the lines of all papers, each line once. */
-async function allLinesOf(papers: readonly VoterSession[]): Promise<CustodyLines> {
-  const all = await Promise.all(papers.map(linesOf))
-  const once = (kind: keyof CustodyLines): readonly string[] => [...new Set(all.flatMap((one) => one[kind]))]
+async function fetchAllLines(papers: readonly VoterSession[]): Promise<CustodyLines> {
+  const linesByPaper = await Promise.all(papers.map(fetchLines))
+  const once = (kind: keyof CustodyLines): readonly string[] => [
+    ...new Set(linesByPaper.flatMap((lines) => lines[kind])),
+  ]
   return { dangers: once('dangers'), facts: once('facts') }
 }
 
-function linesOf(session: VoterSession): Promise<CustodyLines> {
+function fetchLines(session: VoterSession): Promise<CustodyLines> {
   fetchCustody(session)
   return session.memory.custody!.then(
     (lines) => lines(),

@@ -11,7 +11,7 @@ import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import type { ArrivedBallot } from '../receipts.ts'
 import { electionOf, isOneBallot, removeReceipt, type VoterSession, type VoteStep } from '../session.ts'
-import { actions, folded, paragraph, reasonLine } from './parts.ts'
+import { actions, drawReason, folded, paragraph } from './parts.ts'
 import { type ReceiptState, receiptStateOf } from './receipt.ts'
 import { drawTracker } from './tracker.ts'
 
@@ -28,7 +28,7 @@ interface Finding {
 const findings = new WeakMap<VoteStep, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
-export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageScreen {
+export function drawDone(session: VoterSession, arrival: ArrivedBallot): PageScreen {
   const texts = session.texts()
   const election = electionOf(session)
   const { name } = election
@@ -38,27 +38,30 @@ export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageS
   const save =
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
-  const { verdict, error } = findingOf(session, arrival)
+
+  const { verdict, error } = resolveFinding(session, arrival)
   const counts = verdict === 'counts'
   const isVoting = counts && takesBallots(election)
   const canChange = isVoting && !isOneBallot(session)
   const reminder = session.digits?.reminder()
   const isDone = counts && !reminder
+
   const title = isDone ? texts.done : texts[verdict ?? 'receipt']
-  const open = error === undefined ? texts.checking : errorText(error, session.common())
-  const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
+  const pendingText = error === undefined ? texts.checking : errorText(error, session.common())
+  const help = verdict === undefined ? pendingText : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
   // After a cancellation, read the election again, because it may have a corrected copy.
   const toStart = verdict === 'cancelled' ? session.restart : (): void => session.go({ name: 'start' })
+
   return {
     title,
     body: [
       element('div', { class: isDone && 'done' }, element('h1', {}, title), paragraph(help)),
       (counts || verdict === undefined) && reminder,
       verdict === 'replaced' && paragraph(texts.replacedWrong),
-      reasonLine(session, election.cancelled?.reason),
+      drawReason(session, election.cancelled?.reason),
       verdict !== undefined && element('h2', {}, texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
-      facts([
+      drawFacts([
         [texts.election, userText(name)],
         [texts.arrived, session.time(arrival.time)],
         [texts.tracker, ...drawTracker(session, arrival.tracker)],
@@ -90,22 +93,23 @@ export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageS
  * Returns whether the ballot counts, as far as the page knows. Asks the network once, unless the ballot has
  * just arrived.
  */
-function findingOf(session: VoterSession, arrival: ArrivedBallot): Finding {
+function resolveFinding(session: VoterSession, arrival: ArrivedBallot): Finding {
   const { step, memory } = session
   const known = findings.get(step)
   if (known !== undefined) return known
+
   const first: Finding = memory.hasJustArrived === true ? { verdict: 'counts' } : {}
   memory.hasJustArrived = false
   findings.set(step, first)
   if (first.verdict === undefined)
-    void ask(session, arrival).then((finding) => {
+    void fetchFinding(session, arrival).then((finding) => {
       findings.set(step, finding)
-      if (session.step === step) session.frame.show(() => doneScreen(session, arrival))
+      if (session.step === step) session.frame.show(() => drawDone(session, arrival))
     })
   return first
 }
 
-async function ask(session: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
+async function fetchFinding(session: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
   const election = electionOf(session).uuid
   try {
     const voter = await session.voter()
@@ -128,7 +132,7 @@ function remove(session: VoterSession): void {
 }
 
 /** Draws a list of names and values. */
-function facts(rows: readonly (readonly [name: string, ...value: ElementChild[]])[]): HTMLElement {
+function drawFacts(rows: readonly (readonly [name: string, ...value: ElementChild[]])[]): HTMLElement {
   return element(
     'dl',
     { class: 'facts' },

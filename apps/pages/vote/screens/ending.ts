@@ -10,7 +10,7 @@ import { electionOf, networkTime, type VoterSession } from '../session.ts'
 const SOON_MS = 30 * 60_000
 
 /** Returns the warning if voting closes soon. */
-export function endsSoon(session: VoterSession): HTMLElement | undefined {
+export function drawEndsSoon(session: VoterSession): HTMLElement | undefined {
   const { closesAt, series } = electionOf(session)
   // The chair closes a motion by hand, so its planned closing would mislead.
   if (series?.kind === 'meeting' || closesAt - networkTime(session) > SOON_MS) return undefined

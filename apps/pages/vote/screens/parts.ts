@@ -19,25 +19,25 @@ export const actions = (...content: readonly ElementChild[]): HTMLElement =>
   element('div', { class: 'actions' }, ...content)
 
 /** Shows the reason for a change as the text of its author. */
-export function reasonLine({ texts }: VoterSession, reason: string | undefined): ElementChild {
+export function drawReason({ texts }: VoterSession, reason: string | undefined): ElementChild {
   return reason !== undefined && paragraph(texts().reason, ' ', userText(reason))
 }
 
 /** Returns the address of the observers' page, for one election if its id is given. */
-export function resultsOf(uuid?: string): string {
+export function resultsAddress(uuid?: string): string {
   return uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
 }
 
 /** Draws the button that leads to the result of an election or a series. */
-export function resultButton({ texts }: VoterSession, id: string): HTMLElement {
-  return actions(element('a', { class: 'button', href: resultsOf(id) }, texts().toResult))
+export function drawResultButton({ texts }: VoterSession, id: string): HTMLElement {
+  return actions(element('a', { class: 'button', href: resultsAddress(id) }, texts().toResult))
 }
 
 /**
  * Says how many voters have an online ballot that counts, or only the size of the roll if none has. `paper`
  * names the ballot paper, because each paper has its own roll.
  */
-export function turnoutLine(
+export function drawTurnout(
   session: VoterSession,
   { voted, voters }: Election,
   paper?: string,
@@ -56,13 +56,13 @@ export function turnoutLine(
 }
 
 /** Draws the buttons of a form: one submits it, and one leads back. */
-export function formActions({ texts }: VoterSession, submit: string = texts().next): HTMLElement {
+export function drawFormActions({ texts }: VoterSession, submit: string = texts().next): HTMLElement {
   const back = button(texts().back, () => history.back(), { class: 'plain' })
   return actions(element('button', {}, submit), back)
 }
 
 /** Returns the screen of a form. If there is a mistake, the title says so, and its summary gets the focus. */
-export function formScreen(
+export function drawFormScreen(
   session: VoterSession,
   title: string,
   mistake: FieldError | undefined,

@@ -10,11 +10,11 @@ import { button, element, form, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
 import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
-import { type QuestionContext, type QuestionRenderer, rowsOf } from '../kinds/kind.ts'
+import { drawRows, type QuestionContext, type QuestionRenderer } from '../kinds/kind.ts'
 import { electionOf, forgetBallot, type TextPicker, type VoterSession, type VoteStep } from '../session.ts'
-import { rulesAndSecurity } from './custody.ts'
-import { endsSoon } from './ending.ts'
-import { formActions, formScreen, strong } from './parts.ts'
+import { drawRulesFold } from './custody.ts'
+import { drawEndsSoon } from './ending.ts'
+import { drawFormActions, drawFormScreen, strong } from './parts.ts'
 
 type QuestionStep = Extract<VoteStep, { readonly name: 'question' }>
 
@@ -29,7 +29,7 @@ interface Mistake {
 }
 
 /** Draws a question. An error message is shown only after the voter has tried to continue. */
-export function questionScreen(session: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
+export function drawQuestion(session: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
   const texts = session.texts()
   const { questions } = electionOf(session)
   const question = questions[step.place]!
@@ -41,15 +41,22 @@ export function questionScreen(session: VoterSession, step: QuestionStep, mistak
     number && element('span', { class: 'place' }, number, ' '),
     linked(question.question),
   )
+
   const wrong = mistake?.say(texts)
   const kind = session.kinds?.of(question)
-  const context = askingOf(session, step, mistake !== undefined)
+  const context = createContext(session, step, mistake !== undefined)
   const clear = button(texts.clear, () => takeBack(session, step), { id: 'clear', class: 'plain' })
   const task = kind?.hint(question) ?? session.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
   const answerRow = (answer: string, index: number): HTMLElement => {
     const cost = session.rules?.cost(step.place, index)
-    return row(session, step, index, cost ? element('span', {}, userText(answer), cost) : userText(answer))
+    return drawRow(
+      session,
+      step,
+      index,
+      cost ? element('span', {}, userText(answer), cost) : userText(answer),
+    )
   }
+
   const fieldset = element(
     'fieldset',
     { 'aria-describedby': wrong ? 'range mistake' : 'range' },
@@ -63,30 +70,35 @@ export function questionScreen(session: VoterSession, step: QuestionStep, mistak
     ...(session.appearance?.notes(step.place) ?? []),
     session.notices?.withdrawals(step.place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
-    ...(kind?.controls?.(context) ?? rowsOf(context, answerRow)),
+    ...(kind?.controls?.(context) ?? drawRows(context, answerRow)),
     ...(blank
-      ? [element('p', { class: 'or' }, texts.or), row(session, step, BLANK, element('span', {}, texts.blank))]
+      ? [
+          element('p', { class: 'or' }, texts.or),
+          drawRow(session, step, BLANK, element('span', {}, texts.blank)),
+        ]
       : []),
   )
+
   const fields = form(
-    () => next(session, step),
+    () => goOn(session, step),
     fieldset,
     session.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     ...(kind?.below?.(context) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
-    formActions(session),
+    drawFormActions(session),
     session.rules?.counting(step.place),
-    question.kind === 'numbers' && rulesAndSecurity(session),
+    question.kind === 'numbers' && drawRulesFold(session),
     session.appearance?.progress(step.place),
   )
+
   session.notices?.mark(step.place, fields)
   show(session, step, fields)
   const title = number ? `${question.question} – ${number}` : question.question
-  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(session), fields] }
-  return formScreen(session, title, { text: wrong, field: mistake.field }, [fields])
+  if (mistake === undefined || wrong === undefined) return { title, body: [drawEndsSoon(session), fields] }
+  return drawFormScreen(session, title, { text: wrong, field: mistake.field }, [fields])
 }
 
-function row(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
+function drawRow(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
   const type = isSingle(electionOf(session).questions[step.place]!) ? 'radio' : 'checkbox'
   const input = element('input', {
     id: idOf(index),
@@ -99,7 +111,7 @@ function row(session: VoterSession, step: QuestionStep, index: number, text: HTM
 }
 
 /** Returns the question in the form that `kinds/` uses. */
-function askingOf(session: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
+function createContext(session: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
   return {
     question: electionOf(session).questions[step.place]!,
     isRefused,
@@ -129,8 +141,9 @@ function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): Vo
 function choose(session: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
   const question = electionOf(session).questions[step.place]!
   const before = choiceFor(session, step)
-  const after = chosen(question, before, index, isChosen)
+  const after = applyTick(question, before, index, isChosen)
   keep(session, step, after)
+
   const texts = session.texts()
   if (isSingle(question)) return
   if (after.isBlank && before.answers.length > 0) session.frame.say(texts.blankChosen)
@@ -143,9 +156,14 @@ function choose(session: VoterSession, step: QuestionStep, index: number, isChos
 }
 
 /** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
-function chosen(question: Question, { answers }: VoterChoice, index: number, isChosen: boolean): VoterChoice {
+function applyTick(
+  question: Question,
+  { answers }: VoterChoice,
+  index: number,
+  isChosen: boolean,
+): VoterChoice {
   if (index === BLANK) return { answers: [], isBlank: isChosen }
-  const others = isSingle(question) ? [] : answers.filter((one) => one !== index)
+  const others = isSingle(question) ? [] : answers.filter((other) => other !== index)
   return { answers: isChosen ? [...others, index].sort((a, b) => a - b) : others, isBlank: false }
 }
 
@@ -167,13 +185,15 @@ function show(session: VoterSession, step: QuestionStep, root: ParentNode): void
     const index = Number(input.value)
     input.checked = index === BLANK ? choice.isBlank : choice.answers.includes(index)
   }
+
   const clear = root.querySelector<HTMLElement>('#clear')
   if (clear !== null) clear.hidden = isSkipped(choice)
   const count = root.querySelector('#count')
   if (count !== null) count.textContent = countText(session, question, choice)
   const sum = root.querySelector('#sum')
   if (sum !== null) sum.textContent = session.rules?.sum(step.place, choice) ?? ''
-  session.kinds?.of(question)?.show?.(askingOf(session, step), root)
+
+  session.kinds?.of(question)?.show?.(createContext(session, step), root)
 }
 
 function countText(session: VoterSession, { max }: Question, { answers }: VoterChoice): string {
@@ -187,7 +207,7 @@ function takeBack(session: VoterSession, step: QuestionStep): void {
   session.frame.say(session.texts().cleared)
 }
 
-function next(session: VoterSession, step: QuestionStep): void {
+function goOn(session: VoterSession, step: QuestionStep): void {
   const { questions } = electionOf(session)
   const question = questions[step.place]!
   const choice = choiceFor(session, step)
@@ -200,11 +220,10 @@ function next(session: VoterSession, step: QuestionStep): void {
     const say: TextPicker = (texts) =>
       mistake()?.text ??
       (excess.kind === 'too-few' ? texts.tooFew({ min }) : texts.tooMany({ max, chosen: excess.chosen }))
-    session.frame.show(() =>
-      questionScreen(session, step, { say, field: mistake()?.field ?? idOf(order[0]!) }),
-    )
+    session.frame.show(() => drawQuestion(session, step, { say, field: mistake()?.field ?? idOf(order[0]!) }))
     return
   }
+
   const isLast = step.place + 1 === questions.length
   session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
 }

@@ -12,26 +12,32 @@ import type { PageScreen } from '../../parts/frame.ts'
 import { allTranslations, setTranslations } from '../../parts/original.ts'
 import { searchVotes } from '../search.ts'
 import { isOneBallot, type TextPicker, type VoterSession } from '../session.ts'
-import { typoIn, typoText } from '../typing.ts'
-import { admit, codeField, codeLabel } from './code.ts'
-import { actions, formScreen, lead, paragraph, strong } from './parts.ts'
+import { describeTypo, findTypo } from '../typing.ts'
+import { admit, drawCodeField, drawCodeLabel } from './code.ts'
+import { actions, drawFormScreen, lead, paragraph, strong } from './parts.ts'
 
 /** An error message, and the field that it belongs to. */
-interface Wrong {
+interface Mistake {
   readonly field: 'receipt-text' | 'code'
   readonly say: TextPicker
 }
 
 /** Asks for a receipt or for the voting code. */
-export function receiptScreen(session: VoterSession, wrong?: Wrong): PageScreen {
+export function drawReceiptForm(session: VoterSession, wrong?: Mistake): PageScreen {
   const { election, memory } = session
   const texts = session.texts()
   const text = wrong?.say(texts)
-  const own = session.guide
+  const storedReceipt = session.guide
     ? undefined
     : session.ownBallots.of(election?.uuid ?? '', session.owner)?.arrived?.receipt
-  const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
-  const part = (label: string, act: () => unknown, ...content: readonly ElementChild[]): HTMLElement => {
+  const mistakeAt = (field: Mistake['field']): string | undefined =>
+    wrong?.field === field ? text : undefined
+
+  const drawCheckForm = (
+    label: string,
+    act: () => unknown,
+    ...content: readonly ElementChild[]
+  ): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
     const check = (): unknown => {
       progress.hidden = false
@@ -40,6 +46,7 @@ export function receiptScreen(session: VoterSession, wrong?: Wrong): PageScreen 
     }
     return form(check, ...content, progress, actions(element('button', {}, label)))
   }
+
   const file = element('input', { id: 'receipt-file', type: 'file' })
   const receiptMistake = mistakeAt('receipt-text')
   const pasted = element('textarea', {
@@ -55,12 +62,14 @@ export function receiptScreen(session: VoterSession, wrong?: Wrong): PageScreen 
     },
   })
   pasted.value = memory.receipt ?? ''
+
   const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
   const body = [
     element('h1', {}, texts.check),
-    own !== undefined && part(texts.onThisDevice, () => checkReceipt(session, own)),
+    storedReceipt !== undefined &&
+      drawCheckForm(texts.onThisDevice, () => checkReceipt(session, storedReceipt)),
     element('h2', {}, texts.byReceipt),
-    part(
+    drawCheckForm(
       texts.checkNow,
       async () => checkReceipt(session, (await file.files?.[0]?.text()) ?? pasted.value),
       receiptMistake !== undefined &&
@@ -71,35 +80,37 @@ export function receiptScreen(session: VoterSession, wrong?: Wrong): PageScreen 
       pasted,
     ),
     element('h2', {}, texts.byCode),
-    part(
+    drawCheckForm(
       texts.checkNow,
       () => checkCode(session, memory.typed),
-      ...codeField(session, codeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
+      ...drawCodeField(session, drawCodeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  return formScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
+  return drawFormScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
 }
 
 async function checkReceipt(session: VoterSession, text: string): Promise<void> {
   const refuse = (say: TextPicker): void =>
-    session.frame.show(() => receiptScreen(session, { field: 'receipt-text', say }))
+    session.frame.show(() => drawReceiptForm(session, { field: 'receipt-text', say }))
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
+
   const { step } = session
   try {
     const voter = await session.voter()
     const receipts = voter.splitReceipts?.(text) ?? [text]
     if (receipts.length > 1) {
       const checked: CheckedPaper[] = []
-      const shown = allTranslations()
+      const pageTranslations = allTranslations()
       for (const receipt of receipts) {
         const standing = await voter.check(receipt)
         const { name } = await voter.election(standing.election)
         checked.push({ name, translations: allTranslations(), kind: receiptStateOf(standing) })
-        setTranslations(shown)
+        setTranslations(pageTranslations)
       }
-      if (session.step === step) session.frame.show(() => answers(session, checked))
+      if (session.step === step) session.frame.show(() => drawVerdicts(session, checked))
       return
     }
+
     // A tracking number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
     const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
@@ -108,7 +119,7 @@ async function checkReceipt(session: VoterSession, text: string): Promise<void> 
           return found.isOnBoard ? found : undefined
         })
       : await voter.check(receipts[0]!)
-    if (session.step === step) session.frame.show(() => answer(session, receiptStateOf(standing)))
+    if (session.step === step) session.frame.show(() => drawVerdict(session, receiptStateOf(standing)))
   } catch (error) {
     if (session.step === step) refuse(() => errorText(error, session.common()))
   }
@@ -116,24 +127,26 @@ async function checkReceipt(session: VoterSession, text: string): Promise<void> 
 
 async function checkCode(session: VoterSession, credential: string): Promise<void> {
   const refuse = (say: TextPicker): void =>
-    session.frame.show(() => receiptScreen(session, { field: 'code', say }))
-  const typo = typoIn(credential)
-  if (typo !== undefined) return refuse((texts) => typoText(texts, typo))
+    session.frame.show(() => drawReceiptForm(session, { field: 'code', say }))
+  const typo = findTypo(credential)
+  if (typo !== undefined) return refuse((texts) => describeTypo(texts, typo))
   // The overview of a series shows the ballots of all its papers.
   if (session.guide !== undefined) return admit(session, credential)
+
   const { step } = session
   try {
-    const found = await searchVotes(session, async (voter, election) => {
+    const ballot = await searchVotes(session, async (voter, election) => {
       const ballot = await voter.ballotOf({ election, credential })
       return ballot.isOnRoll || ballot.whyInvalid ? ballot : undefined
     })
+
     if (session.step !== step) return
-    if (found === undefined) return refuse((texts) => texts.notOnRoll)
-    const { isStruckOff, tracker, whyInvalid } = found
+    if (ballot === undefined) return refuse((texts) => texts.notOnRoll)
+    const { isStruckOff, tracker, whyInvalid } = ballot
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
     session.frame.show(() =>
-      answer(session, hasEndedWithoutResult(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind),
+      drawVerdict(session, hasEndedWithoutResult(ballot) ? 'cancelled' : ballot.isSealed ? 'sealed' : kind),
     )
   } catch (error) {
     if (session.step === step) refuse(() => errorText(error, session.common()))
@@ -167,7 +180,7 @@ interface CheckedPaper {
 }
 
 /** Shows a verdict for each receipt of a file. */
-function answers(session: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
+function drawVerdicts(session: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
   const texts = session.texts()
   const section = ({ name, translations, kind }: CheckedPaper): HTMLElement =>
     element(
@@ -178,6 +191,7 @@ function answers(session: VoterSession, checked: readonly CheckedPaper[]): PageS
       kind !== 'counts' && paragraph(texts[`${kind}Help`]),
       kind === 'replaced' && paragraph(texts.replacedWrong),
     )
+
   return {
     title: texts.receipt,
     body: [
@@ -193,7 +207,7 @@ function answers(session: VoterSession, checked: readonly CheckedPaper[]): PageS
 
 type Answer = ReceiptState | 'noBallot' | 'codeCounts'
 
-function answer(session: VoterSession, kind: Answer): PageScreen {
+function drawVerdict(session: VoterSession, kind: Answer): PageScreen {
   const texts = session.texts()
   const { election } = session
   const canReplace = !isOneBallot(session) && (kind === 'replaced' || kind === 'codeCounts')
@@ -201,6 +215,7 @@ function answer(session: VoterSession, kind: Answer): PageScreen {
     election !== undefined &&
     takesBallots(election) &&
     (canReplace || kind === 'missing' || kind === 'noBallot')
+
   return {
     title: texts[kind],
     body: [

@@ -22,23 +22,23 @@ import {
 } from '../session.ts'
 import { plainCode } from '../typing.ts'
 import { admit } from './code.ts'
-import { rulesAndSecurity, rulesOf } from './custody.ts'
+import { drawRules, drawRulesFold } from './custody.ts'
 import {
   actions,
+  drawReason,
+  drawResultButton,
+  drawTurnout,
   lead,
   paragraph,
-  reasonLine,
-  resultButton,
-  resultsOf,
+  resultsAddress,
   strong,
-  turnoutLine,
 } from './parts.ts'
 
 /**
  * Returns the screen that is shown while the client loads. It already asks for the letter, unless the site
  * has enrolment servers, because voters who log in have no letter.
  */
-export function openingScreen({ texts, enrolments }: VoterSession): PageScreen {
+export function drawOpening({ texts, enrolments }: VoterSession): PageScreen {
   const { title, needLetter, opening } = texts()
   return {
     title,
@@ -47,7 +47,7 @@ export function openingScreen({ texts, enrolments }: VoterSession): PageScreen {
 }
 
 /** Shows an error that occurred before the voter could begin. */
-export function failureScreen(
+export function drawFailure(
   { texts, common, begin }: VoterSession,
   error: unknown,
   again: () => unknown,
@@ -66,7 +66,7 @@ export function failureScreen(
 }
 
 /** Lets the voter choose among several elections, or says that there is none. */
-export function listScreen(session: VoterSession): PageScreen {
+export function drawList(session: VoterSession): PageScreen {
   const { elections, texts } = session
   const open = (uuid: string): Promise<void> => {
     // Duplicate the history entry. The election's start screen replaces the copy, so that Back leads to the
@@ -80,19 +80,20 @@ export function listScreen(session: VoterSession): PageScreen {
       {},
       button(name, () => open(uuid), { class: 'plain', dir: 'auto', translate: 'no' }),
     )
+
   return elections.length === 0
     ? {
         title: texts().noVote,
-        body: [lead(texts().noVoteHelp), otherLinks(session)],
+        body: [lead(texts().noVoteHelp), drawOtherLinks(session)],
       }
     : {
         title: texts().chooseVote,
-        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherLinks(session)],
+        body: [element('ul', { class: 'rows' }, ...elections.map(row)), drawOtherLinks(session)],
       }
 }
 
 /** Shows the start screen, in any status. One election of a series speaks for all of them. */
-export function startScreen(session: VoterSession): PageScreen {
+export function drawStart(session: VoterSession): PageScreen {
   const { enrolment, notices, guide } = session
   const election = guide?.leading ?? electionOf(session)
   const { name } = guide ?? election
@@ -110,11 +111,11 @@ export function startScreen(session: VoterSession): PageScreen {
       element('h1', {}, userText(name)),
       again && notice('act', again),
       ...(ownState ?? drawState(session, election)),
-      isCounting && actions(checkButton(session)),
+      isCounting && actions(drawCheckButton(session)),
       description !== '' && prose(description),
       enrolment?.end(),
-      rulesAndSecurity(session, [session], rulesOf(session, election)),
-      otherLinks(session, !isCounting),
+      drawRulesFold(session, [session], drawRules(session, election)),
+      drawOtherLinks(session, !isCounting),
     ],
   }
 }
@@ -122,7 +123,7 @@ export function startScreen(session: VoterSession): PageScreen {
 function drawState(session: VoterSession, election: Election): readonly ElementChild[] {
   const texts = session.texts()
   const { uuid, name, opensAt, closesAt, cancelled } = election
-  const turnout = turnoutLine(session, election, session.guide && name)
+  const turnout = drawTurnout(session, election, session.guide && name)
 
   const [waiting, ...reasons] = session.notices?.waiting(election) ?? []
   if (waiting) return [waiting, turnout, ...reasons]
@@ -137,11 +138,11 @@ function drawState(session: VoterSession, election: Election): readonly ElementC
         turnout,
       ]
     case 'open':
-      return openState(session, election, turnout)
+      return drawOpenState(session, election, turnout)
     case 'abandoned':
       return [lead(texts.abandoned), paragraph(texts.abandonedHelp), session.count?.(election)]
     case 'cancelled':
-      return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(session, cancelled?.reason)]
+      return [lead(texts.cancelled), paragraph(texts.cancelledHelp), drawReason(session, cancelled?.reason)]
     case 'failed':
       return [ended, session.count?.(election), paragraph(texts.cancelledHelp)]
     case 'tallied':
@@ -150,8 +151,8 @@ function drawState(session: VoterSession, election: Election): readonly ElementC
         ended,
         turnout,
         session.count?.(election),
-        resultButton(session, session.guide?.id ?? uuid),
-        otherVote(session),
+        drawResultButton(session, session.guide?.id ?? uuid),
+        drawOtherVote(session),
       ]
     case 'on-hold':
     case 'closed':
@@ -162,7 +163,7 @@ function drawState(session: VoterSession, election: Election): readonly ElementC
 }
 
 /** Leads to the current elections. A reload does not, because the tab keeps its election. */
-function otherVote(session: VoterSession): HTMLElement {
+function drawOtherVote(session: VoterSession): HTMLElement {
   const leave = (): Promise<void> => {
     session.memory = emptyMemory()
     session.owner = undefined
@@ -172,7 +173,7 @@ function otherVote(session: VoterSession): HTMLElement {
   return paragraph(button(session.texts().otherVote, leave, { class: 'plain' }))
 }
 
-function openState(
+function drawOpenState(
   session: VoterSession,
   election: Election,
   turnout: ElementChild,
@@ -189,8 +190,9 @@ function openState(
   const until = texts.until({ time: session.time(election.closesAt) })
 
   return [
-    hasOtherLink(session) && keyInstead(session),
-    ...(guide?.drawPanels() ?? (own === undefined ? unclaimedPanels(session) : ownPanels(session, own))),
+    hasOtherLink(session) && drawKeyOffer(session),
+    ...(guide?.drawPanels() ??
+      (own === undefined ? drawUnclaimedPanels(session) : drawOwnPanels(session, own))),
     memory.isInterrupted === true &&
       stored?.sent === undefined &&
       notice(
@@ -229,7 +231,7 @@ function hasOtherLink({ election, enrolment, memory }: VoterSession): boolean {
  * Offers to use the key on this device instead of the link's code. Anybody can make a link, so a link must
  * not hide the stored key.
  */
-function keyInstead(session: VoterSession): HTMLElement {
+function drawKeyOffer(session: VoterSession): HTMLElement {
   const { otherLink, useKey } = session.texts()
   const forgetLink = (): Promise<void> => {
     session.memory = emptyMemory()
@@ -240,7 +242,10 @@ function keyInstead(session: VoterSession): HTMLElement {
 }
 
 /** Shows the state of the ballots that this voter cast on this device. */
-function ownPanels({ texts, digits }: VoterSession, { sent, arrived }: OwnBallot): readonly ElementChild[] {
+function drawOwnPanels(
+  { texts, digits }: VoterSession,
+  { sent, arrived }: OwnBallot,
+): readonly ElementChild[] {
   const { notArrived, notArrivedHelp, votedHere } = texts()
   return [
     sent !== undefined && notice('act', element('h2', {}, notArrived), paragraph(notArrivedHelp)),
@@ -250,7 +255,7 @@ function ownPanels({ texts, digits }: VoterSession, { sent, arrived }: OwnBallot
 }
 
 /** Shows the state of ballots on this device that may belong to another voter. */
-function unclaimedPanels(session: VoterSession): readonly ElementChild[] {
+function drawUnclaimedPanels(session: VoterSession): readonly ElementChild[] {
   const { notArrivedHere, somebodyVoted, thatWasMe } = session.texts()
   const { uuid } = electionOf(session)
   const { ownBallots, owner } = session
@@ -266,15 +271,15 @@ function unclaimedPanels(session: VoterSession): readonly ElementChild[] {
   ]
 }
 
-function checkButton(session: VoterSession, style?: 'plain'): HTMLElement {
+function drawCheckButton(session: VoterSession, style?: 'plain'): HTMLElement {
   return button(session.texts().check, () => session.go({ name: 'receipt' }), { class: style })
 }
 
-function otherLinks(session: VoterSession, hasCheck = true): HTMLElement {
+function drawOtherLinks(session: VoterSession, hasCheck = true): HTMLElement {
   return element(
     'ul',
     { class: 'links' },
-    hasCheck && element('li', {}, checkButton(session, 'plain')),
-    element('li', {}, element('a', { href: resultsOf() }, session.texts().results)),
+    hasCheck && element('li', {}, drawCheckButton(session, 'plain')),
+    element('li', {}, element('a', { href: resultsAddress() }, session.texts().results)),
   )
 }

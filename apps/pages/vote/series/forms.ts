@@ -7,7 +7,7 @@ import { button, element, userText } from '../../parts/element.ts'
 import type { DrawScreen, PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
-import { firstUnfinished } from '../choices.ts'
+import { findUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { paragraph } from '../screens/parts.ts'
@@ -28,10 +28,12 @@ export async function fillIn(
     progress.wanted = wanted
     return session.go({ name: 'code' })
   }
+
   const forms = await Promise.all(
     papers.filter(wanted).map((paper) => openForm(context, progress, paper, code)),
   )
   if (session.step !== step || progress.ending.signal.aborted) return
+
   Object.assign(progress, { forms, isReviewed: false, trouble: undefined })
   session.memory = { ...emptyMemory(), typed: code, isAdmitted: true }
   session.go(questionOf(forms[0]!))
@@ -47,8 +49,9 @@ async function openForm(
   // These three parts draw the election of the session for which they were loaded.
   const { rules, notices, appearance, ...shared } = session
   // The choices stay if the voter has only gone back to an earlier screen.
-  const { choices = [], orders } = formOf(progress, election.uuid)?.view.memory ?? {}
+  const { choices = [], orders } = findForm(progress, election.uuid)?.view.memory ?? {}
   const standing = status.tracker === undefined ? undefined : 'voted'
+
   const view: VoterSession = {
     ...shared,
     election,
@@ -64,13 +67,14 @@ async function openForm(
     texts: () => ({ ...session.usualTexts(), ...view.notices?.wording() }),
     frame: {
       ...session.frame,
-      show: (draw) => session.frame.show(() => onPaper(context, progress, form, draw)),
+      show: (draw) => session.frame.show(() => drawOnPaper(context, progress, form, draw)),
     },
     go: (step) => {
       form.isSkipped = false
       session.go(step.name === 'question' ? { ...step, paper: election.uuid } : stepAfter(progress, form))
     },
   }
+
   const form: PaperForm = { election, view, isSkipped: false }
   await loadScripts(view, voter, election)
   fetchCustody(view)
@@ -89,7 +93,7 @@ export function listForms({ progress }: SeriesContext): ReturnType<SeriesGuide['
   )
 }
 
-export function formOf(progress: VoterProgress, uuid: string | undefined): PaperForm | undefined {
+export function findForm(progress: VoterProgress, uuid: string | undefined): PaperForm | undefined {
   return remainingForms(progress).find(({ election }) => election.uuid === uuid)
 }
 
@@ -103,19 +107,22 @@ function stepAfter({ forms, isReviewed }: VoterProgress, form: PaperForm): VoteS
 }
 
 /** Returns a question or the review if the page has the data for it, or else another step. */
-export function possibleStep({ session, progress }: SeriesContext, step: VoteStep): VoteStep | undefined {
+export function choosePossibleStep(
+  { session, progress }: SeriesContext,
+  step: VoteStep,
+): VoteStep | undefined {
   if (step.name !== 'question' && step.name !== 'check') return undefined
   if (progress === undefined || !session.memory.isAdmitted) return { name: 'done' }
-  if (step.name === 'question' && formOf(progress, step.paper) !== undefined) return step
+  if (step.name === 'question' && findForm(progress, step.paper) !== undefined) return step
   for (const form of remainingForms(progress).filter(({ isSkipped }) => !isSkipped)) {
-    const open = firstUnfinished(form.election.questions, form.view.memory.choices)
+    const open = findUnfinished(form.election.questions, form.view.memory.choices)
     if (open !== -1) return questionOf(form, open)
   }
   return step.name === 'check' ? step : { name: 'check' }
 }
 
 /** Draws an ordinary screen for a ballot paper. Adds the paper's name, and a way to skip it. */
-export function onPaper(
+export function drawOnPaper(
   { session, texts, leading }: SeriesContext,
   progress: VoterProgress,
   form: PaperForm,
@@ -127,17 +134,19 @@ export function onPaper(
   const { name, description } = election
   translateAs([election])
   const screen = draw()
+
   const isFirst = step.name === 'question' && step.place === 0
   // The start screen has shown the description of the leading paper.
   const isNew =
     description !== leading.description &&
-    forms.find((one) => one.election.description === description) === form
+    forms.find((other) => other.election.description === description) === form
   const again = isFirst && view.memory.standing === undefined && view.notices?.voteAgain(election)
   const number = forms.length > 1 && texts().paper({ place: forms.indexOf(form) + 1, all: forms.length })
   const skip = (): void => {
     form.isSkipped = true
     session.go(stepAfter(progress, form))
   }
+
   return {
     ...screen,
     above: [

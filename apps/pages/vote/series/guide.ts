@@ -9,8 +9,8 @@ import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
 import { addCount, addDigits } from '../reading.ts'
-import { questionScreen } from '../screens/question.ts'
-import { startScreen } from '../screens/start.ts'
+import { drawQuestion } from '../screens/question.ts'
+import { drawStart } from '../screens/start.ts'
 import {
   emptyMemory,
   type SeriesGuide,
@@ -18,20 +18,20 @@ import {
   type VoterSession,
   type VoteStep,
 } from '../session.ts'
-import { fillIn, formOf, listForms, onPaper, possibleStep } from './forms.ts'
+import { choosePossibleStep, drawOnPaper, fillIn, findForm, listForms } from './forms.ts'
 import { fetchLeading } from './leading.ts'
 import { follow, steer } from './meeting.ts'
-import { overviewScreen } from './overview.ts'
+import { drawOverview } from './overview.ts'
 import { translateAs } from './parts.ts'
 import { resume, sendStored } from './resume.ts'
-import { reviewScreen } from './review.ts'
-import { drawMeeting, drawPanels, onMotion } from './screens.ts'
-import { castRest, sendingScreen } from './sending.ts'
+import { drawPapersReview } from './review.ts'
+import { drawMeeting, drawOnMotion, drawPanels } from './screens.ts'
+import { castRest, drawSending } from './sending.ts'
 import {
   canVote,
+  createProgress,
   isDue,
   isPending,
-  newProgress,
   ownCounts,
   type SeriesClient,
   type SeriesContext,
@@ -64,7 +64,7 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
     forms: () => listForms(context),
     admit: (code, isGone) => admit(context, code, isGone),
     resume: (step) => resume(context, step),
-    possible: (step) => (context.isMeeting ? undefined : possibleStep(context, step)),
+    possible: (step) => (context.isMeeting ? undefined : choosePossibleStep(context, step)),
     cast: async () =>
       context.isMeeting ? castNow(session) : context.progress && castRest(context, context.progress),
     draw: (step, ordinary) => draw(context, step, ordinary),
@@ -102,14 +102,15 @@ function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen
   const elections = progress?.papers?.map(({ election }) => election) ?? []
   if (!context.isMeeting && progress !== undefined)
     translateAs([...elections, context.leading, context.first])
+
   if (step.name === 'code' || step.name === 'receipt') return ordinary()
-  if (step.name === 'start' || progress === undefined) return startScreen(session)
-  if (step.name === 'done') return session.digits?.screen(elections) ?? overviewScreen(context, progress)
-  if (context.isMeeting) return onMotion(context, progress, ordinary())
-  if (step.name === 'casting') return sendingScreen(context, progress)
-  if (step.name !== 'question') return reviewScreen(context, progress)
-  const form = formOf(progress, step.paper)!
-  return onPaper(context, progress, form, () => questionScreen(form.view, step))
+  if (step.name === 'start' || progress === undefined) return drawStart(session)
+  if (step.name === 'done') return session.digits?.screen(elections) ?? drawOverview(context, progress)
+  if (context.isMeeting) return drawOnMotion(context, progress, ordinary())
+  if (step.name === 'casting') return drawSending(context, progress)
+  if (step.name !== 'question') return drawPapersReview(context, progress)
+  const form = findForm(progress, step.paper)!
+  return drawOnPaper(context, progress, form, () => drawQuestion(form.view, step))
 }
 
 function stop(context: SeriesContext): void {
@@ -128,32 +129,37 @@ async function admit(
   const member = isMeeting
     ? await voter.ballotOf({ election: context.first.uuid, credential: code })
     : undefined
-  let found = isMeeting ? undefined : await voter.papers(letter)
-  const why = (member ?? found)?.whyInvalid
+  let lookedUp = isMeeting ? undefined : await voter.papers(letter)
+
+  const why = (member ?? lookedUp)?.whyInvalid
   if (why !== undefined) return (texts) => texts.invalid[why]
-  if (member?.isOnRoll === false || found?.papers.length === 0) {
-    const isUnready = found === undefined ? isDraft(member) : found.unready > 0
+  if (member?.isOnRoll === false || lookedUp?.papers.length === 0) {
+    const isUnready = lookedUp === undefined ? isDraft(member) : lookedUp.unready > 0
     return (texts) => (isUnready ? context.texts().unready : texts.notOnRoll)
   }
   if (isGone()) return undefined
+
   const owner = voter.ownerOf(code)
   const { forms = [], wanted } = (owner === session.owner && context.progress) || {}
   stop(context)
   session.owner = owner
-  if (await sendStored(context, found?.papers.map(({ election }) => election.uuid) ?? []))
-    found = await voter.papers(letter)
-  const papers = found?.papers ?? []
+  if (await sendStored(context, lookedUp?.papers.map(({ election }) => election.uuid) ?? []))
+    lookedUp = await voter.papers(letter)
+
+  const papers = lookedUp?.papers ?? []
   const elections = papers.map(({ election }) => election)
   await Promise.all([addCount(session, elections), addDigits(session, elections)])
   if (isGone()) return undefined
   for (const { status } of papers) session.digits?.claim(status, owner)
-  const progress: VoterProgress = { ...newProgress(code), ...found, forms }
+
+  const progress: VoterProgress = { ...createProgress(code), ...lookedUp, forms }
   context.progress = progress
   const hasNews = papers.some((paper) => isNews(context, paper, wanted !== undefined))
   if (session.step.name === 'code' && !hasNews && papers.some(wanted ?? isDue)) {
     await fillIn(context, progress, wanted ?? isDue)
     return undefined
   }
+
   session.memory = emptyMemory()
   if (isMeeting) void follow(context, progress, code)
   else if (!papers.some(canVote)) forgetCode(context, progress)

@@ -32,10 +32,10 @@ export async function fetchLeading(
   const isMeeting = first.series?.kind === 'meeting'
   if (isMeeting ? !hasEndedWithoutResult(first) : takesBallots(first)) return first
 
-  let members = leadingIn(await voter.currentElections(1), id)
+  let members = selectLeading(await voter.currentElections(1), id)
   // That list leaves out a series that ended long ago.
   if (members.length === 0 && !isMeeting && hasEndedWithoutResult(first))
-    members = leadingIn(await voter.elections(), id)
+    members = selectLeading(await voter.elections(), id)
 
   let leading = first
   for (const { uuid } of members) {
@@ -46,7 +46,7 @@ export async function fetchLeading(
   return leading
 }
 
-function leadingIn(listed: readonly ListedElection[], id: string): readonly ListedElection[] {
+function selectLeading(listed: readonly ListedElection[], id: string): readonly ListedElection[] {
   const members = listed.filter(({ seriesId }) => seriesId === id)
   const leading = PRECEDENCE.find((status) => members.some((member) => member.status === status))
   return members.filter(({ status }) => status === leading)

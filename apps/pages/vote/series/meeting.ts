@@ -4,7 +4,7 @@ import { hasResult, takesBallots } from '../../../../core/ledger/record/status.t
 import { codeOf, errorText } from '../../parts/errors.ts'
 import { notice } from '../../parts/notices.ts'
 import { addCount } from '../reading.ts'
-import { nextMotion, type SeriesContext, type VerdictOf, type VoterProgress } from './state.ts'
+import { findNextMotion, type SeriesContext, type VerdictOf, type VoterProgress } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
@@ -16,6 +16,7 @@ export async function follow(
   const { signal } = progress.ending
   const verdicts = context.voter.verdicts(context.session)
   verdicts.catch(() => undefined)
+
   const onTrouble = (error: unknown): void => {
     const isNew = progress.trouble === undefined
     progress.trouble = error
@@ -34,12 +35,14 @@ export async function follow(
     refresh(context, progress)
     steer(context, progress)
   }
+
   try {
     await context.voter.followMeeting({ series: context.id, credential, signal, onChange, onTrouble })
     progress.isOver = !signal.aborted
   } catch (error) {
     progress.trouble = error
   }
+
   if (signal.aborted) return
   forgetCode(context, progress)
   refresh(context, progress)
@@ -47,8 +50,8 @@ export async function follow(
 
 /** Keeps the status of a ballot that has arrived since the client read the motion. */
 function withArrival(motion: OwnPaper, { papers }: VoterProgress): OwnPaper {
-  const own = papers?.find(({ election }) => election.uuid === motion.election.uuid)?.status
-  return own !== undefined && own.time > motion.status.time ? { ...motion, status: own } : motion
+  const known = papers?.find(({ election }) => election.uuid === motion.election.uuid)?.status
+  return known !== undefined && known.time > motion.status.time ? { ...motion, status: known } : motion
 }
 
 /** Leaves a motion that has closed and goes to one that has opened, but never while a ballot is being sent. */
@@ -61,7 +64,7 @@ export function steer(context: SeriesContext, progress: VoterProgress): void {
   const current = progress.papers?.find(({ election }) => election.uuid === session.election?.uuid)
   if (session.memory.isAdmitted && current !== undefined && !takesBallots(current.election))
     leave(context, progress)
-  const next = nextMotion(progress)
+  const next = findNextMotion(progress)
   if (next !== undefined && session.step.name === 'done') void enter(context, progress, next)
 }
 
@@ -74,11 +77,13 @@ async function addVerdict(
   if (!hasResult(election) || progress.verdicts.has(election.uuid)) return
   const { frame, common } = context.session
   progress.verdicts.set(election.uuid, () => [])
+
   const draw = await verdicts
     .then((verdictOf) => verdictOf(election))
     .catch((error: unknown) => () => [notice('know', errorText(error, common()))])
   progress.verdicts.set(election.uuid, draw)
   refresh(context, progress)
+
   const shown = document.querySelector<HTMLElement>(`#paper-${election.uuid} .verdict`)
   if (shown !== null) frame.say(`${election.name}: ${shown.innerText}`)
 }

@@ -12,11 +12,11 @@ import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
+import { actions, drawReason, folded, lead, paragraph, resultsAddress, strong } from '../screens/parts.ts'
 import { drawTracker } from '../screens/tracker.ts'
 import { removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
-import { ofPaper, PLAIN, paperSection, sharedFirst, splitShared } from './parts.ts'
+import { drawPaperSection, drawSharedFirst, ofPaper, PLAIN, splitShared } from './parts.ts'
 import {
   canChange,
   canVote,
@@ -31,25 +31,28 @@ import {
 import { enter, forgetCode, refresh } from './steps.ts'
 
 /** Lists the ballot papers or motions. It is green only if a ballot from this device counts on each paper. */
-export function overviewScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
+export function drawOverview(context: SeriesContext, progress: VoterProgress): PageScreen {
   const { session, isMeeting } = context
-  const [common, texts] = [session.texts(), context.texts()]
+  const common = session.texts()
+  const texts = context.texts()
   const { papers = [], code, unready, trouble } = progress
   const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(context, paper))
   const cast = papers.filter(({ status }) => status.tracker !== undefined)
   const reminder = session.digits?.reminder(cast.map(({ election }) => election))
   const isDone = allCount && !reminder
   const heading = isDone ? common.done : texts.yourPapers
+
   const finish = (): void => {
     forgetCode(context, progress)
     session.replace({ name: 'done' })
   }
   const elections = papers.map(({ election }) => election)
-  const changes = sharedFirst(
+  const changes = drawSharedFirst(
     elections,
     elections.map((election) => session.notices?.changes(election) ?? []),
   )
   const hasReceipts = elections.some((election) => storedBallot(context, election)?.arrived !== undefined)
+
   return {
     title: isMeeting ? context.name : heading,
     body: [
@@ -63,11 +66,11 @@ export function overviewScreen(context: SeriesContext, progress: VoterProgress):
           ),
       trouble !== undefined &&
         element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, session.common())),
-      ...(isMeeting ? meetingState(context, progress) : papersState(context, progress)),
+      ...(isMeeting ? drawMeetingState(context, progress) : drawPapersState(context, progress)),
       reminder,
-      allCount && receiptActions(context, progress, true),
-      ...(isMeeting ? motionList(context, progress) : paperList(context, progress, allCount)),
-      !allCount && hasReceipts && receiptActions(context, progress, false),
+      allCount && drawReceiptActions(context, progress, true),
+      ...(isMeeting ? drawMotions(context, progress) : drawPapers(context, progress, allCount)),
+      !allCount && hasReceipts && drawReceiptActions(context, progress, false),
       code === undefined
         ? paragraph(texts.forgotten)
         : actions(button(texts.finish, finish, { id: 'finish', class: 'secondary' })),
@@ -78,13 +81,13 @@ export function overviewScreen(context: SeriesContext, progress: VoterProgress):
           cast.some(canVote) && paragraph(common.againIsSeen),
         ),
       changes.length > 0 && folded(common.rules, ...changes),
-      sharedDevice(context, progress, hasReceipts),
+      drawSharedDevice(context, progress, hasReceipts),
       code === undefined && paragraph(button(common.toStart, () => session.begin(context.id), PLAIN)),
     ],
   }
 }
 
-function receiptActions(
+function drawReceiptActions(
   context: SeriesContext,
   { papers = [] }: VoterProgress,
   isMain: boolean,
@@ -99,13 +102,16 @@ function receiptActions(
   )
 }
 
-function meetingState({ texts }: SeriesContext, { code, isOver }: VoterProgress): readonly ElementChild[] {
+function drawMeetingState(
+  { texts }: SeriesContext,
+  { code, isOver }: VoterProgress,
+): readonly ElementChild[] {
   if (isOver) return [lead(texts().meetingOver)]
   return [code === undefined ? lead(texts().left) : element('p', { class: 'waiting' }, texts().following)]
 }
 
 /** Says what is left to do, and offers to do it. */
-function papersState(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
+function drawPapersState(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
   const texts = context.texts()
   const { papers = [] } = progress
   const count = papers.filter(isDue).length
@@ -133,58 +139,59 @@ function vote(
   })
 }
 
-function paperList(
+function drawPapers(
   context: SeriesContext,
   progress: VoterProgress,
   allCount: boolean,
 ): readonly ElementChild[] {
   const { papers = [] } = progress
   const texts = context.session.texts()
-  const { shared, own } = splitShared(papers.map((paper) => electionLines(context, paper)))
+  const { shared, own } = splitShared(papers.map((paper) => drawElectionState(context, paper)))
   const sections = papers.map((paper, index) =>
-    paperSection(
+    drawPaperSection(
       paper.election,
-      ...(allCount ? [] : statusLines(context, progress, paper)),
+      ...(allCount ? [] : drawBallotStatus(context, progress, paper)),
       ...own[index]!,
-      trackerLine(context, paper),
+      drawTrackerLine(context, paper),
     ),
   )
+
   return [
     element('div', { class: 'papers' }, ...sections),
     ...shared,
     papers.some(canChange) &&
       paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
-    papers.some(({ election }) => hasResult(election)) && resultLink(context, context.id),
+    papers.some(({ election }) => hasResult(election)) && drawResultLink(context, context.id),
   ]
 }
 
 /** Puts the motion that was opened last at the top, and those that were never opened at the end. */
-function motionList(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
+function drawMotions(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
   const opening = ({ election }: OwnPaper): number => (election.awaitsOpening ? 0 : election.opensAt)
   const motions = [...(progress.papers ?? [])].sort((a, b) => opening(b) - opening(a))
   return motions.map((motion) => {
     const { election } = motion
     const label = isDue(motion) ? context.texts().vote : context.session.texts().change
-    return paperSection(
+    return drawPaperSection(
       election,
       ...(progress.verdicts.get(election.uuid)?.() ?? []),
-      ...statusLines(context, progress, motion),
-      ...electionLines(context, motion),
-      trackerLine(context, motion),
+      ...drawBallotStatus(context, progress, motion),
+      ...drawElectionState(context, motion),
+      drawTrackerLine(context, motion),
       canVote(motion) &&
         paragraph(button(label, () => enter(context, progress, motion), ofPaper('vote', election))),
-      hasResult(election) && resultLink(context, election.uuid),
+      hasResult(election) && drawResultLink(context, election.uuid),
     )
   })
 }
 
 /** The result opens in another tab, because leaving this page would lose the voting code. */
-function resultLink({ session }: SeriesContext, id: string): HTMLElement {
-  const link = element('a', { href: resultsOf(id), target: '_blank' }, session.texts().toResult)
+function drawResultLink({ session }: SeriesContext, id: string): HTMLElement {
+  const link = element('a', { href: resultsAddress(id), target: '_blank' }, session.texts().toResult)
   return element('ul', { class: 'links' }, element('li', {}, link))
 }
 
-function trackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
+function drawTrackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
   const tracker = storedBallot(context, election)?.arrived?.tracker
   if (tracker === undefined) return undefined
 
@@ -192,12 +199,13 @@ function trackerLine(context: SeriesContext, { election }: OwnPaper): ElementChi
   return paragraph(label, ...drawTracker(context.session, tracker, ofPaper('copy', election)))
 }
 
-function statusLines(
+function drawBallotStatus(
   context: SeriesContext,
   progress: VoterProgress,
   paper: OwnPaper,
 ): readonly ElementChild[] {
-  const [common, texts] = [context.session.texts(), context.texts()]
+  const common = context.session.texts()
+  const texts = context.texts()
   const { election, status } = paper
   if (hasEndedWithoutResult(election)) return []
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
@@ -206,6 +214,7 @@ function statusLines(
   if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
   if (status.isSealed) return [strong(common.sealed), paragraph(common.sealedHelp)]
   if (ownCounts(context, paper)) return [strong(common.doneHelp)]
+
   const pending =
     isPending(context, paper) && strong(mayArrive(context, paper) ? texts.unconfirmed : common.notArrived)
   const arrived = storedBallot(context, election)?.arrived
@@ -217,18 +226,20 @@ function statusLines(
   return [pending, strong(arrived ? common.replaced : common.codeCounts), paragraph(texts.notFromHere)]
 }
 
-function electionLines({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
+function drawElectionState({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
   const texts = session.texts()
   const { election } = paper
   const { cancelled, opensAt, closesAt } = election
   const time = (at: number): { readonly time: string } => ({ time: session.time(at) })
+
   if (election.status === 'failed') return [session.count?.(election), paragraph(texts.cancelledHelp)]
   if (hasEndedWithoutResult(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
-      cancelled ? reasonLine(session, cancelled.reason) : session.count?.(election),
+      cancelled ? drawReason(session, cancelled.reason) : session.count?.(election),
     ]
+
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
   if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]
   const until = joinSentences([texts.until(time(closesAt)), session.notices?.deadline(election)])
@@ -241,7 +252,11 @@ function electionLines({ session, isMeeting }: SeriesContext, paper: OwnPaper): 
   )
 }
 
-function sharedDevice(context: SeriesContext, progress: VoterProgress, hasReceipts: boolean): HTMLElement {
+function drawSharedDevice(
+  context: SeriesContext,
+  progress: VoterProgress,
+  hasReceipts: boolean,
+): HTMLElement {
   const { session } = context
   const { shared, linkStays, sharedHelp } = session.texts()
   const remove = (): Promise<void> => {
@@ -251,6 +266,7 @@ function sharedDevice(context: SeriesContext, progress: VoterProgress, hasReceip
     forgetCode(context, progress)
     return session.begin(context.id)
   }
+
   return folded(
     shared,
     paragraph(linkStays),

@@ -17,7 +17,7 @@ export function translateAs(elections: readonly (Election & Companion)[]): void 
 }
 
 /** Draws a section under the name of a ballot paper or motion. */
-export function paperSection({ uuid, name }: Election, ...content: readonly ElementChild[]): HTMLElement {
+export function drawPaperSection({ uuid, name }: Election, ...content: readonly ElementChild[]): HTMLElement {
   const heading = element('h2', { id: `name-${uuid}` }, userText(name))
   return element('section', { id: `paper-${uuid}`, class: 'paper' }, heading, ...content)
 }
@@ -32,24 +32,24 @@ export function splitShared(papers: readonly (readonly ElementChild[])[]): {
   readonly shared: readonly ElementChild[]
   readonly own: readonly (readonly ElementChild[])[]
 } {
-  const all = papers.map(present)
+  const linesByPaper = papers.map(present)
   const textOf = (line: Node | string): string | null => (typeof line === 'string' ? line : line.textContent)
   const isShared = (line: Node | string): boolean =>
-    all.every((lines) => lines.some((other) => textOf(other) === textOf(line)))
+    linesByPaper.every((lines) => lines.some((other) => textOf(other) === textOf(line)))
   return {
-    shared: all[0]?.filter(isShared) ?? [],
-    own: all.map((lines) => lines.filter((line) => !isShared(line))),
+    shared: linesByPaper[0]?.filter(isShared) ?? [],
+    own: linesByPaper.map((lines) => lines.filter((line) => !isShared(line))),
   }
 }
 
 /** Draws the shared lines once, and the others under the names of their papers. */
-export function sharedFirst(
+export function drawSharedFirst(
   elections: readonly Election[],
   lines: readonly (readonly ElementChild[])[],
 ): readonly ElementChild[] {
   const { shared, own } = splitShared(lines)
-  const named = own.flatMap((some, index) =>
-    some.length === 0 ? [] : [element('h3', {}, userText(elections[index]!.name)), ...some],
+  const named = own.flatMap((paperLines, index) =>
+    paperLines.length === 0 ? [] : [element('h3', {}, userText(elections[index]!.name)), ...paperLines],
   )
   return [...shared, ...named]
 }

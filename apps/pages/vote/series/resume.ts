@@ -2,7 +2,7 @@
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { addCount, addDigits, findSent } from '../reading.ts'
 import type { VoteStep } from '../session.ts'
-import { newProgress, type SeriesContext, storedBallot } from './state.ts'
+import { createProgress, type SeriesContext, storedBallot } from './state.ts'
 
 /** Resends the stored ballots of these papers. Returns whether there were any. */
 export async function sendStored(
@@ -21,22 +21,25 @@ export async function resume(context: SeriesContext, step: VoteStep): Promise<bo
   if (uuids === undefined) return false
   const wasPending = await sendStored(context, uuids)
   if (session.owner === undefined || !(wasPending || step.name === 'done')) return false
-  const papers = await Promise.all(uuids.map((uuid) => storedPaper(context, uuid)))
+
+  const papers = await Promise.all(uuids.map((uuid) => fetchStoredPaper(context, uuid)))
   const elections = papers.map(({ election }) => election)
   await Promise.all([addCount(session, elections), addDigits(session, elections)])
-  context.progress = { ...newProgress(undefined), papers, unready, isRestored: true }
+  context.progress = { ...createProgress(undefined), papers, unready, isRestored: true }
   return true
 }
 
 /** Reads a paper or its corrected copy, and the certified status of this device's ballot in it. */
-async function storedPaper(context: SeriesContext, uuid: string): Promise<OwnPaper> {
+async function fetchStoredPaper(context: SeriesContext, uuid: string): Promise<OwnPaper> {
   const { voter } = context
   const election = await voter.election(uuid)
   const { successor, phase, height, time } = election
-  if (successor !== undefined) return storedPaper(context, successor)
+  if (successor !== undefined) return fetchStoredPaper(context, successor)
+
   const status = { election: uuid, phase, height, time, isOnRoll: true, isStruckOff: false }
   const arrived = storedBallot(context, election)?.arrived
   if (arrived === undefined) return { election, status }
+
   const { tracker, counts, replacedBy, ...standing } = await (arrived.receipt === undefined
     ? voter.find({ election: uuid, tracker: arrived.tracker })
     : voter.check(arrived.receipt))

@@ -1,47 +1,56 @@
 /** The one review of all ballot papers, with the button that casts them. */
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { deviceTest, effectLines, notVotedLine, reviewedChoices, secrecyLines } from '../screens/check.ts'
-import { custodyWarning, rulesAndSecurity, rulesOf } from '../screens/custody.ts'
-import { endsSoon } from '../screens/ending.ts'
+import {
+  drawDeviceTest,
+  drawEffects,
+  drawNotVoted,
+  drawReviewedChoices,
+  drawSecrecy,
+} from '../screens/check.ts'
+import { drawCustodyWarning, drawRules, drawRulesFold } from '../screens/custody.ts'
+import { drawEndsSoon } from '../screens/ending.ts'
 import { actions, paragraph } from '../screens/parts.ts'
 import { questionOf, remainingForms } from './forms.ts'
-import { ofPaper, paperSection, sharedFirst, splitShared, translateAs } from './parts.ts'
+import { drawPaperSection, drawSharedFirst, ofPaper, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
 import { type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
 /** Shows the choices on all papers. A sentence that is true of all of them stands once. */
-export function reviewScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
+export function drawPapersReview(context: SeriesContext, progress: VoterProgress): PageScreen {
   const { session } = context
   const texts = context.texts()
   const forms = remainingForms(progress)
   const filled = forms.filter(({ isSkipped }) => !isSkipped)
   const views = filled.map(({ view }) => view)
-  const notVoted = splitShared(views.map((view) => [notVotedLine(view)]))
-  const notes = splitShared(views.map((view) => [endsSoon(view), ...secrecyLines(view)]))
-  const effects = splitShared(views.map(effectLines))
+  const notVoted = splitShared(views.map((view) => [drawNotVoted(view)]))
+  const notes = splitShared(views.map((view) => [drawEndsSoon(view), ...drawSecrecy(view)]))
+  const effects = splitShared(views.map(drawEffects))
+
   const sections = forms.map((form) => {
     const { election, view } = form
     const index = filled.indexOf(form)
     translateAs([election])
-    if (form.isSkipped) return paperSection(election, ...skippedLines(context, form))
-    const own = [...notes.own[index]!, ...effects.own[index]!]
+    if (form.isSkipped) return drawPaperSection(election, ...drawSkipped(context, form))
+    const paperLines = [...notes.own[index]!, ...effects.own[index]!]
     // The frame moves ranked notices, but these must stay under the name of their paper.
-    for (const line of own) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
-    return paperSection(
+    for (const line of paperLines) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
+    return drawPaperSection(
       election,
       ...(notVoted.own[index] ?? []),
-      ...reviewedChoices(view, `${election.uuid}-`),
-      ...own,
+      ...drawReviewedChoices(view, `${election.uuid}-`),
+      ...paperLines,
     )
   })
+
   const list = element('div', { class: 'papers' }, ...sections)
   if (filled.length === 0)
     return {
       title: texts.yourPapers,
       body: [list, actions(button(texts.overview, () => leave(context, progress)))],
     }
+
   const elections = filled.map(({ election }) => election)
   const { checkChoices, cast } = filled.length === 1 ? session.texts() : texts
   translateAs(elections)
@@ -50,24 +59,24 @@ export function reviewScreen(context: SeriesContext, progress: VoterProgress): P
     body: [
       ...notVoted.shared,
       list,
-      custodyWarning(views),
+      drawCustodyWarning(views),
       ...notes.shared,
       ...effects.shared,
       actions(button(cast, () => castForms(context, progress, filled), { id: 'cast' })),
-      deviceTest(session, views),
-      rulesAndSecurity(
+      drawDeviceTest(session, views),
+      drawRulesFold(
         session,
         views,
-        sharedFirst(
+        drawSharedFirst(
           elections,
-          views.map((view) => rulesOf(view)),
+          views.map((view) => drawRules(view)),
         ),
       ),
     ],
   }
 }
 
-function skippedLines(context: SeriesContext, form: PaperForm): readonly ElementChild[] {
+function drawSkipped(context: SeriesContext, form: PaperForm): readonly ElementChild[] {
   const { election, view } = form
   const texts = context.texts()
   return [

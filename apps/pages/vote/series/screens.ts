@@ -3,7 +3,7 @@ import { button, type ElementChild, element, userText } from '../../parts/elemen
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
-import { actions, lead, paragraph, reasonLine, resultButton, turnoutLine } from '../screens/parts.ts'
+import { actions, drawReason, drawResultButton, drawTurnout, lead, paragraph } from '../screens/parts.ts'
 import { electionOf } from '../session.ts'
 import { PLAIN } from './parts.ts'
 import type { SeriesContext, VoterProgress } from './state.ts'
@@ -17,8 +17,8 @@ export function drawMeeting(
   if (isOver)
     return [
       lead(texts().meetingOver),
-      reasonLine(session, first.cancelled?.reason),
-      resultButton(session, id),
+      drawReason(session, first.cancelled?.reason),
+      drawResultButton(session, id),
     ]
 
   const { needLetter, start, interrupted } = session.texts()
@@ -26,7 +26,7 @@ export function drawMeeting(
   return [
     session.memory.isInterrupted === true && notice('know', interrupted),
     lead(texts().meetingAt({ time: session.time(first.opensAt) })),
-    turnoutLine(session, first),
+    drawTurnout(session, first),
     actions(button(start, begin, { id: 'start' })),
     paragraph(needLetter),
   ]
@@ -38,7 +38,11 @@ export function drawPanels({ session, texts, id }: SeriesContext): readonly Elem
 }
 
 /** Adds the name of the meeting to a screen of a motion, and a way out. */
-export function onMotion(context: SeriesContext, progress: VoterProgress, screen: PageScreen): PageScreen {
+export function drawOnMotion(
+  context: SeriesContext,
+  progress: VoterProgress,
+  screen: PageScreen,
+): PageScreen {
   const { session, texts } = context
   const { step } = session
   const { name, description } = electionOf(session)
@@ -47,6 +51,7 @@ export function onMotion(context: SeriesContext, progress: VoterProgress, screen
     step.name === 'casting'
       ? session.memory.casting?.kind === 'unknown' && button(texts().overview, session.restart, PLAIN)
       : button(texts().overview, () => leave(context, progress), { id: 'skip', ...PLAIN })
+
   return {
     ...screen,
     title: `${screen.title} – ${name}`,

@@ -3,10 +3,10 @@ import { button, type ElementChild, element } from '../../parts/element.ts'
 import { codeOf, errorDetails } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castTogether } from '../casting.ts'
-import { castingScreen, isFinal, whyRefused } from '../screens/casting.ts'
+import { drawCasting, drawRefusal, isFinal } from '../screens/casting.ts'
 import { actions, paragraph, strong } from '../screens/parts.ts'
 import { emptyMemory } from '../session.ts'
-import { ofPaper, PLAIN, paperSection } from './parts.ts'
+import { drawPaperSection, ofPaper, PLAIN } from './parts.ts'
 import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
 import { forgetCode, leave, markArrived } from './steps.ts'
 
@@ -19,9 +19,11 @@ export async function castForms(
   const { session } = context
   const { memory, owner } = session
   if (memory.casting?.kind === 'under-way' || forms.length === 0) return
+
   const papers = progress.papers?.map(({ election }) => election.uuid) ?? []
   session.ownBallots.keep({ election: context.id, owner, papers, unready: progress.unready })
   for (const form of forms) form.outcome = undefined
+
   const views = forms.map(({ view }) => view)
   await castTogether(session, views, (outcome, index) => {
     const form = forms[index]!
@@ -31,9 +33,10 @@ export async function castForms(
       if (outcome.counts) markArrived(progress, form.election.uuid, outcome.arrival)
     }
     if (session.memory === memory)
-      document.getElementById('outcomes')?.replaceWith(outcomeList(context, progress))
+      document.getElementById('outcomes')?.replaceWith(drawOutcomes(context, progress))
   })
   if (session.memory !== memory) return
+
   const outcomes = filledForms(progress).flatMap(({ outcome }) => outcome ?? [])
   const failures = outcomes.filter((outcome) => outcome.kind !== 'arrived')
   memory.casting = failures.find(({ kind }) => kind === 'unknown') ?? failures[0]
@@ -59,17 +62,19 @@ function canRetry({ outcome }: PaperForm): boolean {
 }
 
 /** Shows the progress of the ballots, or which of them have not arrived. */
-export function sendingScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
+export function drawSending(context: SeriesContext, progress: VoterProgress): PageScreen {
   const { session } = context
-  const [common, texts] = [session.texts(), context.texts()]
+  const common = session.texts()
+  const texts = context.texts()
   const { casting } = session.memory
   const forms = filledForms(progress)
   if (casting === undefined || casting.kind === 'under-way') {
-    const screen = castingScreen(session)
+    const screen = drawCasting(session)
     return forms.length === 1
       ? screen
-      : { title: texts.casting, body: [...screen.body, outcomeList(context, progress)] }
+      : { title: texts.casting, body: [...screen.body, drawOutcomes(context, progress)] }
   }
+
   const has = (kind: string): boolean => forms.some(({ outcome }) => outcome?.kind === kind)
   const hasRest = forms.some(canRetry)
   // A refusal means that a paper has changed, so the overview must read the papers again.
@@ -78,7 +83,7 @@ export function sendingScreen(context: SeriesContext, progress: VoterProgress): 
   return {
     title: has('arrived') ? texts.partly : common[casting.kind],
     body: [
-      outcomeList(context, progress),
+      drawOutcomes(context, progress),
       actions(
         hasRest && button(texts.sendRest, () => castRest(context, progress), { id: 'send-rest' }),
         button(hasDigits ? texts.toDigits : texts.overview, toOverview, hasRest ? PLAIN : {}),
@@ -90,14 +95,14 @@ export function sendingScreen(context: SeriesContext, progress: VoterProgress): 
   }
 }
 
-function outcomeList(context: SeriesContext, progress: VoterProgress): HTMLElement {
+function drawOutcomes(context: SeriesContext, progress: VoterProgress): HTMLElement {
   const sections = filledForms(progress).map((form) =>
-    paperSection(form.election, ...outcomeLines(context, progress, form)),
+    drawPaperSection(form.election, ...drawOutcome(context, progress, form)),
   )
   return element('div', { id: 'outcomes', class: 'papers' }, ...sections)
 }
 
-function outcomeLines(
+function drawOutcome(
   context: SeriesContext,
   progress: VoterProgress,
   form: PaperForm,
@@ -111,7 +116,7 @@ function outcomeLines(
     codeOf(outcome.error) === 'other-ballot' && context.session.memory.casting?.kind !== 'under-way'
   return [
     strong(texts.refused),
-    ...whyRefused(view, outcome.error, outcome.ended),
+    ...drawRefusal(view, outcome.error, outcome.ended),
     canReplace &&
       paragraph(
         button(texts.replaceOther, () => castForms(context, progress, [form]), ofPaper('replace', election)),

@@ -105,7 +105,7 @@ export function mayArrive(context: SeriesContext, paper: OwnPaper): boolean {
   return isPending(context, paper) && canVote(paper) && own?.sent !== own?.lost
 }
 
-export function newProgress(code: string | undefined): VoterProgress {
+export function createProgress(code: string | undefined): VoterProgress {
   return {
     code,
     ending: new AbortController(),
@@ -116,6 +116,6 @@ export function newProgress(code: string | undefined): VoterProgress {
   }
 }
 
-export function nextMotion({ papers, passed }: VoterProgress): OwnPaper | undefined {
+export function findNextMotion({ papers, passed }: VoterProgress): OwnPaper | undefined {
   return papers?.find((paper) => isDue(paper) && !passed.has(paper.election.uuid))
 }

@@ -15,11 +15,13 @@ export async function enter(
   const { session, voter } = context
   const { step } = session
   if (progress.code === undefined) return session.go({ name: 'code' })
+
   const election = await readElection(session, voter, uuid).catch((error: unknown) => {
     progress.trouble = error
   })
   if (session.step !== step || progress.code === undefined) return
   if (election === undefined) return session.frame.redraw()
+
   const standing = status.tracker === undefined ? undefined : 'voted'
   progress.trouble = undefined
   progress.passed.add(uuid)
@@ -31,6 +33,7 @@ export async function enter(
     standing,
     replaces: status.tracker,
   }
+
   fetchCustody(session)
   session.go(standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
 }

@@ -16,6 +16,7 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
     // Throws unless the certified result follows from the partial decryptions.
     await voter.result(election.uuid)
     const decision = decide(recordFigures(recordBehind(election)!))
+
     return () => {
       const view = resultView(decision, {
         ...texts(),
@@ -23,7 +24,7 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
         name: isolated,
       })
       const lines = view.questions.flatMap((question) =>
-        linesOf(question, election.name, decision.columns.length - 1),
+        drawQuestionVerdict(question, election.name, decision.columns.length - 1),
       )
       const turnout = element('p', { class: 'quiet' }, joinSentences(view.turnout))
       return [element('div', { class: 'panel verdict' }, ...lines, turnout)]
@@ -32,7 +33,7 @@ export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 're
 }
 
 /** Draws one question. `total` is the column that has all votes, including any on paper. */
-function linesOf(
+function drawQuestionVerdict(
   { question, headline, reasons, table }: QuestionView,
   name: string,
   total: number,

@@ -1,6 +1,6 @@
 /** Choices, as the page checks them and as a ballot has them. */
 import assert from 'node:assert/strict'
-import { excessOf, isSkipped, NO_CHOICE, numbersOf } from '../../../../apps/pages/vote/choices.ts'
+import { encodeChoice, excessOf, isSkipped, NO_CHOICE } from '../../../../apps/pages/vote/choices.ts'
 import type { Question } from '../../../../client/pages.ts'
 
 const question = (min: number, max: number, blank = false): Question => ({
@@ -13,13 +13,13 @@ const question = (min: number, max: number, blank = false): Question => ({
 
 describe('a choice', () => {
   it('becomes a 1 for each chosen answer, in the order of the question', () => {
-    assert.deepEqual(numbersOf(question(0, 2), { answers: [2, 0], isBlank: false }), [1, 0, 1])
-    assert.deepEqual(numbersOf(question(0, 2), NO_CHOICE), [0, 0, 0])
+    assert.deepEqual(encodeChoice(question(0, 2), { answers: [2, 0], isBlank: false }), [1, 0, 1])
+    assert.deepEqual(encodeChoice(question(0, 2), NO_CHOICE), [0, 0, 0])
   })
 
   it('has the blank vote first, where one is allowed', () => {
-    assert.deepEqual(numbersOf(question(1, 1, true), { answers: [], isBlank: true }), [1, 0, 0, 0])
-    assert.deepEqual(numbersOf(question(1, 1, true), { answers: [1], isBlank: false }), [0, 0, 1, 0])
+    assert.deepEqual(encodeChoice(question(1, 1, true), { answers: [], isBlank: true }), [1, 0, 0, 0])
+    assert.deepEqual(encodeChoice(question(1, 1, true), { answers: [1], isBlank: false }), [0, 0, 1, 0])
   })
 
   it('is refused with too few or too many answers, but not as a blank vote', () => {

@@ -2,11 +2,15 @@
 import assert from 'node:assert/strict'
 import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
 import { openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
-import { exchangeLetter, lettersIn, statusOf } from '../../../../apps/pages/vote/enrolment/letters.ts'
+import {
+  exchangeLetter,
+  fetchKeyStatus,
+  summariseExchanges,
+} from '../../../../apps/pages/vote/enrolment/letters.ts'
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import type { PreparedExchange, VoterStatus } from '../../../../client/pages.ts'
 
-type Exchange = Parameters<typeof lettersIn>[0][number]
+type Exchange = Parameters<typeof summariseExchanges>[0][number]
 
 const anExchange = (uuid: string, phase: Exchange['phase'], opensAt = 1): Exchange => ({
   uuid,
@@ -17,7 +21,7 @@ const anExchange = (uuid: string, phase: Exchange['phase'], opensAt = 1): Exchan
 
 describe('letters of an exchange on the page', () => {
   it('are of no interest to elections without one', () => {
-    assert.equal(lettersIn([]), undefined)
+    assert.equal(summariseExchanges([]), undefined)
   })
 
   it('can be exchanged while the exchange is open', () => {
@@ -28,19 +32,22 @@ describe('letters of an exchange on the page', () => {
       ['decrypting', 'over'],
       ['tallied', 'over'],
     ] as const)
-      assert.equal(lettersIn([anExchange('reserve', 'draft', 5), anExchange('first', phase)])?.kind, kind)
+      assert.equal(
+        summariseExchanges([anExchange('reserve', 'draft', 5), anExchange('first', phase)])?.kind,
+        kind,
+      )
   })
 
   it('are valid for the exchange in reserve if the first one was abandoned, and for nothing after that', () => {
     const first = anExchange('first', 'abandoned')
-    assert.deepEqual(lettersIn([first, anExchange('reserve', 'open', 5)]), {
+    assert.deepEqual(summariseExchanges([first, anExchange('reserve', 'open', 5)]), {
       kind: 'open',
       opensAt: 5,
       closesAt: 6,
       // The client finds the one in reserve.
       exchanges: ['first'],
     })
-    assert.deepEqual(lettersIn([first, anExchange('reserve', 'abandoned', 5)]), { kind: 'void' })
+    assert.deepEqual(summariseExchanges([first, anExchange('reserve', 'abandoned', 5)]), { kind: 'void' })
   })
 
   it('are not over for the voters of an abandoned exchange when another group has a result', () => {
@@ -49,13 +56,13 @@ describe('letters of an exchange on the page', () => {
       anExchange('two', 'abandoned'),
       anExchange('reserve', 'open', 5),
     ]
-    assert.equal(lettersIn(all, 'one')?.kind, 'open')
+    assert.equal(summariseExchanges(all, 'one')?.kind, 'open')
   })
 
   it('are tried in all first exchanges, and a link cannot make the page name a later date', () => {
     const all = [anExchange('one vote', 'abandoned'), anExchange('five votes', 'open')]
     const exchangesOf = (named?: string): readonly string[] => {
-      const letters = lettersIn([...all, anExchange('reserve', 'frozen', 5)], named)
+      const letters = summariseExchanges([...all, anExchange('reserve', 'frozen', 5)], named)
       assert.ok(letters !== undefined && 'exchanges' in letters)
       return [letters.kind, ...letters.exchanges]
     }
@@ -103,7 +110,7 @@ describe('letters of an exchange on the page', () => {
     }
     const key = keys.of('the election')!
     assert.equal(key.letter?.receipt, undefined)
-    assert.equal((await statusOf(state, key)).isOnRoll, false)
+    assert.equal((await fetchKeyStatus(state, key)).isOnRoll, false)
     await findUnconfirmed(state)
     assert.deepEqual([keys.of('the election')?.code, state.earlierKey?.code], ['third', 'second'])
     await exchangeLetter(

@@ -11,9 +11,9 @@ import {
 } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import {
   type EnrolmentState,
+  findUsableKey,
   isEnrolled,
   keyOf,
-  usableKey,
 } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { handInAt } from '../../../../client/enrolment/requests.ts'
 import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
@@ -321,7 +321,7 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
 
   it('does not say "enrolled" for the receipt of the server that gave it a worthless token, and needs a new key', async () => {
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
-    assert.equal(usableKey(state), undefined)
+    assert.equal(findUsableKey(state), undefined)
     assert.equal(await enrol(0), 'enrolled')
   })
 

@@ -1,14 +1,14 @@
 import { strict as assert } from 'node:assert'
-import { namedElection } from '../../../../apps/pages/vote/named-election.ts'
+import { findNamedElection } from '../../../../apps/pages/vote/named-election.ts'
 
 const ELECTION = 'WnyhTPYF4WmyKH'
 const CODE = 'EDeCt-fTXyGG-uRJsd-HAxeqa'
 
 describe('the election that a link names', () => {
   it('is the part before the slash', () => {
-    assert.equal(namedElection(`#${ELECTION}/${CODE}`), ELECTION)
-    assert.equal(namedElection(`#${ELECTION}/`), ELECTION)
-    assert.equal(namedElection(`#${ELECTION}`), ELECTION)
+    assert.equal(findNamedElection(`#${ELECTION}/${CODE}`), ELECTION)
+    assert.equal(findNamedElection(`#${ELECTION}/`), ELECTION)
+    assert.equal(findNamedElection(`#${ELECTION}`), ELECTION)
   })
 
   it('is never a text that has a voting code or a log-in', () => {
@@ -24,6 +24,6 @@ describe('the election that a link names', () => {
       `#${plain.slice(1)}`,
     ]
     for (const link of [...texts, '#log-in=eyJhbGciOiJFUzI1NiJ9.e30.c2ln', '#', ''])
-      assert.equal(namedElection(link), undefined, link)
+      assert.equal(findNamedElection(link), undefined, link)
   })
 })

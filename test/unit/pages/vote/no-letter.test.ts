@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
-import { openingScreen, startScreen } from '../../../../apps/pages/vote/screens/start.ts'
+import { drawOpening, drawStart } from '../../../../apps/pages/vote/screens/start.ts'
 import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
 
 /** The voter has opened the link in a key file. The device has the key `stored`, if any. */
@@ -35,15 +35,15 @@ describe('a voter who has logged in and has no letter', () => {
   })
 
   it('is not asked for a letter while the page loads, unlike the voters of a site without servers', () => {
-    assert.doesNotMatch(JSON.stringify(openingScreen(aVisit('draft'))), /letter/)
-    assert.match(JSON.stringify(openingScreen(aVisit('draft', undefined, false))), /letter/)
+    assert.doesNotMatch(JSON.stringify(drawOpening(aVisit('draft'))), /letter/)
+    assert.match(JSON.stringify(drawOpening(aVisit('draft', undefined, false))), /letter/)
   })
 
   it('is not asked for a letter before the vote, when the servers have been shut down', () => {
-    assert.doesNotMatch(JSON.stringify(startScreen(aVisit('frozen'))), /letter/)
+    assert.doesNotMatch(JSON.stringify(drawStart(aVisit('frozen'))), /letter/)
   })
 
   it("is not asked for a letter on a device with another voter's key", () => {
-    assert.doesNotMatch(JSON.stringify(startScreen(aVisit('open', 'other'))), /letter/)
+    assert.doesNotMatch(JSON.stringify(drawStart(aVisit('open', 'other'))), /letter/)
   })
 })

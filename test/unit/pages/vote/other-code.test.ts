@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { TEXTS } from '../../../../apps/locales/compiled/vote-enrolment.ts'
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
-import { readyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
+import { chooseReadyText } from '../../../../apps/pages/vote/enrolment/screens/voting.ts'
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { admit } from '../../../../apps/pages/vote/screens/code.ts'
 import { emptyMemory, type VoterSession } from '../../../../apps/pages/vote/session.ts'
@@ -20,7 +20,7 @@ describe("the voters' page, when the next voter starts with another code", () =>
 describe("the voters' page, when it finds the key of an unfinished log-in on the roll", () => {
   it('warns that the key may stand under another name', () => {
     const state = { texts: () => TEXTS } as EnrolmentState
-    const said = [{ isFound: true }, {}].map((key) => readyText(state, key as VoterKey))
+    const said = [{ isFound: true }, {}].map((key) => chooseReadyText(state, key as VoterKey))
     assert.deepEqual(said, [TEXTS.foundKey, TEXTS.ready])
   })
 })

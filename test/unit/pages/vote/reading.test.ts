@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { CANCELLED_LISTED_MS, onlyElection } from '../../../../apps/pages/vote/reading.ts'
+import { CANCELLED_LISTED_MS, findOnlyElection } from '../../../../apps/pages/vote/reading.ts'
 import type { VoterSession, VotersClient } from '../../../../apps/pages/vote/session.ts'
 import type { ListedElection } from '../../../../client/api.ts'
 
@@ -14,7 +14,7 @@ async function offered(
     currentElections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
     election: async (name: string) => ({ series: { name } }),
   }
-  await onlyElection(session, voter as unknown as VotersClient)
+  await findOnlyElection(session, voter as unknown as VotersClient)
   return session.elections.map(({ uuid }) => uuid)
 }
 

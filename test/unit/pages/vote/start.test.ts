@@ -7,16 +7,16 @@ import { codeOf, PageError } from '../../../../apps/pages/parts/errors.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import {
+  findReserveOpening,
   prepareLetter,
   refreshLetters,
-  reserveOpening,
 } from '../../../../apps/pages/vote/enrolment/letters.ts'
 import { queryServers } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { hasExchange } from '../../../../apps/pages/vote/enrolment/needed.ts'
-import { letterErrorOf } from '../../../../apps/pages/vote/enrolment/screens/letter.ts'
-import { startOf } from '../../../../apps/pages/vote/enrolment/screens/start.ts'
+import { explainLetterError } from '../../../../apps/pages/vote/enrolment/screens/letter.ts'
+import { drawEnrolmentStart } from '../../../../apps/pages/vote/enrolment/screens/start.ts'
 import type { EnrolmentState } from '../../../../apps/pages/vote/enrolment/state.ts'
-import { startScreen } from '../../../../apps/pages/vote/screens/start.ts'
+import { drawStart } from '../../../../apps/pages/vote/screens/start.ts'
 import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
 import type { DeskNotice } from '../../../../client/index.ts'
 import { exchangeUuid } from '../../../../core/election/internal.ts'
@@ -42,7 +42,7 @@ describe('the start of an election, for a voter with a letter', () => {
   withDocument()
 
   const shows = (state: EnrolmentState, text: string): boolean =>
-    JSON.stringify(startOf(state)).includes(`"${text}"`)
+    JSON.stringify(drawEnrolmentStart(state)).includes(`"${text}"`)
 
   function duringExchange(notice?: Partial<DeskNotice>): EnrolmentState {
     const state = aState(['c'], {
@@ -100,7 +100,7 @@ describe('the start of an election, for a voter with a letter', () => {
   })
 })
 
-type Exchange = Parameters<typeof reserveOpening>[0][number]
+type Exchange = Parameters<typeof findReserveOpening>[0][number]
 
 const LATER = Date.UTC(2040, 0, 5)
 const anExchange = (phase: Exchange['phase'], opensAt = 1): Exchange => ({
@@ -140,7 +140,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
         language: () => 'en',
         time: (at: number) => writeTime('en', at),
       }
-      return JSON.stringify(startScreen(session as unknown as VoterSession)).includes('"own-key"')
+      return JSON.stringify(drawStart(session as unknown as VoterSession)).includes('"own-key"')
     }
     assert.deepEqual(['other', 'own'].map(offersKey), [true, false])
   })
@@ -167,7 +167,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
   it('leaves the date of the reserve to a voter who has compared the code with the letter', async () => {
     const exchanges = [anExchange('abandoned'), anExchange('open'), anExchange('frozen', LATER)]
     const state = aRefusingState(['not-open', 'unknown-credential'], exchanges)
-    const said = await letterErrorOf(
+    const said = await explainLetterError(
       state,
       await prepareLetter(state, 'code').catch((error: unknown) => error),
     )
@@ -176,8 +176,8 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
 
   it('gets no date for a reserve that is not needed, or whose time has come', () => {
     const reserve = anExchange('draft', LATER)
-    assert.equal(reserveOpening([anExchange('tallied'), reserve]), undefined)
-    assert.equal(reserveOpening([anExchange('abandoned'), anExchange('open', LATER), reserve]), undefined)
+    assert.equal(findReserveOpening([anExchange('tallied'), reserve]), undefined)
+    assert.equal(findReserveOpening([anExchange('abandoned'), anExchange('open', LATER), reserve]), undefined)
   })
 })
 

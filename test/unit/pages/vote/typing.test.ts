@@ -1,7 +1,7 @@
 /** Typing errors in a voting code, as the page names them. */
 import assert from 'node:assert/strict'
 import * as fc from 'fast-check'
-import { typoIn } from '../../../../apps/pages/vote/typing.ts'
+import { findTypo } from '../../../../apps/pages/vote/typing.ts'
 import { parseCredential } from '../../../../core/election/index.ts'
 
 const CODE = 'EiQxG-BtLz6G-TXccX-JhmnwQ'
@@ -15,19 +15,19 @@ describe('a typed voting code', () => {
       CODE.replaceAll('-', ''),
       CODE.replace('E', 'O'),
     ])
-      assert.equal(typoIn(typed), undefined, typed)
+      assert.equal(findTypo(typed), undefined, typed)
   })
 
   it('is refused with the group that has an impossible character', () => {
-    assert.deepEqual(typoIn(CODE.replace('E', '0')), { kind: 'character', character: '0', group: 1 })
-    assert.deepEqual(typoIn(CODE.replace('B', 'l')), { kind: 'character', character: 'l', group: 2 })
-    assert.deepEqual(typoIn(CODE.replace('J', 'I')), { kind: 'character', character: 'I', group: 4 })
+    assert.deepEqual(findTypo(CODE.replace('E', '0')), { kind: 'character', character: '0', group: 1 })
+    assert.deepEqual(findTypo(CODE.replace('B', 'l')), { kind: 'character', character: 'l', group: 2 })
+    assert.deepEqual(findTypo(CODE.replace('J', 'I')), { kind: 'character', character: 'I', group: 4 })
   })
 
   it('is refused if it is empty, too short or too long', () => {
-    assert.deepEqual(typoIn(' - '), { kind: 'empty' })
-    assert.deepEqual(typoIn(CODE.slice(1)), { kind: 'length', typed: 21 })
-    assert.deepEqual(typoIn(`${CODE}x`), { kind: 'length', typed: 23 })
+    assert.deepEqual(findTypo(' - '), { kind: 'empty' })
+    assert.deepEqual(findTypo(CODE.slice(1)), { kind: 'length', typed: 21 })
+    assert.deepEqual(findTypo(`${CODE}x`), { kind: 'length', typed: 23 })
   })
 
   it('is accepted exactly if the client accepts it', () => {
@@ -42,7 +42,7 @@ describe('a typed voting code', () => {
           (text, [at, character]) => text.slice(0, at) + character + text.slice(at + 1),
           CODE,
         )
-        assert.equal(typoIn(typed) === undefined, parseCredential(typed).ok, typed)
+        assert.equal(findTypo(typed) === undefined, parseCredential(typed).ok, typed)
       }),
     )
   })

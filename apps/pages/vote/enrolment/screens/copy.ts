@@ -5,33 +5,34 @@
 import { button, element, form } from '../../../parts/element.ts'
 import type { FieldError } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { codeField } from '../../screens/code.ts'
-import { rulesAndSecurity } from '../../screens/custody.ts'
-import { actions, folded, formActions, formScreen, paragraph } from '../../screens/parts.ts'
+import { drawCodeField } from '../../screens/code.ts'
+import { drawRulesFold } from '../../screens/custody.ts'
+import { actions, drawFormActions, drawFormScreen, folded, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
 import { plainCode } from '../../typing.ts'
-import { keyInFile } from '../key-file.ts'
+import { findKeyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import { type EnrolmentState, keyOf } from '../state.ts'
-import { copyControls, enrolledAs, usedLetter } from './key.ts'
+import { drawCopyControls, drawEnrolledAs, drawLetterNotices } from './key.ts'
 
 const FILE = 'key-file'
 const CODE = 'code'
 
 /** Offers three ways to copy the key. Writing it down also works in apps that can neither save nor print. */
-export function saveScreen(state: EnrolmentState, key: VoterKey): PageScreen {
+export function drawSaveStep(state: EnrolmentState, key: VoterKey): PageScreen {
   const { session } = state
   const texts = state.texts()
   const next = (): void => {
     session.memory = emptyMemory()
     session.go({ name: 'enrolment', view: 'check' })
   }
+
   return {
     title: texts.saveStep,
     body: [
       element('h1', { class: 'unprinted' }, texts.saveStep),
       element('p', { class: 'unprinted' }, texts.forgets),
-      ...copyControls(state, key),
+      ...drawCopyControls(state, key),
       folded(
         texts.writeDown,
         paragraph(texts.writeDownHelp),
@@ -40,46 +41,44 @@ export function saveScreen(state: EnrolmentState, key: VoterKey): PageScreen {
         element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, location.origin + location.pathname),
       ),
       // Show the name now, because a telephone may reload the page while the voter looks for the file.
-      enrolledAs(state, key, texts.keyOf),
-      ...usedLetter(state, key),
+      drawEnrolledAs(state, key, texts.keyOf),
+      ...drawLetterNotices(state, key),
       actions(button(session.texts().next, next, { id: 'to-check' })),
-      key.letter && rulesAndSecurity(session),
+      key.letter && drawRulesFold(session),
       folded(session.texts().shared, paragraph(texts.saveHelp), !key.letter && paragraph(texts.logOut)),
     ],
   }
 }
 
 /** Asks for the saved file or for the code on the paper. The screen does not show the key. */
-export function checkCopyScreen(
-  state: EnrolmentState,
-  key: VoterKey,
-  mistake?: () => FieldError,
-): PageScreen {
+export function drawCopyCheck(state: EnrolmentState, key: VoterKey, mistake?: () => FieldError): PageScreen {
   const { session } = state
   const texts = state.texts()
   const wrong = mistake?.()
-  const take = async (): Promise<void> => compare(state, FILE, await keyInFile(file.files?.[0], key.election))
+  const take = async (): Promise<void> =>
+    compareCopy(state, FILE, await findKeyInFile(file.files?.[0], key.election))
   const file = element('input', { id: FILE, type: 'file', onchange: () => void take() })
-  return formScreen(session, texts.checkCopy, wrong, [
+
+  return drawFormScreen(session, texts.checkCopy, wrong, [
     element('h1', {}, texts.checkCopy),
     element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
     wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
     paragraph(file),
     form(
-      () => compare(state, CODE, session.memory.typed),
-      ...codeField(
+      () => compareCopy(state, CODE, session.memory.typed),
+      ...drawCodeField(
         session,
         element('label', { for: CODE, class: 'field' }, texts.typeCopy),
         texts.typeCopyHint,
         wrong?.field === CODE ? wrong.text : undefined,
       ),
-      formActions(session),
+      drawFormActions(session),
     ),
   ])
 }
 
 /** Finishes the step if the copy has the stored key. Otherwise says what is wrong with the copy. */
-function compare(state: EnrolmentState, field: string, copied: string | undefined): void {
+function compareCopy(state: EnrolmentState, field: string, copied: string | undefined): void {
   const { session, keys, texts } = state
   // Read the key again, because another tab may have replaced it.
   const key = keyOf(state)
@@ -90,6 +89,6 @@ function compare(state: EnrolmentState, field: string, copied: string | undefine
     session.replace({ name: 'enrolment', view: 'key' })
   } else {
     const text = (): string => (field === FILE ? texts().wrongFile : texts().wrongCode)
-    session.frame.show(() => checkCopyScreen(state, key, () => ({ field, text: text() })))
+    session.frame.show(() => drawCopyCheck(state, key, () => ({ field, text: text() })))
   }
 }

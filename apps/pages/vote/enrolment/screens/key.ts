@@ -8,21 +8,21 @@ import { isUpcoming } from '../../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
 import { notice } from '../../../parts/notices.ts'
-import { rulesAndSecurity } from '../../screens/custody.ts'
+import { drawRulesFold } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory, networkTime } from '../../session.ts'
 import { linkOf, saveKey } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import { enrolAgain } from '../log-in.ts'
-import { qrCode } from '../qr.ts'
+import { drawQrCode } from '../qr.ts'
 import type { EnrolmentState } from '../state.ts'
-import { privacyNotes } from './privacy.ts'
+import { drawPrivacyNotes } from './privacy.ts'
 
 /**
  * Shows the key. The heading says "enrolled" only right after the enrolment, because another person may use
  * the device later.
  */
-export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
+export function drawKey(state: EnrolmentState, key: VoterKey): PageScreen {
   const { session, election } = state
   const texts = state.texts()
   const { opensAt } = election
@@ -33,36 +33,38 @@ export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
     isFinished && isBefore
       ? [texts.enrolledHelp({ time: session.time(opensAt) }), texts.lookLater]
       : [texts.keyHere, key.isCopied === true && texts.copyChecked]
-  const [buttons, printout] = copyControls(state, key)
+  const [buttons, printout] = drawCopyControls(state, key)
+
   return {
     title,
     body: [
       element('h1', {}, title),
-      enrolledAs(state, key, texts.enrolledAs),
-      isBefore && copyReminder(state, key),
+      drawEnrolledAs(state, key, texts.enrolledAs),
+      isBefore && drawCopyReminder(state, key),
       element('p', { class: 'unprinted' }, joinSentences(lines)),
-      ...usedLetter(state, key),
+      ...drawLetterNotices(state, key),
       !isFinished && buttons,
       printout,
       folded(
         texts.move,
         paragraph(texts.moveHelp),
-        qrCode(linkOf(key), texts.key),
-        code(key),
+        drawQrCode(linkOf(key), texts.key),
+        drawCode(key),
         isFinished && buttons,
       ),
-      folded(session.texts().shared, paragraph(texts.removeHelp), paragraph(removeButton(state))),
-      privacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
-      rulesAndSecurity(session),
+      folded(session.texts().shared, paragraph(texts.removeHelp), paragraph(drawRemoveButton(state))),
+      drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
+      drawRulesFold(session),
       paragraph(button(session.texts().toStart, () => session.go({ name: 'start' }), { class: 'plain' })),
     ],
   }
 }
 
 /** Says in whose name the key was enrolled. Shows nothing unless the voter has just logged in. */
-export function enrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel: string): ElementChild {
+export function drawEnrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel: string): ElementChild {
   const { named, hasJustEnrolled } = state
   if (hasJustEnrolled !== true || named?.nonce !== nonce || named.person === undefined) return false
+
   const { person } = named
   const texts = state.texts()
   const fact = (label: string, value: string): HTMLElement =>
@@ -76,12 +78,13 @@ export function enrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel
           fact(texts.votes, person.votes),
           paragraph(texts.otherName),
         ]
+
   const again = button(texts.enrolAgain, () => enrolAgain(state, nonce), { class: 'secondary' })
   return element('div', { class: 'unprinted' }, ...lines, paragraph(again))
 }
 
 /** Returns the notices to show to a voter who has exchanged a letter for the key. */
-export function usedLetter(
+export function drawLetterNotices(
   { session, texts }: EnrolmentState,
   { letter }: VoterKey,
 ): readonly ElementChild[] {
@@ -94,19 +97,19 @@ export function usedLetter(
 }
 
 /** Returns the buttons that save and print the key, and the printout. */
-export function copyControls(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
+export function drawCopyControls(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const texts = state.texts()
   return [
     actions(
       button(texts.saveKey, () => saveKey(state, key), { class: 'secondary' }),
       button(texts.printKey, () => window.print(), { class: 'secondary' }),
     ),
-    printed(state, key),
+    drawPrintout(state, key),
   ]
 }
 
 /** Leads to the last step of enrolling, unless the voter has finished it. */
-export function copyReminder({ session, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
+export function drawCopyReminder({ session, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
   if (isCopied === true) return false
   const go = (): void => session.go({ name: 'enrolment', view: 'save' })
   const make = button(texts().makeCopy, go, { id: 'make-copy' })
@@ -114,7 +117,7 @@ export function copyReminder({ session, texts }: EnrolmentState, { isCopied }: V
 }
 
 /** Returns the section that appears only in print. */
-function printed({ session, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
+function drawPrintout({ session, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
   const { paperHelp, address } = texts()
   return element(
     'div',
@@ -122,18 +125,18 @@ function printed({ session, election, texts }: EnrolmentState, key: VoterKey): H
     element('p', { class: 'lead' }, userText(election.name)),
     paragraph(session.texts().opensAt({ time: session.time(election.opensAt) })),
     paragraph(paperHelp),
-    qrCode(linkOf(key), texts().key),
+    drawQrCode(linkOf(key), texts().key),
     paragraph(address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),
     paragraph(texts().code, ': ', element('span', { class: 'exact', dir: 'ltr' }, key.code)),
   )
 }
 
-function code(key: VoterKey): HTMLElement {
+function drawCode(key: VoterKey): HTMLElement {
   return element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, key.code)
 }
 
 /** Returns the button that opens the key's screen. */
-export function showKey(state: EnrolmentState): HTMLElement {
+export function drawShowKey(state: EnrolmentState): HTMLElement {
   const show = (): void => {
     state.hasJustEnrolled = false
     state.session.go({ name: 'enrolment', view: 'key' })
@@ -142,7 +145,7 @@ export function showKey(state: EnrolmentState): HTMLElement {
 }
 
 /** Returns the button that removes the key. */
-export function removeButton({ session, election, keys, texts }: EnrolmentState): HTMLElement {
+export function drawRemoveButton({ session, election, keys, texts }: EnrolmentState): HTMLElement {
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
     // The tab has a copy of the key if the voter has pressed Start.

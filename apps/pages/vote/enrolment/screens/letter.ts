@@ -8,20 +8,21 @@ import type { PsephosError } from '../../../../../client/pages.ts'
 import { button, type ElementChild, element, form } from '../../../parts/element.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { codeField, codeLabel } from '../../screens/code.ts'
-import { custodyWarning, rulesAndSecurity } from '../../screens/custody.ts'
-import { actions, background, formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
+import { drawCodeField, drawCodeLabel } from '../../screens/code.ts'
+import { drawCustodyWarning, drawRulesFold } from '../../screens/custody.ts'
+import { actions, background, drawFormActions, drawFormScreen, lead, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
-import { typoIn, typoText } from '../../typing.ts'
-import { exchangeLetter, prepareLetter, refreshLetters, reserveOpening } from '../letters.ts'
-import { clientOf, type EnrolmentState, redrawStart } from '../state.ts'
+import { describeTypo, findTypo } from '../../typing.ts'
+import { exchangeLetter, findReserveOpening, prepareLetter, refreshLetters } from '../letters.ts'
+import { type EnrolmentState, loadClient, redrawStart } from '../state.ts'
 
 const FIELD = 'code'
 
 /** Returns the content of the start screen for voters with letters. */
-export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
+export function drawLetterOffer(state: EnrolmentState): readonly ElementChild[] {
   const { session, letters } = state
   const texts = state.texts()
+
   switch (letters?.kind) {
     case undefined:
       return []
@@ -60,38 +61,41 @@ export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
  * Asks for the code in the voter's letter. The field is already filled in if the voter has scanned the
  * letter.
  */
-export function letterScreen(state: EnrolmentState, mistake?: () => string): PageScreen {
+export function drawLetterForm(state: EnrolmentState, mistake?: () => string): PageScreen {
   const { session } = state
   const { code, codeHint, codeFromLink } = session.texts()
   const wrong = mistake?.()
-  return formScreen(session, code, mistake && { text: mistake(), field: FIELD }, [
+
+  return drawFormScreen(session, code, mistake && { text: mistake(), field: FIELD }, [
     form(
-      () => exchange(state),
-      ...codeField(
+      () => submitLetter(state),
+      ...drawCodeField(
         session,
-        element('h1', {}, codeLabel(session)),
+        element('h1', {}, drawCodeLabel(session)),
         session.memory.isFromLink ? codeFromLink : codeHint,
         wrong,
       ),
-      custodyWarning([session]),
-      formActions(session, state.texts().exchange),
+      drawCustodyWarning([session]),
+      drawFormActions(session, state.texts().exchange),
     ),
-    rulesAndSecurity(session),
+    drawRulesFold(session),
   ])
 }
 
-async function exchange(state: EnrolmentState): Promise<void> {
+async function submitLetter(state: EnrolmentState): Promise<void> {
   const { session } = state
   const { frame, memory, step } = session
-  const refuse = (mistake: () => string): void => frame.show(() => letterScreen(state, mistake))
-  const typo = typoIn(memory.typed)
-  if (typo !== undefined) return refuse(() => typoText(session.texts(), typo))
-  frame.show(() => underWay(state))
+  const refuse = (mistake: () => string): void => frame.show(() => drawLetterForm(state, mistake))
+
+  const typo = findTypo(memory.typed)
+  if (typo !== undefined) return refuse(() => describeTypo(session.texts(), typo))
+
+  frame.show(() => drawUnderWay(state))
   try {
     const prepared = await prepareLetter(state, memory.typed)
     let replaces: string | undefined
     const finish = async (): Promise<void> => {
-      frame.show(() => underWay(state))
+      frame.show(() => drawUnderWay(state))
       try {
         await exchangeLetter(state, prepared, replaces)
         session.memory = emptyMemory()
@@ -101,12 +105,14 @@ async function exchange(state: EnrolmentState): Promise<void> {
       } catch (error) {
         // The next screen tells the voter about the other exchange, and does not go on by itself.
         if (codeOf(error) === 'other-ballot') replaces = (error as PsephosError).tracker
-        if (session.step === step) frame.show(() => failed(state, error, finish))
+        if (session.step === step) frame.show(() => drawFailure(state, error, finish))
       }
     }
     await finish()
   } catch (error) {
-    const mistake = await letterErrorOf(state, error).catch((next: unknown) => letterErrorOf(state, next))
+    const mistake = await explainLetterError(state, error).catch((next: unknown) =>
+      explainLetterError(state, next),
+    )
     if (session.step === step) refuse(mistake)
   }
 }
@@ -119,13 +125,14 @@ async function exchange(state: EnrolmentState): Promise<void> {
  * again at a later date is therefore worded as a condition: it applies only if the code matches the one in
  * the voter's own letter.
  */
-export async function letterErrorOf(
+export async function explainLetterError(
   { session, election }: EnrolmentState,
   error: unknown,
 ): Promise<() => string> {
   if (codeOf(error) === 'unknown-credential') return () => session.texts().notOnRoll
   if (codeOf(error) !== 'not-open') return () => errorText(error, session.common())
-  const later = reserveOpening(await (await clientOf(session)).exchanges(election.uuid))
+
+  const later = findReserveOpening(await (await loadClient(session)).exchanges(election.uuid))
   return () => {
     const { notExchangeable, ifSameCall, ifSameLater } = session.texts()
     const advice = later === undefined ? ifSameCall : ifSameLater({ time: session.time(later) })
@@ -133,7 +140,7 @@ export async function letterErrorOf(
   }
 }
 
-function underWay({ texts }: EnrolmentState): PageScreen {
+function drawUnderWay({ texts }: EnrolmentState): PageScreen {
   return {
     title: texts().exchanging,
     body: [element('p', { class: 'waiting lead' }, texts().exchangingHelp)],
@@ -141,7 +148,11 @@ function underWay({ texts }: EnrolmentState): PageScreen {
 }
 
 /** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
-function failed({ session, texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
+function drawFailure(
+  { session, texts }: EnrolmentState,
+  error: unknown,
+  again: () => Promise<void>,
+): PageScreen {
   return {
     title: texts().notExchanged,
     body: [

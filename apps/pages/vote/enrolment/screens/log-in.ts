@@ -7,7 +7,7 @@ import { handIn } from '../log-in.ts'
 import { type EnrolmentState, keyOf, type LogInReturn } from '../state.ts'
 
 /** Shows that the entry is being sent, or why it was refused. */
-export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageScreen {
+export function drawLogInResult(state: EnrolmentState, arrival: LogInReturn): PageScreen {
   const { session } = state
   const texts = state.texts()
   if (arrival.kind === 'under-way')
@@ -15,6 +15,7 @@ export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageSc
       title: texts.entering,
       body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
     }
+
   const { code, message, token } = arrival
   // Use `hasOwn`, because an enrolment server can send any error code, even `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
@@ -22,6 +23,7 @@ export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageSc
   // could craft a link that makes the page show any text or telephone number.
   const name = /^[a-z-]{1,24}$/.test(code) ? code : 'unknown'
   const contact = keyOf(state)?.contact
+
   return {
     title: code === 'unconfirmed' ? texts.unfinished : texts.refused,
     body: [

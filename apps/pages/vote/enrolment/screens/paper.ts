@@ -5,24 +5,25 @@
 import { button, element, form } from '../../../parts/element.ts'
 import { errorText } from '../../../parts/errors.ts'
 import type { PageScreen } from '../../../parts/frame.ts'
-import { formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
+import { drawFormActions, drawFormScreen, lead, paragraph } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
-import { qrCode } from '../qr.ts'
-import { clientOf, type EnrolmentState } from '../state.ts'
+import { drawQrCode } from '../qr.ts'
+import { type EnrolmentState, loadClient } from '../state.ts'
 
 const FIELD = 'station'
 
 /** Returns the button that opens the screen for voting on paper. */
-export function paperInstead({ session, texts }: EnrolmentState): HTMLElement {
+export function drawPaperButton({ session, texts }: EnrolmentState): HTMLElement {
   const go = (): void => session.go({ name: 'enrolment', view: 'paper' })
   return paragraph(button(texts().paper, go, { class: 'plain' }))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
-export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () => string): PageScreen {
+export function drawStationForm(state: EnrolmentState, key: VoterKey, mistake?: () => string): PageScreen {
   const { session } = state
   const texts = state.texts()
   const wrong = mistake?.()
+
   const station = element('input', {
     id: FIELD,
     type: 'text',
@@ -34,19 +35,21 @@ export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () =
     },
   })
   station.value = state.station ?? ''
+
   const show = async (): Promise<void> => {
     const name = station.value.trim()
-    const refuse = (why: () => string): void => session.frame.show(() => paperScreen(state, key, why))
+    const refuse = (why: () => string): void => session.frame.show(() => drawStationForm(state, key, why))
     if (name === '') return refuse(() => state.texts().giveStation)
     try {
       const { election, code: credential } = key
-      const code = await (await clientOf(session)).paperCode({ election, credential, station: name })
-      session.frame.show(() => codeScreen(state, name, code))
+      const code = await (await loadClient(session)).paperCode({ election, credential, station: name })
+      session.frame.show(() => drawPaperCode(state, name, code))
     } catch (error) {
       refuse(() => errorText(error, session.common()))
     }
   }
-  return formScreen(session, texts.paper, mistake && { text: mistake(), field: FIELD }, [
+
+  return drawFormScreen(session, texts.paper, mistake && { text: mistake(), field: FIELD }, [
     element('h1', {}, texts.paper),
     paragraph(texts.paperWhy),
     form(
@@ -55,12 +58,12 @@ export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () =
       element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
       wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
       station,
-      formActions(session, texts.makeCode),
+      drawFormActions(session, texts.makeCode),
     ),
   ])
 }
 
-function codeScreen(state: EnrolmentState, station: string, code: string): PageScreen {
+function drawPaperCode(state: EnrolmentState, station: string, code: string): PageScreen {
   const { session } = state
   const texts = state.texts()
   return {
@@ -68,7 +71,7 @@ function codeScreen(state: EnrolmentState, station: string, code: string): PageS
     body: [
       lead(texts.paperCodeHelp),
       paragraph(texts.station, ': ', element('span', { dir: 'auto', translate: 'no' }, station)),
-      qrCode(code, texts.paperCode),
+      drawQrCode(code, texts.paperCode),
       element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, code),
       paragraph(texts.paperCodeNot),
       paragraph(

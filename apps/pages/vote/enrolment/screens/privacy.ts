@@ -7,7 +7,7 @@ import type { EnrolmentState } from '../state.ts'
  * Draws that background. `hides` is true if an exchange prevents the registrars from learning who owns the
  * key. `logIn` is false if the voter used a letter.
  */
-export function privacyNotes(
+export function drawPrivacyNotes(
   { texts }: Pick<EnrolmentState, 'texts'>,
   { hides, logIn = true }: { readonly hides: boolean; readonly logIn?: boolean },
 ): HTMLElement {

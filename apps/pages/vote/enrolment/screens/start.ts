@@ -15,44 +15,45 @@ import { button, type ElementChild, element, userText } from '../../../parts/ele
 import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { notice } from '../../../parts/notices.ts'
-import { custodyWarning } from '../../screens/custody.ts'
+import { drawCustodyWarning } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { promptOtherCode } from '../../session.ts'
 import type { VoterKey } from '../keys.ts'
 import { isOpen, leaveForLogIn, opensLater, queryServers } from '../log-in.ts'
-import { type EnrolmentState, isEnrolled, keyOf, type ServersState, usableKey } from '../state.ts'
-import { copyReminder, removeButton, showKey, usedLetter } from './key.ts'
-import { lettersOf } from './letter.ts'
-import { paperInstead } from './paper.ts'
-import { privacyNotes } from './privacy.ts'
-import { readyText } from './voting.ts'
+import { type EnrolmentState, findUsableKey, isEnrolled, keyOf, type ServersState } from '../state.ts'
+import { drawCopyReminder, drawLetterNotices, drawRemoveButton, drawShowKey } from './key.ts'
+import { drawLetterOffer } from './letter.ts'
+import { drawPaperButton } from './paper.ts'
+import { drawPrivacyNotes } from './privacy.ts'
+import { chooseReadyText } from './voting.ts'
 
 /** Returns the content of the start screen, or undefined if the page should show its usual content. */
-export function startOf(state: EnrolmentState): readonly ElementChild[] | undefined {
+export function drawEnrolmentStart(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { election, status, exchange, desks } = state
   const key = keyOf(state)
   if (state.earlierKey !== undefined && isBeforeClosing(election) && !isDraft(election))
     return [
-      ...earlierOffer(state, state.earlierKey),
-      isEnrolled(key) && folded(state.texts().notEarlierKey, ...onRoll(state, key)),
-      takesBallots(election) && otherCode(state),
+      ...drawEarlierOffer(state, state.earlierKey),
+      isEnrolled(key) && folded(state.texts().notEarlierKey, ...drawRollStatus(state, key)),
+      takesBallots(election) && drawOtherCode(state),
     ]
+
   switch (statusOf(election)) {
     case 'draft':
-      if (isEnrolled(key)) return enrolled(state, key)
+      if (isEnrolled(key)) return drawEnrolled(state, key)
       if (state.letters === undefined || (exchange === undefined && desks.kind !== 'none'))
-        return withLinkNote(state, enrolling(state))
+        return withLinkNote(state, drawWaysToEnrol(state))
       // Offer the log-in too. Otherwise, a forged link that looks like one from a letter could hide the
       // log-in from the voter.
       return withLinkNote(state, [
-        ...lettersOf(state),
-        ...(mayLogIn(state) ? (serverContent(state) ?? []) : []),
+        ...drawLetterOffer(state),
+        ...(mayLogIn(state) ? (drawServerState(state) ?? []) : []),
       ])
     case 'frozen':
-      return isEnrolled(key) ? onRoll(state, key) : withoutKey(state)
+      return isEnrolled(key) ? drawRollStatus(state, key) : drawWithoutKey(state)
     case 'open':
       if (!isEnrolled(key) || status === undefined || isAdmitted(status)) return undefined
-      return [...onRoll(state, key), otherCode(state)]
+      return [...drawRollStatus(state, key), drawOtherCode(state)]
     default:
       return undefined
   }
@@ -82,7 +83,7 @@ function mayLogIn({ desks, prepared, failure }: EnrolmentState): boolean {
  * Offers a key that this browser sent earlier. The voter must decide, because the page cannot know whose key
  * it is.
  */
-function earlierOffer(
+function drawEarlierOffer(
   { session, election, keys, texts }: EnrolmentState,
   earlier: VoterKey,
 ): readonly ElementChild[] {
@@ -98,10 +99,10 @@ function earlierOffer(
 }
 
 /** Offers to remove the key once voting is over. */
-export function endOf(state: EnrolmentState): ElementChild {
+export function drawEnrolmentEnd(state: EnrolmentState): ElementChild {
   const isOver = !isBeforeCount(state.election)
   if (!isOver || keyOf(state) === undefined) return undefined
-  return notice('know', paragraph(state.texts().useless), removeButton(state))
+  return notice('know', paragraph(state.texts().useless), drawRemoveButton(state))
 }
 
 const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<EnrolmentState['status']>): boolean =>
@@ -111,7 +112,7 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<EnrolmentState['statu
  * Returns the button for typing a voting code instead of using the stored key. The stored key might not be
  * valid for voting, and in that case it must not block a voter who has a letter.
  */
-function otherCode({ session }: EnrolmentState): HTMLElement {
+function drawOtherCode({ session }: EnrolmentState): HTMLElement {
   return actions(
     button(session.texts().otherCode, () => promptOtherCode(session), {
       id: 'other-code',
@@ -124,16 +125,17 @@ function otherCode({ session }: EnrolmentState): HTMLElement {
  * Shows the ways to enrol. Exchanging a letter needs no enrolment server, so it is offered even if the
  * servers are closed or do not answer.
  */
-function enrolling(state: EnrolmentState): readonly ElementChild[] | undefined {
-  const said = serverContent(state)
-  if (said === undefined) return state.letters && lettersOf(state)
-  return [...said, letterInstead(state, () => lettersOf(state))]
+function drawWaysToEnrol(state: EnrolmentState): readonly ElementChild[] | undefined {
+  const serverPart = drawServerState(state)
+  if (serverPart === undefined) return state.letters && drawLetterOffer(state)
+  return [...serverPart, drawLetterFold(state, () => drawLetterOffer(state))]
 }
 
-function serverContent(state: EnrolmentState): readonly ElementChild[] | undefined {
+function drawServerState(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { desks, session } = state
   const texts = state.texts()
   const common = session.texts()
+
   switch (desks.kind) {
     case 'none':
       return undefined
@@ -154,14 +156,14 @@ function serverContent(state: EnrolmentState): readonly ElementChild[] | undefin
       if (opensLater(desks.notice))
         return [lead(texts.opensAt({ time: session.time(opensAt) })), paragraph(texts.why)]
       return isOpen(desks.notice)
-        ? logIn(state, desks, session.time(closesAt))
-        : [lead(texts.over), ...over(state)]
+        ? drawLogIn(state, desks, session.time(closesAt))
+        : [lead(texts.over), ...drawOverHelp(state)]
     }
   }
 }
 
 /** Returns the explanation and the button for logging in. */
-function logIn(
+function drawLogIn(
   state: EnrolmentState,
   { notice: { provider, contact } }: Extract<ServersState, { readonly kind: 'there' }>,
   until: string,
@@ -174,6 +176,7 @@ function logIn(
       ? [element('p', { class: 'waiting' }, texts.asking)]
       : [lead(errorText(failure, session.common())), again, errorDetails(failure, session.common())]
   }
+
   const go = async (): Promise<void> => {
     if (await leaveForLogIn(state)) return
     document.getElementById('not-stored')?.removeAttribute('hidden')
@@ -181,23 +184,23 @@ function logIn(
   }
   const hides = prepared.hidesWhoVotes
   return [
-    (usableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
+    (findUsableKey(state) !== undefined || keyOf(state)?.isUnanswered === true) &&
       notice('know', element('h2', {}, texts.unfinished)),
     lead(texts.until({ time: until })),
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
     background(texts.whichBrowser, texts.logOut),
-    custodyWarning([session]),
+    drawCustodyWarning([session]),
     paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
     contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
     folded(texts.lostDevice, paragraph(texts.lostDeviceHelp)),
-    privacyNotes(state, { hides }),
+    drawPrivacyNotes(state, { hides }),
   ]
 }
 
 /** Returns a collapsed section for the few voters who have a letter instead of a log-in. */
-function letterInstead(
+function drawLetterFold(
   { letters, texts }: EnrolmentState,
   content: () => readonly ElementChild[],
 ): ElementChild {
@@ -206,21 +209,22 @@ function letterInstead(
 }
 
 /** Returns the help text that is shown after enrolment has ended, if this device has no key. */
-function over(state: EnrolmentState): readonly ElementChild[] {
+function drawOverHelp(state: EnrolmentState): readonly ElementChild[] {
   const { overHelp, overLost } = state.texts()
   return [paragraph(overHelp), paragraph(overLost)]
 }
 
-function withoutKey(state: EnrolmentState): readonly ElementChild[] | undefined {
+function drawWithoutKey(state: EnrolmentState): readonly ElementChild[] | undefined {
   const { session, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
+
   // Assume that voters log in even if the enrolment servers do not answer, because the servers might have
   // been shut down after enrolment.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
   const opening = session.texts().opensAt({ time: session.time(election.opensAt) })
   return isForLogIns
-    ? [lead(opening), ...over(state)]
+    ? [lead(opening), ...drawOverHelp(state)]
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
 }
 
@@ -228,33 +232,35 @@ function withoutKey(state: EnrolmentState): readonly ElementChild[] | undefined 
  * Says that somebody has enrolled on this device. Shown while the election is a draft. The text says
  * "somebody", because the reader may be a different person.
  */
-function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
+function drawEnrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { session, election, isVoid, exchange } = state
   const texts = state.texts()
   const warning = (heading: string, help: string): HTMLElement =>
     notice('act', element('h2', {}, heading), paragraph(help))
   const { letter } = key
+
   if (isVoid === true) {
-    if (letter !== undefined) return [warning(texts.void, texts.letterVoidKey), ...lettersOf(state)]
-    const again = enrolling(state)
+    if (letter !== undefined) return [warning(texts.void, texts.letterVoidKey), ...drawLetterOffer(state)]
+    const again = drawWaysToEnrol(state)
     if (again === undefined) return [warning(texts.void, texts.voidHelp)]
     return [notice('act', element('h2', {}, texts.void)), background(texts.voidHelp), ...again]
   }
   if (letter !== undefined && letter.receipt === undefined)
-    return [warning(texts.notExchanged, texts.exchangeAgain), ...lettersOf(state)]
+    return [warning(texts.notExchanged, texts.exchangeAgain), ...drawLetterOffer(state)]
+
   // A device stores one key per election, so exchanging a letter would overwrite the current key.
   const removeKeyOffer = (): readonly ElementChild[] => [
     paragraph(element('strong', {}, texts.onlyCopy)),
-    paragraph(removeButton(state)),
+    paragraph(drawRemoveButton(state)),
   ]
   return [
     lead(texts.somebodyEnrolled),
-    copyReminder(state, key),
+    drawCopyReminder(state, key),
     paragraph(texts.ifYou({ time: session.time(election.opensAt) })),
     paragraph(texts.lookLater),
-    privacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
-    ...usedLetter(state, key),
-    showKey(state),
+    drawPrivacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
+    ...drawLetterNotices(state, key),
+    drawShowKey(state),
     element(
       'details',
       // Open the section if a letter was just scanned, because that letter probably belongs to the next
@@ -264,15 +270,16 @@ function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[]
       paragraph(texts.notYouHelp),
       ...removeKeyOffer(),
     ),
-    letter === undefined && letterInstead(state, removeKeyOffer),
+    letter === undefined && drawLetterFold(state, removeKeyOffer),
   ]
 }
 
 /** Says whether the key is on the roll, and what to do if it is not. */
-function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
+function drawRollStatus(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const { session, election, status, failure } = state
   const texts = state.texts()
   const opening = paragraph(session.texts().opensAt({ time: session.time(election.opensAt) }))
+
   if (status === undefined)
     return failure === undefined
       ? [opening, element('p', { class: 'waiting' }, texts.lookingUp)]
@@ -282,11 +289,12 @@ function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
     return [
       lead(texts.onRoll),
       opening,
-      paragraph(readyText(state, key, texts.forgets)),
-      copyReminder(state, key),
-      showKey(state),
-      paperInstead(state),
+      paragraph(chooseReadyText(state, key, texts.forgets)),
+      drawCopyReminder(state, key),
+      drawShowKey(state),
+      drawPaperButton(state),
     ]
+
   const { election: uuid, entry, receipts, contact, letter } = key
   if (letter !== undefined && letter.receipt === undefined)
     return [lead(texts.notOnRoll), paragraph(texts.letterOver), paragraph(texts.letterOverHelp)]
@@ -294,6 +302,7 @@ function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const content = { election: uuid, ...(proof ?? { entry: JSON.parse(entry), receipts }) }
   const receipt = JSON.stringify(content, undefined, 2)
   const save = (): void => saveFile(fileName(election.name, `-${texts.receiptFile}.json`), receipt)
+
   return [
     notice('know', element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
     actions(button(session.texts().saveReceipt, save)),

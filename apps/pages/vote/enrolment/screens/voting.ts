@@ -6,19 +6,19 @@
 import { element } from '../../../parts/element.ts'
 import { folded, paragraph } from '../../screens/parts.ts'
 import { emptyMemory } from '../../session.ts'
-import { keyInFile } from '../key-file.ts'
+import { findKeyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import type { EnrolledStart } from '../part.ts'
 import { type EnrolmentState, isEnrolled, keyOf } from '../state.ts'
-import { showKey } from './key.ts'
-import { paperInstead } from './paper.ts'
+import { drawShowKey } from './key.ts'
+import { drawPaperButton } from './paper.ts'
 
 /**
  * Returns `usual`, which by default says that the voter can vote. If the key is on the roll but has too
  * few receipts, returns a warning instead: an enrolment server may have enrolled the key with another
  * person's log-in.
  */
-export function readyText(
+export function chooseReadyText(
   { texts }: EnrolmentState,
   { isFound, letter }: VoterKey,
   usual: string = texts().ready,
@@ -30,19 +30,20 @@ export function readyText(
  * Returns the content for an open election's start screen: the stored key, or a field to load a key from a
  * file.
  */
-export function votingOf(state: EnrolmentState): EnrolledStart {
+export function drawVotingStart(state: EnrolmentState): EnrolledStart {
   const { session, election } = state
   const texts = state.texts()
   const key = keyOf(state)
   if (isEnrolled(key))
     return {
-      need: readyText(state, key),
+      need: chooseReadyText(state, key),
       code: key.code,
-      more: element('div', {}, showKey(state), paperInstead(state)),
-      keyWarning: element('div', {}, paragraph(texts.keyHere), showKey(state)),
+      more: element('div', {}, drawShowKey(state), drawPaperButton(state)),
+      keyWarning: element('div', {}, paragraph(texts.keyHere), drawShowKey(state)),
     }
+
   const take = async (): Promise<void> => {
-    const code = await keyInFile(file.files?.[0], election.uuid)
+    const code = await findKeyInFile(file.files?.[0], election.uuid)
     if (code === undefined) {
       document.getElementById('no-key')?.removeAttribute('hidden')
       session.frame.say(texts.noKey)
@@ -52,6 +53,7 @@ export function votingOf(state: EnrolmentState): EnrolledStart {
     session.owner = undefined
     session.go({ name: 'code' })
   }
+
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })
   const more = folded(
     texts.useFile,
